@@ -4,7 +4,7 @@ info:
   description: |-
     Verifiable voting for homeowners' assemblies.
 
-    A community is an estate (小区), and a poll is one vote of its owners.
+    A community (小区) is a residential development, and a poll is one vote of its owners.
 
     To hold an election, register the owners, collect self-nominations, publish the candidates, give each voter a QR ballot link, cast the ballots, and verify the signed tally. [election.yaml](/api/election.yaml) has only the operations that one election needs, and [openapi.yaml](/api/openapi.yaml) has all of them.
 
@@ -14,7 +14,7 @@ info:
   license:
     name: Apache-2.0
     identifier: Apache-2.0
-  version: 0.5.0
+  version: "0.5.0"
   x-tutorial:
   - operations:
     - communities_list
@@ -82,14 +82,14 @@ paths:
       parameters:
       - name: q
         in: query
-        description: Words of the name or the address.
+        description: Search text for the community's name or address.
         required: false
         schema:
           type: string
           maxLength: 100
       - name: office
         in: query
-        description: Only those of the street office with this id.
+        description: Returns only the communities of the subdistrict office with this id.
         required: false
         schema:
           type: string
@@ -149,7 +149,7 @@ paths:
                           type: string
                         office:
                           type: string
-                          description: The id of its street office.
+                          description: The id of its subdistrict office.
                         rehearsal_of:
                           type: string
                           description: "For a rehearsal: the id of the real community. Missing otherwise."
@@ -215,7 +215,7 @@ paths:
         required: true
       responses:
         "201":
-          description: Entered
+          description: Created
           headers:
             ETag:
               schema:
@@ -288,7 +288,7 @@ paths:
       tags:
       - communities
       summary: Change a community's data.
-      description: Only operators, the chair, and the staff of its street office or district may do this.
+      description: Only operators, the chair, and the staff of its subdistrict office or district may do this.
       operationId: communities_change
       parameters:
       - name: community
@@ -299,7 +299,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The latest ETag
         required: true
         schema:
           type: string
@@ -346,7 +346,7 @@ paths:
     get:
       tags:
       - staff
-      summary: Get the accounts that looked at many people's data, or that outlived their term.
+      summary: List accounts with frequent access to personal data or an expired term.
       description: Only supervisors may do this.
       operationId: staff_show_account_warnings
       parameters:
@@ -377,11 +377,12 @@ paths:
     post:
       tags:
       - polls
-      summary: Upload the file of an annex.
+      summary: Upload an attachment.
       description: |-
-        Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. A PDF is stored unchanged, a picture as a JPEG
-        without metadata. Any poll, list or board entry of the community can then name the file by
-        `sha256` and `bytes`. A file that nothing names is deleted after 7 days.
+        Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. PDFs are stored unchanged, and images are
+        converted to JPEG without metadata. Any poll, consultation or notice board entry in the
+        community can then refer to the file by `sha256` and `bytes`. Unreferenced files are deleted
+        after 7 days.
       operationId: polls_upload_annex
       parameters:
       - name: community
@@ -436,8 +437,8 @@ paths:
     get:
       tags:
       - polls
-      summary: Download an annex as staff, also before the announcement.
-      description: A file that was taken down is not found.
+      summary: Download an attachment as a staff member.
+      description: This also works before the announcement. Returns `404` if the file was taken down.
       operationId: polls_download_annex
       parameters:
       - name: community
@@ -498,7 +499,7 @@ paths:
           type: boolean
       - name: q
         in: query
-        description: "Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
+        description: "The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
         required: false
         schema:
           type: string
@@ -511,26 +512,26 @@ paths:
           type: string
       - name: order
         in: query
-        description: "The order: `oldest`, `newest`; by default `oldest`."
+        description: "The sort order: `oldest`, `newest`. The default is `oldest`."
         required: false
         schema:
           type: string
       - name: count
         in: query
-        description: Whether the answer has the number of all rows that fit.
+        description: Whether to include the total number of matching rows.
         required: false
         schema:
           type: boolean
       - name: cursor
         in: query
-        description: "`next` of the previous page, with the same filter and order; omitted for the first page."
+        description: The previous page's `next` value. Keep the same filter and order. Omit it for the first page.
         required: false
         schema:
           type: string
           maxLength: 4000
       - name: limit
         in: query
-        description: "Most items on the page: 1 to 200, by default 50."
+        description: The page size, from 1 to 200. Defaults to 50.
         required: false
         schema:
           type: integer
@@ -539,7 +540,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page, oldest first; or all rows that fit as `.xlsx`, if `Accept` asks for it
+          description: A page, oldest first; or all matching rows as `.xlsx`, if `Accept` asks for it
           content:
             application/json:
               schema:
@@ -550,7 +551,7 @@ paths:
                 properties:
                   count:
                     type: integer
-                    description: The number of all matching rows, if `count=true` was sent.
+                    description: The total number of matching rows, if `count=true` was sent.
                     minimum: 0
                   items:
                     type: array
@@ -644,7 +645,7 @@ paths:
     get:
       tags:
       - notices
-      summary: List the entries of the notice board, including the notices of the estate's polls.
+      summary: List the entries of the notice board, including the notices of the community's polls.
       operationId: notices_list_board
       parameters:
       - name: community
@@ -692,7 +693,7 @@ paths:
                     type: array
                     items:
                       type: object
-                      description: "An item on the notice board: either a board entry or a notice of one of the estate's polls."
+                      description: "An item on the notice board: either a board entry or a notice of one of the community's polls."
                       required:
                       - kind
                       - state
@@ -741,7 +742,7 @@ paths:
                           description: For a poll's notice, the poll's id. Missing until the poll has a public page.
                         poll_result:
                           type: boolean
-                          description: Whether it is the notice of a poll's result, or a correction of that.
+                          description: Whether this item announces or corrects a poll's result.
                         poll_title:
                           type: string
                           description: For a poll's notice, the poll's title. Present with `poll`.
@@ -750,7 +751,7 @@ paths:
                           format: date-time
                         relayed_by:
                           type: string
-                          description: The role that entered it in the name of another body (代录).
+                          description: The role of the person who entered the item on behalf of another body (代录).
                           enum:
                           - chair
                           - member
@@ -761,7 +762,7 @@ paths:
                           - committee_member
                         signer:
                           type: string
-                          description: The body that signs a typed entry with `relayed_by`.
+                          description: The signing body. Present only for a manually written entry that has `relayed_by`.
                         state:
                           type: string
                           enum:
@@ -770,10 +771,10 @@ paths:
                           - taken_down
                         title:
                           type: string
-                          description: Empty if the entry was taken down, unless the service wrote it.
+                          description: The title. Empty if the entry was taken down, unless the service generated it.
                         typed_result:
                           type: boolean
-                          description: Whether the staff typed an entry that reads like the result of a vote.
+                          description: Whether this is a manually written entry that resembles the result of a vote.
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -797,7 +798,7 @@ paths:
       - notices
       summary: Post an entry on the board.
       description: |-
-        The entry is public at once and cannot be edited. To correct it, post a new entry with
+        The entry is public immediately and cannot be edited. To correct it, post a new entry with
         `corrects`.
       operationId: notices_post_entry
       parameters:
@@ -885,7 +886,7 @@ paths:
     get:
       tags:
       - notices
-      summary: Get a poster for the stairwells, with the QR code of the estate's page and the fingerprint of its key.
+      summary: Get a poster for the stairwells, with the QR code of the community's page and the fingerprint of its key.
       operationId: notices_print_stair_poster
       parameters:
       - name: community
@@ -917,8 +918,8 @@ paths:
       - notices
       summary: Find the phone, ID and bank card numbers in a text before it is posted.
       description: |-
-        Nothing is stored. Posting is never refused for them, because a notice may give an office's
-        phone.
+        Nothing is stored. These numbers never prevent posting, because a notice may legitimately
+        include an office's phone number.
       operationId: notices_preview_entry
       parameters:
       - name: community
@@ -1036,9 +1037,9 @@ paths:
       - notices
       summary: Take down an entry or its files.
       description: |-
-        This is `POST …/take-downs` for an entry. The board still shows the entry's number, kind, date
-        and figures, and says that it was taken down. Supervisors can read it for three years. The
-        result of a named list cannot be taken down.
+        This is equivalent to `POST …/take-downs` for an entry. The board still shows the entry's
+        number, kind, date and figures, and says that it was taken down. Supervisors can read it for
+        three years. The result of a consultation cannot be taken down.
       operationId: notices_take_entry_down
       parameters:
       - name: community
@@ -1109,7 +1110,7 @@ paths:
           type: string
       - name: q
         in: query
-        description: "Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
+        description: "The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
         required: false
         schema:
           type: string
@@ -1122,26 +1123,26 @@ paths:
           type: string
       - name: order
         in: query
-        description: "The order: `oldest`, `newest`, `address`; by default `oldest`."
+        description: "The sort order: `oldest`, `newest`, `address`. The default is `oldest`."
         required: false
         schema:
           type: string
       - name: count
         in: query
-        description: Whether the answer has the number of all rows that fit.
+        description: Whether to include the total number of matching rows.
         required: false
         schema:
           type: boolean
       - name: cursor
         in: query
-        description: "`next` of the previous page, with the same filter and order; omitted for the first page."
+        description: The previous page's `next` value. Keep the same filter and order. Omit it for the first page.
         required: false
         schema:
           type: string
           maxLength: 4000
       - name: limit
         in: query
-        description: "Most items on the page: 1 to 200, by default 50."
+        description: The page size, from 1 to 200. Defaults to 50.
         required: false
         schema:
           type: integer
@@ -1150,7 +1151,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page, oldest first; or all rows that fit as `.xlsx`, if `Accept` asks for it
+          description: A page, oldest first; or all matching rows as `.xlsx`, if `Accept` asks for it
           content:
             application/json:
               schema:
@@ -1161,13 +1162,13 @@ paths:
                 properties:
                   count:
                     type: integer
-                    description: The number of all matching rows, if `count=true` was sent.
+                    description: The total number of matching rows, if `count=true` was sent.
                     minimum: 0
                   items:
                     type: array
                     items:
                       type: object
-                      description: A claim without personal data.
+                      description: An owner registration, without personal data.
                       required:
                       - id
                       - number
@@ -1196,14 +1197,12 @@ paths:
                         due_on:
                           type: string
                           format: date
-                          description: |-
-                            The day by which the claimant was promised an answer. Only a waiting change of number has
-                            one.
+                          description: The deadline for the staff's reply. Present only for a pending phone number change.
                         id:
                           type: string
                         is_phone_change:
                           type: boolean
-                          description: Whether it asks for nothing but another phone number.
+                          description: Whether the request only changes the phone number.
                         number:
                           type: string
                           description: The reference number that was given to the claimant.
@@ -1292,7 +1291,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The version read last, in quotation marks
+        description: The latest version, in quotation marks
         required: true
         schema:
           type: string
@@ -1351,8 +1350,8 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`claim_decided`](/problems/claim_decided): This registration was decided or taken back; register again if something is still wrong
-            - [`roll_contradicts`](/problems/roll_contradicts): The roll would contradict itself: one ID number with two names, or one unit with two areas or uses
+            - [`claim_decided`](/problems/claim_decided): This registration has already been reviewed or withdrawn. If something is still wrong, register again
+            - [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses
             - [`title_document_missing`](/problems/title_document_missing): This flat's owner is unknown, so a title document is required. Ask for a photo, or see the original and enter its number
           headers:
             Yepiao-Request:
@@ -1532,7 +1531,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The version read last, in quotation marks
+        description: The latest version, in quotation marks
         required: true
         schema:
           type: string
@@ -1846,7 +1845,7 @@ paths:
           type: string
       - name: q
         in: query
-        description: "Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
+        description: "The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
         required: false
         schema:
           type: string
@@ -1859,26 +1858,26 @@ paths:
           type: string
       - name: order
         in: query
-        description: "The order: `newest`, `unit`; by default `newest`."
+        description: "The sort order: `newest`, `unit`. The default is `newest`."
         required: false
         schema:
           type: string
       - name: count
         in: query
-        description: Whether the answer has the number of all rows that fit.
+        description: Whether to include the total number of matching rows.
         required: false
         schema:
           type: boolean
       - name: cursor
         in: query
-        description: "`next` of the previous page, with the same filter and order; omitted for the first page."
+        description: The previous page's `next` value. Keep the same filter and order. Omit it for the first page.
         required: false
         schema:
           type: string
           maxLength: 4000
       - name: limit
         in: query
-        description: "Most items on the page: 1 to 200, by default 50."
+        description: The page size, from 1 to 200. Defaults to 50.
         required: false
         schema:
           type: integer
@@ -1887,7 +1886,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page, newest first; or all rows that fit as `.xlsx`, if `Accept` asks for it
+          description: A page, newest first; or all matching rows as `.xlsx`, if `Accept` asks for it
           content:
             application/json:
               schema:
@@ -1898,13 +1897,13 @@ paths:
                 properties:
                   count:
                     type: integer
-                    description: The number of all matching rows, if `count=true` was sent.
+                    description: The total number of matching rows, if `count=true` was sent.
                     minimum: 0
                   items:
                     type: array
                     items:
                       type: object
-                      description: A check and its owner.
+                      description: An identity check and the owner who was checked.
                       required:
                       - unit
                       - name
@@ -1947,8 +1946,8 @@ paths:
       - voting
       summary: Revoke an in-person check, or all checks by one witness.
       description: |-
-        Only the chair may do this. The owners are signed out and their voting sessions end. Ballots that
-        have been cast stay counted unless you void them.
+        Only the chair may do this. The owners are signed out and their voting sessions end. Ballots
+        that have been cast stay counted unless you void them.
       operationId: voting_revoke_checks
       parameters:
       - name: community
@@ -2152,9 +2151,9 @@ paths:
         "403":
           description: |-
             - Your account may not do this, usually because of its role (`forbidden`).
-            - [`not_superior`](/problems/not_superior): You may not give or take this role; ask the chair or the operator
-            - [`no_caretaker_needed`](/problems/no_caretaker_needed): Only the supervisor names a caretaker, and only if the term has ended, the next committee is being elected, too few members are left, nobody is chair, or the chair's recall is being voted on
-            - [`own_recall`](/problems/own_recall): Your own recall is being voted on, so you have no part in this. Leave it to the other members or the supervisor, who can attach your defence
+            - [`not_superior`](/problems/not_superior): You cannot grant or remove this role. Ask the chair or the operator
+            - [`no_caretaker_needed`](/problems/no_caretaker_needed): Only the supervisor can appoint a caretaker, and only if the term has ended, the next committee is being elected, too few members are left, there is no chair, or the chair's recall is being voted on
+            - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
           headers:
             Yepiao-Request:
               schema:
@@ -2173,8 +2172,8 @@ paths:
         "422":
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-            - [`conflict_of_interest`](/problems/conflict_of_interest): Staff of the property company or of a bidder may not be teller or canvasser; name somebody else
-            - [`buildings_for_canvassers`](/problems/buildings_for_canvassers): Only canvassers have buildings
+            - [`conflict_of_interest`](/problems/conflict_of_interest): Employees of the property company or a bidder cannot be tellers or canvassers. Choose someone else
+            - [`buildings_for_canvassers`](/problems/buildings_for_canvassers): Buildings can only be assigned to canvassers
           headers:
             Yepiao-Request:
               schema:
@@ -2238,7 +2237,7 @@ paths:
           type: string
       - name: list
         in: query
-        description: The id of a named list. If given, only the objections to that list are returned.
+        description: The id of a consultation. If given, only the objections to that consultation are returned.
         required: false
         schema:
           type: string
@@ -2398,7 +2397,7 @@ paths:
     post:
       tags:
       - issues
-      summary: Link an issue to a meeting, named list or poll that resulted from it.
+      summary: Link an issue to a meeting, consultation or poll that resulted from it.
       description: Only the chair, members and supervisors may do this.
       operationId: issues_link_issue
       parameters:
@@ -2570,8 +2569,8 @@ paths:
       - issues
       summary: Publish a progress report or the answer to an issue.
       description: |-
-        If the staff reply to a closed issue without `closes`, the issue is reopened, unless it was
-        withdrawn. The reporter is told by SMS, where the registered templates allow it.
+        If staff reply to a closed issue without `closes`, the issue is reopened, unless it was
+        withdrawn. The reporter is notified by SMS if a suitable template is registered.
       operationId: issues_reply_to_issue
       parameters:
       - name: community
@@ -2638,8 +2637,8 @@ paths:
       - issues
       summary: Take down a reply's text.
       description: |-
-        This is `POST …/take-downs` for a reply, without a reason. The reply stays in the public list
-        without its text. Only the chair, members and supervisors may do this.
+        This is equivalent to `POST …/take-downs` for a reply, without a reason. The reply stays in the
+        public list without its text. Only the chair, members and supervisors may do this.
       operationId: issues_take_down_issue_reply
       parameters:
       - name: community
@@ -2710,10 +2709,10 @@ paths:
     post:
       tags:
       - lists
-      summary: Create the draft of a named list.
+      summary: Create the draft of a consultation.
       description: |-
-        A list is independent of any poll. A community can have at most 30 lists that are drafts or
-        running.
+        A consultation is independent of any poll. A community can have at most 30 consultations that
+        are drafts or running.
       operationId: lists_create_list
       parameters:
       - name: community
@@ -2770,7 +2769,7 @@ paths:
     get:
       tags:
       - lists
-      summary: Get a named list.
+      summary: Get a consultation.
       operationId: lists_show_list
       parameters:
       - name: community
@@ -2781,7 +2780,7 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
@@ -2809,7 +2808,7 @@ paths:
     put:
       tags:
       - lists
-      summary: Change the draft of a named list.
+      summary: Change the draft of a consultation.
       operationId: lists_update_list
       parameters:
       - name: community
@@ -2820,7 +2819,7 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
@@ -2872,7 +2871,7 @@ paths:
     delete:
       tags:
       - lists
-      summary: Delete the draft of a named list.
+      summary: Delete the draft of a consultation.
       operationId: lists_delete_list
       parameters:
       - name: community
@@ -2883,7 +2882,7 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
@@ -2906,8 +2905,9 @@ paths:
       - lists
       summary: Cancel a published list.
       description: |-
-        The list stays public with the reason, and gets no `totals`. A signed vote in which owners have
-        voted publishes its `head_count`, also on the board. It cannot be cancelled after `closes_at`.
+        The list stays public with the reason, and gets no `totals`. A recorded vote in which owners
+        have voted publishes its `head_count`, also on the board. It cannot be cancelled after
+        `closes_at`.
       operationId: lists_cancel_list
       parameters:
       - name: community
@@ -2918,7 +2918,7 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
@@ -2974,8 +2974,9 @@ paths:
       description: |-
         The responses are checked against the roll as it was at `closes_at`, and the totals and the
         table become final. A list can be closed before `closes_at` only if it is an opinion survey or
-        if every voter has responded; taking silent owners off the roll does not help. At
-        `entry_ends_at` a list closes by itself, and this request then returns it with its totals.
+        if every voter has responded. Removing non-responding owners from the roll does not satisfy this
+        condition. A list closes automatically at `entry_ends_at`, after which this request simply
+        returns it with its totals.
       operationId: lists_close_list
       parameters:
       - name: community
@@ -2986,7 +2987,7 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
@@ -3040,7 +3041,7 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
@@ -3134,8 +3135,9 @@ paths:
       - lists
       summary: Download the full `evidence.zip` of a list that has ended.
       description: |-
-        It also has the lines with names and answers, the voters and the table, so the verifiers count
-        it again. The download is recorded in the audit log.
+        In addition to the public data, the file contains the responses with names and answers, the
+        voters and the table, so that verifiers can recount the result. The download is recorded in the
+        audit log.
       operationId: lists_download_full_evidence
       parameters:
       - name: community
@@ -3146,13 +3148,13 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
       responses:
         "200":
-          description: A zip
+          description: A ZIP archive
           content:
             application/zip:
               schema:
@@ -3172,7 +3174,7 @@ paths:
     get:
       tags:
       - lists
-      summary: List the voters of a named list.
+      summary: List the voters of a consultation.
       description: |-
         The result is not paged, so that a phone can store it for visits without a network. Canvassers
         get only their own buildings.
@@ -3186,15 +3188,15 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
       - name: q
         in: query
         description: |-
-          Returns only the voters of this flat, or of this building, stair or room, in any spelling:
-          `3-1-0501`, `三栋一单元`, `501`.
+          Returns only the voters of this flat, or of this building, stairwell or room, in any
+          spelling: `3-1-0501`, `三栋一单元`, `501`.
         required: false
         schema:
           type: string
@@ -3236,13 +3238,13 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
       responses:
         "200":
-          description: The lines
+          description: The responses
           content:
             application/json:
               schema:
@@ -3276,7 +3278,7 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
@@ -3297,7 +3299,7 @@ paths:
         required: true
       responses:
         "200":
-          description: The line is stored
+          description: The response is stored
           content:
             application/json:
               schema:
@@ -3336,7 +3338,7 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
@@ -3361,10 +3363,10 @@ paths:
     post:
       tags:
       - lists
-      summary: Publish a named list.
+      summary: Publish a consultation.
       description: |-
-        After this, the content cannot be changed. A signed vote opens automatically after the notice
-        period in the estate's rules. Other lists open at once.
+        After this, the content cannot be changed. A recorded vote opens automatically after the notice
+        period in the community's rules. Other consultations open immediately.
       operationId: lists_publish_list
       parameters:
       - name: community
@@ -3375,7 +3377,7 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
@@ -3428,7 +3430,7 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
@@ -3452,10 +3454,10 @@ paths:
     post:
       tags:
       - lists
-      summary: Upload a scan of a signed sheet or of a proxy's mandate.
+      summary: Upload a scan of a signed form or a proxy authorisation.
       description: |-
-        Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Lines refer to the scan by its id. A list can
-        have up to 500 scans.
+        Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Responses refer to the scan by its id. A list
+        can have up to 500 scans.
       operationId: lists_upload_scan
       parameters:
       - name: community
@@ -3466,7 +3468,7 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
@@ -3564,7 +3566,7 @@ paths:
     get:
       tags:
       - lists
-      summary: Get the flats of a signed vote, with their weights for sharing the cost.
+      summary: Get the flats of a recorded vote, with their weights for sharing the cost.
       description: The access is recorded in the audit log.
       operationId: lists_show_list_shares
       parameters:
@@ -3576,7 +3578,7 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
@@ -3600,7 +3602,7 @@ paths:
     post:
       tags:
       - lists
-      summary: Split the cost of a signed vote by weights.
+      summary: Split the cost of a recorded vote by weights.
       description: |-
         This replaces any earlier shares. Each share is rounded down to a whole fen; the remaining fen
         go to the shares with the largest remainders.
@@ -3614,7 +3616,7 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
@@ -3727,7 +3729,7 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
@@ -3766,7 +3768,7 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
@@ -3805,7 +3807,7 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
@@ -3905,7 +3907,7 @@ paths:
                           - cancelled
                         time:
                           type: string
-                          description: The start time, in the estate's time zone.
+                          description: The start time, in the community's time zone.
                           example: "19:00"
                         title:
                           type: string
@@ -3932,8 +3934,8 @@ paths:
       - meetings
       summary: Draft a meeting of the committee.
       description: |-
-        The estate must have a committee whose term has not ended. Use a past date to record a meeting
-        that has already taken place.
+        The community must have a committee whose term has not ended. Use a past date to record a
+        meeting that has already taken place.
       operationId: meetings_create_meeting
       parameters:
       - name: community
@@ -4154,7 +4156,7 @@ paths:
     post:
       tags:
       - meetings
-      summary: Post the agenda of a meeting on the estate's board.
+      summary: Post the agenda of a meeting on the community's board.
       description: The meeting's date, time, place and agenda cannot be changed afterwards.
       operationId: meetings_post_meeting_agenda
       parameters:
@@ -4283,8 +4285,8 @@ paths:
       - meetings
       summary: Download the full `evidence.zip` of a meeting whose resolutions are posted.
       description: |-
-        It has their notice, the board's signed log, and the minutes and scans that the notice names.
-        The access is recorded in the audit log.
+        The file contains the notice of the resolutions, the board's signed log, and the minutes and
+        scans that the notice refers to. The access is recorded in the audit log.
       operationId: meetings_download_meeting_evidence
       parameters:
       - name: community
@@ -4301,7 +4303,7 @@ paths:
           type: string
       responses:
         "200":
-          description: A zip
+          description: A ZIP archive
           content:
             application/zip:
               schema:
@@ -4423,9 +4425,9 @@ paths:
     post:
       tags:
       - meetings
-      summary: Post the resolutions of a meeting on the estate's board.
+      summary: Post the resolutions of a meeting on the community's board.
       description: |-
-        If any resolution has passed, a scan of the signed minutes is required. The entry names the
+        If any resolution has passed, a scan of the signed minutes is required. The entry lists the
         digests of the minutes and the scans. The minutes cannot be changed afterwards.
       operationId: meetings_post_meeting_resolutions
       parameters:
@@ -4657,7 +4659,7 @@ paths:
           type: string
       - name: q
         in: query
-        description: "Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
+        description: "The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
         required: false
         schema:
           type: string
@@ -4670,26 +4672,26 @@ paths:
           type: string
       - name: order
         in: query
-        description: "The order: `oldest`, `newest`; by default `oldest`."
+        description: "The sort order: `oldest`, `newest`. The default is `oldest`."
         required: false
         schema:
           type: string
       - name: count
         in: query
-        description: Whether the answer has the number of all rows that fit.
+        description: Whether to include the total number of matching rows.
         required: false
         schema:
           type: boolean
       - name: cursor
         in: query
-        description: "`next` of the previous page, with the same filter and order; omitted for the first page."
+        description: The previous page's `next` value. Keep the same filter and order. Omit it for the first page.
         required: false
         schema:
           type: string
           maxLength: 4000
       - name: limit
         in: query
-        description: "Most items on the page: 1 to 200, by default 50."
+        description: The page size, from 1 to 200. Defaults to 50.
         required: false
         schema:
           type: integer
@@ -4698,7 +4700,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page, oldest first; or all rows that fit as `.xlsx`, if `Accept` asks for it
+          description: A page, oldest first; or all matching rows as `.xlsx`, if `Accept` asks for it
           content:
             application/json:
               schema:
@@ -4709,7 +4711,7 @@ paths:
                 properties:
                   count:
                     type: integer
-                    description: The number of all matching rows, if `count=true` was sent.
+                    description: The total number of matching rows, if `count=true` was sent.
                     minimum: 0
                   items:
                     type: array
@@ -4814,7 +4816,7 @@ paths:
       - messages
       summary: Send a test message to the caller's own phone.
       description: |-
-        Between 21:00 and 08:00, sending is delayed until the morning. An estate can send five in an
+        Between 21:00 and 08:00, sending is delayed until the morning. A community can send five in an
         hour. Only the chair and operators may do this.
       operationId: messages_try_out
       parameters:
@@ -4887,7 +4889,7 @@ paths:
     put:
       tags:
       - offices
-      summary: Put a community into a street office.
+      summary: Assign a community to a subdistrict office.
       description: The staff of its earlier office lose their access immediately. Only operators may do this.
       operationId: offices_assign_office
       parameters:
@@ -4927,7 +4929,7 @@ paths:
     delete:
       tags:
       - offices
-      summary: Take a community out of its street office.
+      summary: Remove a community from its subdistrict office.
       description: Only operators may do this.
       operationId: offices_leave_office
       parameters:
@@ -4955,7 +4957,7 @@ paths:
       tags:
       - petitions
       summary: List petitions.
-      description: Supervisors get all petitions. The chair and the members get only those that were handed in.
+      description: Supervisors get all petitions. The chair and the members get only those that were submitted.
       operationId: petitions_list_petitions
       parameters:
       - name: community
@@ -5024,7 +5026,7 @@ paths:
     get:
       tags:
       - petitions
-      summary: Download the `evidence.zip` of a petition that was handed in, as a supervisor.
+      summary: Download the `evidence.zip` of a petition that was submitted, as a supervisor.
       description: It has the signers' names, so the initiator can see who has downloaded it.
       operationId: petitions_download_petition_evidence
       parameters:
@@ -5042,7 +5044,7 @@ paths:
           type: string
       responses:
         "200":
-          description: A zip
+          description: A ZIP archive
           content:
             application/zip:
               schema:
@@ -5152,7 +5154,7 @@ paths:
                         never_began:
                           type: boolean
                           description: |-
-                            Whether the time for voting has passed without its opening. The state stays `announced`
+                            Whether the voting period passed without voting being opened. The state stays `announced`
                             until the poll is cancelled.
                         state:
                           type: string
@@ -5172,7 +5174,7 @@ paths:
                           - cancelled
                         title:
                           type: string
-                          description: The title, followed by the extent if the poll has one.
+                          description: The title, followed by the poll's scope if it covers only part of the community.
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -5194,8 +5196,10 @@ paths:
     post:
       tags:
       - polls
-      summary: Create a poll under the community's rule set, with the rules that the estate has saved.
-      description: Only the chair and members may do this.
+      summary: Create a poll.
+      description: |-
+        The poll uses the community's rule set and saved overrides. Only the chair and members may do
+        this.
       operationId: polls_begin
       parameters:
       - name: community
@@ -5279,7 +5283,7 @@ paths:
         "403":
           description: |-
             - Your account may not do this, usually because of its role (`forbidden`).
-            - [`own_recall`](/problems/own_recall): Your own recall is being voted on, so you have no part in this. Leave it to the other members or the supervisor, who can attach your defence
+            - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
           headers:
             Yepiao-Request:
               schema:
@@ -5393,7 +5397,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The last ETag you received
         required: true
         schema:
           type: string
@@ -5460,7 +5464,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The last ETag you received
         required: true
         schema:
           type: string
@@ -5565,7 +5569,7 @@ paths:
                   lacks_photos: false
                   last_day: "2026-06-08"
                   name:
-                    en: the publication of the roll
+                    en: the roll display period
                     zh: 名册公示期
                   period: roll
                   waits_for_notice: false
@@ -5574,7 +5578,7 @@ paths:
                   lacks_photos: false
                   last_day: "2026-06-18"
                   name:
-                    en: the publication of the candidates
+                    en: the candidate display period
                     zh: 候选人公示期
                   period: candidates
                   waits_for_notice: false
@@ -5583,7 +5587,7 @@ paths:
                   lacks_photos: true
                   last_day: "2026-07-06"
                   name:
-                    en: the notice of the meeting
+                    en: the meeting notice period
                     zh: 会议公告期
                   period: notice
                   waits_for_notice: false
@@ -5592,7 +5596,7 @@ paths:
                   lacks_photos: false
                   last_day: "2026-07-16"
                   name:
-                    en: the voting
+                    en: the voting period
                     zh: 投票期
                   period: vote_window
                   waits_for_notice: false
@@ -5621,7 +5625,7 @@ paths:
         "403":
           description: |-
             - Your account may not do this, usually because of its role (`forbidden`).
-            - [`own_recall`](/problems/own_recall): Your own recall is being voted on, so you have no part in this. Leave it to the other members or the supervisor, who can attach your defence
+            - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
           headers:
             Yepiao-Request:
               schema:
@@ -5635,26 +5639,26 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`too_late`](/problems/too_late), for example: It is too late.
-            - [`objections_unanswered`](/problems/objections_unanswered), for example: 3 objections have no answer; answer them first.
-            - [`newer_roll`](/problems/newer_roll): Another roll was taken after the published one
-            - [`not_nominated`](/problems/not_nominated), for example: The committee's candidates were not published; open nominations and publish them first.
+            - [`too_late`](/problems/too_late), for example: It is too late for this step.
+            - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3).
+            - [`newer_roll`](/problems/newer_roll): A new roll has been imported since this one was published
+            - [`not_nominated`](/problems/not_nominated), for example: To elect a committee, first open nominations and publish the candidates.
             - [`candidates_changed`](/problems/candidates_changed): The candidates have changed since they were published: finish the reviews and publish them again
-            - [`nothing_asked`](/problems/nothing_asked): There are no items yet; write first what is to be decided
-            - [`not_small`](/problems/not_small): The roll has more households than the rules allow for so few seats; ask for more seats
-            - [`too_few_offers`](/problems/too_few_offers): A choice needs at least two offers: add them to the question, or ask for yes or no if there is only one
-            - [`package_unsound`](/problems/package_unsound): Something among items or candidates cannot be printed on a ballot; check the texts, then announce again
+            - [`nothing_asked`](/problems/nothing_asked): There is nothing to vote on yet. Add a question first
+            - [`not_small`](/problems/not_small): The rules require a larger committee for this many households. Add more seats
+            - [`too_few_offers`](/problems/too_few_offers): This question needs at least two options. Add another, or make it a yes-or-no question
+            - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again
             - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first
-            - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-            - [`term_ended`](/problems/term_ended): The committee's term has ended, so it can neither convene nor decide. The renewal group, the residents' committee or the street office convenes the next election; other matters need a caretaker, whom the supervisor invites. An election that was held elsewhere is entered by the supervisor or the caretaker; if there is no supervisor, ask the operator to invite one
-            - [`notice_not_posted`](/problems/notice_not_posted), for example: The notice of the meeting is not recorded as posted.
-            - [`period_runs`](/problems/period_runs), for example: Not before the publication of the roll has lasted to the end of 2026-04-15, unless a reason is given that becomes public.
-            - [`calendar`](/problems/calendar), for example: The rules lack the holidays of 2031, so the period cannot be computed. The State Council announces them in November 2030; then the operator enters them under “System”. A poll whose roll is published keeps its rules; the chair goes on with a reason that becomes public.
-            - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): This version of the roll counts parking otherwise than the poll's rules; take it again by the rules
-            - [`overlaps_undecided`](/problems/overlaps_undecided): Some voters share right holders, and nobody recorded yet why they are two; do that in the roll first
-            - [`extent_empty`](/problems/extent_empty): The roll no longer has a building or stair of the extent; choose the extent again under the questions
-            - [`poll_too_large`](/problems/poll_too_large): Too many voters for the record: a poll has at most 50,000, and fewer with very many items. Take fewer items, or hold several polls
-            - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have gaps in brackets; fill them in under “Change the questions”
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+            - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
+            - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted.
+            - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early.
+            - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue.
+            - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules
+            - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first
+            - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote
+            - [`poll_too_large`](/problems/poll_too_large): There are too many voters. The limit is 50,000, or lower if there are many questions. Remove some questions, or split this into several votes
+            - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have blanks in brackets. Fill them in under “Change the questions”
           headers:
             Yepiao-Request:
               schema:
@@ -5673,8 +5677,8 @@ paths:
         "422":
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-            - [`ends_before_beginning`](/problems/ends_before_beginning), for example: The voting must end after it begins.
-            - [`vote_window`](/problems/vote_window), for example: The voting lasts 5 to 60 days, unless a reason is given that becomes public.
+            - [`ends_before_beginning`](/problems/ends_before_beginning), for example: Voting must end after it begins.
+            - [`vote_window`](/problems/vote_window), for example: Voting must last 5 to 60 days, unless you publish a reason.
             - [`reason_missing`](/problems/reason_missing), for example: A reason is needed.
             - [`reason_text`](/problems/reason_text), for example: The reason is empty.
           headers:
@@ -5729,7 +5733,7 @@ paths:
         required: true
       responses:
         "204":
-          description: The voter's page can go on
+          description: Confirmed, so the voter can continue
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -5753,7 +5757,9 @@ paths:
       tags:
       - voting
       summary: Get a voter's flat and full name before confirming their identity.
-      description: Only somebody who could confirm this voter may do this. The access is recorded in the audit log.
+      description: |-
+        The caller must be allowed to confirm this voter's identity. The access is recorded in the audit
+        log.
       operationId: voting_look_up_voter
       parameters:
       - name: community
@@ -5812,15 +5818,15 @@ paths:
     post:
       tags:
       - polls
-      summary: Restart a cancelled poll, or ask again what a poll left undecided.
+      summary: Restart a cancelled poll, or hold a new vote on undecided questions.
       description: |-
         Creates a draft with the same texts, questions, rules and contact, and all nominations that were
         neither rejected nor withdrawn. The community's roll is published again, and all periods
         restart. Only the chair may do this.
 
-        After a published result, the draft has only the undecided questions, always a title of its own,
-        and the arrangements that any next vote takes over. The road's `can_repeat` says whether there
-        are such questions, and no later poll asks them.
+        If the result has been published, the draft contains only the undecided questions. It always
+        gets a new title, and inherits the same settings as a poll created with `…/next`. The timeline's
+        `can_repeat` field tells you whether there are undecided questions that no later poll covers.
       operationId: polls_begin_again
       parameters:
       - name: community
@@ -5838,8 +5844,8 @@ paths:
       - name: new_title
         in: query
         description: |-
-          Whether to add a number to a title that owners have seen, so that the notice of the
-          cancellation cannot be taken for the new poll's.
+          Whether to append a number to the title if owners have already seen it, so that they do not
+          think the cancellation notice applies to the new poll.
         required: false
         schema:
           type: boolean
@@ -5902,7 +5908,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The last ETag you received
         required: true
         schema:
           type: string
@@ -6198,8 +6204,8 @@ paths:
       - voting
       summary: Confirm an owner's identity in advance.
       description: |-
-        Compare the owner's document with the roll first. For 180 days, their browser can then sign in,
-        and vote with their slip. This replaces the owner's previous check.
+        Compare the owner's identity document with the roll first. For the next 180 days, the owner can
+        use the same browser to sign in and to vote with their slip. This replaces their previous check.
       operationId: voting_confirm_check
       parameters:
       - name: community
@@ -6319,8 +6325,8 @@ paths:
       - voting
       summary: See which owner is asking to be checked.
       description: |-
-        Only a teller or canvasser who could confirm this owner may do this. The access is recorded in
-        the audit log.
+        The caller must be a teller or canvasser who is allowed to confirm this owner's identity. The
+        access is recorded in the audit log.
       operationId: voting_look_up_check
       parameters:
       - name: community
@@ -6399,7 +6405,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The last ETag you received
         required: true
         schema:
           type: string
@@ -6465,8 +6471,8 @@ paths:
       - name: folder
         in: path
         description: |-
-          The folder's name: `boxes`, `offline`, `answer`, a mandate's `folder`, or the `key` of a
-          checklist item.
+          The folder's name: `boxes`, `offline`, `answer`, an authorisation's `folder`, or the `key`
+          of a checklist item.
         required: true
         schema:
           type: string
@@ -6512,8 +6518,8 @@ paths:
       - name: folder
         in: path
         description: |-
-          The folder's name: `boxes`, `offline`, `answer`, a mandate's `folder`, or the `key` of a
-          checklist item.
+          The folder's name: `boxes`, `offline`, `answer`, an authorisation's `folder`, or the `key`
+          of a checklist item.
         required: true
         schema:
           type: string
@@ -6536,7 +6542,7 @@ paths:
         required: true
       responses:
         "201":
-          description: Kept
+          description: Stored
           content:
             application/json:
               schema:
@@ -6679,7 +6685,7 @@ paths:
           type: string
       responses:
         "200":
-          description: All doors
+          description: All households
           content:
             application/json:
               schema:
@@ -6698,7 +6704,7 @@ paths:
     get:
       tags:
       - slips
-      summary: Get printable lists of households by stair (上门名单).
+      summary: Get printable lists of households by stairwell (上门名单).
       description: Canvassers get only their assigned buildings.
       operationId: slips_print_lists
       parameters:
@@ -6722,7 +6728,7 @@ paths:
           type: string
       - name: stair
         in: query
-        description: Filters by stair.
+        description: Filters by stairwell.
         required: false
         schema:
           type: string
@@ -6887,7 +6893,7 @@ paths:
           type: string
       - name: stair
         in: query
-        description: Filters by stair.
+        description: Filters by stairwell.
         required: false
         schema:
           type: string
@@ -6916,9 +6922,9 @@ paths:
     post:
       tags:
       - opening
-      summary: Extend the voting (延期).
+      summary: Extend voting (延期).
       description: |-
-        The chair may do this once, before the voting ends, up to the limit set in the opening. It is
+        The chair may do this once, before voting ends, up to the limit set in the opening. It is
         recorded in the public log.
       operationId: opening_extend
       parameters:
@@ -6936,7 +6942,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The poll's ETag read last
+        description: The poll's latest ETag
         required: true
         schema:
           type: string
@@ -7006,7 +7012,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The last ETag you received
         required: true
         schema:
           type: string
@@ -7109,7 +7115,7 @@ paths:
           type: string
       responses:
         "200":
-          description: A zip
+          description: A ZIP archive
           content:
             application/zip:
               schema:
@@ -7254,7 +7260,7 @@ paths:
         required: true
       responses:
         "204":
-          description: Kept
+          description: Stored
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -7297,7 +7303,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The last ETag you received
         required: true
         schema:
           type: string
@@ -7374,7 +7380,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The last ETag you received
         required: true
         schema:
           type: string
@@ -7430,7 +7436,7 @@ paths:
     get:
       tags:
       - papers
-      summary: "List mandates: proxies, guardians and help at home."
+      summary: List the authorisations for proxies, guardians and assisted voting.
       description: Canvassers see only their own buildings. Auditors have no access.
       operationId: papers_list_mandates
       parameters:
@@ -7448,7 +7454,7 @@ paths:
           type: string
       - name: q
         in: query
-        description: "Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
+        description: "The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
         required: false
         schema:
           type: string
@@ -7461,26 +7467,26 @@ paths:
           type: string
       - name: order
         in: query
-        description: "The order: `oldest`, `voter`; by default `oldest`."
+        description: "The sort order: `oldest`, `voter`. The default is `oldest`."
         required: false
         schema:
           type: string
       - name: count
         in: query
-        description: Whether the answer has the number of all rows that fit.
+        description: Whether to include the total number of matching rows.
         required: false
         schema:
           type: boolean
       - name: cursor
         in: query
-        description: "`next` of the previous page, with the same filter and order; omitted for the first page."
+        description: The previous page's `next` value. Keep the same filter and order. Omit it for the first page.
         required: false
         schema:
           type: string
           maxLength: 4000
       - name: limit
         in: query
-        description: "Most items on the page: 1 to 200, by default 50."
+        description: The page size, from 1 to 200. Defaults to 50.
         required: false
         schema:
           type: integer
@@ -7489,7 +7495,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page, oldest first; or all rows that fit as `.xlsx`, if `Accept` asks for it
+          description: A page, oldest first; or all matching rows as `.xlsx`, if `Accept` asks for it
           content:
             application/json:
               schema:
@@ -7500,13 +7506,15 @@ paths:
                 properties:
                   count:
                     type: integer
-                    description: The number of all matching rows, if `count=true` was sent.
+                    description: The total number of matching rows, if `count=true` was sent.
                     minimum: 0
                   items:
                     type: array
                     items:
                       type: object
-                      description: A mandate. Names are masked; the full names are in the scanned documents.
+                      description: |-
+                        An authorisation to vote for or assist an owner. Names are masked here, and appear in full in
+                        the scanned documents.
                       required:
                       - id
                       - kind
@@ -7522,7 +7530,7 @@ paths:
                       properties:
                         address:
                           $ref: "#/components/schemas/Address"
-                          description: The parts of `room`.
+                          description: The same flat as `room`, as a structured address.
                         area:
                           type: integer
                           format: int64
@@ -7532,7 +7540,7 @@ paths:
                           $ref: "#/components/schemas/ProxyAuthority"
                         folder:
                           type: string
-                          description: The folder that holds the mandate's scans, at `…/documents/{folder}`.
+                          description: The folder that holds the authorisation's scans, at `…/documents/{folder}`.
                         id:
                           type: string
                         kind:
@@ -7590,11 +7598,11 @@ paths:
     post:
       tags:
       - papers
-      summary: Record a proxy, a guardian or help at home.
+      summary: Record a proxy, a guardian or assisted voting at home.
       description: |-
-        The poll's tellers and canvassers may do this until the voting ends. The rule set limits proxies
-        and can forbid some people to act as a proxy. An envelope returned under the mandate is accepted
-        once a scan of the mandate is uploaded.
+        The poll's tellers and canvassers may do this until voting ends. The rule set limits proxies and
+        can forbid some people to act as a proxy. An envelope returned under the authorisation is
+        accepted once a scan of the authorisation is uploaded.
       operationId: papers_record_mandate
       parameters:
       - name: community
@@ -7653,10 +7661,10 @@ paths:
     delete:
       tags:
       - papers
-      summary: Withdraw a mandate.
+      summary: Withdraw the authorisation for a proxy, a guardian or assisted voting.
       description: |-
-        The poll's tellers and canvassers may do this until the mandate has been used to vote. The
-        mandate stays in the list.
+        The poll's tellers and canvassers may do this until the authorisation has been used to vote. The
+        authorisation stays in the list.
       operationId: papers_withdraw_mandate
       parameters:
       - name: community
@@ -7673,7 +7681,7 @@ paths:
           type: string
       - name: mandate
         in: path
-        description: The mandate's id.
+        description: The authorisation's id.
         required: true
         schema:
           type: string
@@ -7694,7 +7702,7 @@ paths:
     get:
       tags:
       - polls
-      summary: Get what a vote that begins from this poll would take over.
+      summary: Get the settings that a new poll would inherit from this one.
       description: Only the chair and members may do this.
       operationId: polls_show_handover
       parameters:
@@ -7712,7 +7720,7 @@ paths:
           type: string
       responses:
         "200":
-          description: The arrangements
+          description: The inherited settings
           content:
             application/json:
               schema:
@@ -7730,7 +7738,7 @@ paths:
     post:
       tags:
       - polls
-      summary: Create a poll with the arrangements of this one.
+      summary: Create a poll with the same settings as this one.
       description: |-
         The earlier poll may be in any state and does not change. Only the chair and members may do
         this.
@@ -7825,7 +7833,7 @@ paths:
           type: boolean
       - name: q
         in: query
-        description: "Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
+        description: "The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
         required: false
         schema:
           type: string
@@ -7838,26 +7846,26 @@ paths:
           type: string
       - name: order
         in: query
-        description: "The order: `oldest`, `newest`; by default `oldest`."
+        description: "The sort order: `oldest`, `newest`. The default is `oldest`."
         required: false
         schema:
           type: string
       - name: count
         in: query
-        description: Whether the answer has the number of all rows that fit.
+        description: Whether to include the total number of matching rows.
         required: false
         schema:
           type: boolean
       - name: cursor
         in: query
-        description: "`next` of the previous page, with the same filter and order; omitted for the first page."
+        description: The previous page's `next` value. Keep the same filter and order. Omit it for the first page.
         required: false
         schema:
           type: string
           maxLength: 4000
       - name: limit
         in: query
-        description: "Most items on the page: 1 to 200, by default 50."
+        description: The page size, from 1 to 200. Defaults to 50.
         required: false
         schema:
           type: integer
@@ -7866,7 +7874,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page, oldest first; or all rows that fit as `.xlsx`, if `Accept` asks for it
+          description: A page, oldest first; or all matching rows as `.xlsx`, if `Accept` asks for it
           content:
             application/json:
               schema:
@@ -7877,7 +7885,7 @@ paths:
                 properties:
                   count:
                     type: integer
-                    description: The number of all matching rows, if `count=true` was sent.
+                    description: The total number of matching rows, if `count=true` was sent.
                     minimum: 0
                   items:
                     type: array
@@ -8032,7 +8040,7 @@ paths:
           type: string
       - name: q
         in: query
-        description: "Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
+        description: "The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
         required: false
         schema:
           type: string
@@ -8045,26 +8053,26 @@ paths:
           type: string
       - name: order
         in: query
-        description: "The order: `oldest`, `priority`; by default `oldest`."
+        description: "The sort order: `oldest`, `priority`. The default is `oldest`."
         required: false
         schema:
           type: string
       - name: count
         in: query
-        description: Whether the answer has the number of all rows that fit.
+        description: Whether to include the total number of matching rows.
         required: false
         schema:
           type: boolean
       - name: cursor
         in: query
-        description: "`next` of the previous page, with the same filter and order; omitted for the first page."
+        description: The previous page's `next` value. Keep the same filter and order. Omit it for the first page.
         required: false
         schema:
           type: string
           maxLength: 4000
       - name: limit
         in: query
-        description: "Most items on the page: 1 to 200, by default 50."
+        description: The page size, from 1 to 200. Defaults to 50.
         required: false
         schema:
           type: integer
@@ -8073,7 +8081,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page, oldest first; or all rows that fit as `.xlsx`, if `Accept` asks for it
+          description: A page, oldest first; or all matching rows as `.xlsx`, if `Accept` asks for it
           content:
             application/json:
               schema:
@@ -8084,13 +8092,13 @@ paths:
                 properties:
                   count:
                     type: integer
-                    description: The number of all matching rows, if `count=true` was sent.
+                    description: The total number of matching rows, if `count=true` was sent.
                     minimum: 0
                   items:
                     type: array
                     items:
                       type: object
-                      description: A form whose sender no reviewer has seen yet.
+                      description: An online form whose sender has not yet shown ID to a reviewer.
                       required:
                       - nomination
                       - address
@@ -8104,9 +8112,13 @@ paths:
                         state:
                           type: string
                           description: |-
-                            `ready`: the name and flat are on the roll. `bulk`: they are too, but the sender's IP
-                            address has sent many forms. `unmatched`: they are not. `duplicate`: this owner already has
-                            a nomination. `dismissed`: a reviewer has set the form aside.
+                            The result of comparing the form with the roll.
+
+                            - `ready`: the name and flat are on the roll.
+                            - `bulk`: they are on the roll, but many forms came from the same IP address.
+                            - `unmatched`: they are not on the roll.
+                            - `duplicate`: this owner already has a nomination.
+                            - `dismissed`: a reviewer has dismissed the form.
                           enum:
                           - ready
                           - bulk
@@ -8143,8 +8155,8 @@ paths:
       - nominations
       summary: Dismiss an unchecked form.
       description: |-
-        The sender sees the reason, and the published list counts the form. Any reviewer can still
-        review it.
+        The sender can see the reason, and the published candidate list shows how many forms were
+        dismissed. Any reviewer can still review the form later.
       operationId: nominations_dismiss_form
       parameters:
       - name: community
@@ -8167,7 +8179,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The version read last, in quotation marks
+        description: The last version you read, in quotation marks
         required: true
         schema:
           type: string
@@ -8247,7 +8259,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The version read last, in quotation marks
+        description: The last version you read, in quotation marks
         required: true
         schema:
           type: string
@@ -8395,7 +8407,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: "- [`nomination_withdrawn`](/problems/nomination_withdrawn): This nomination was withdrawn; to stand all the same, nominate again"
+          description: "- [`nomination_withdrawn`](/problems/nomination_withdrawn): This nomination was withdrawn. If you still want to stand, submit a new one"
           headers:
             Yepiao-Request:
               schema:
@@ -8442,7 +8454,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The version read last, in quotation marks
+        description: The last version you read, in quotation marks
         required: true
         schema:
           type: string
@@ -8522,7 +8534,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The version read last, in quotation marks
+        description: The last version you read, in quotation marks
         required: true
         schema:
           type: string
@@ -8661,7 +8673,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The version read last, in quotation marks
+        description: The last version you read, in quotation marks
         required: true
         schema:
           type: string
@@ -8743,7 +8755,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The version read last, in quotation marks
+        description: The last version you read, in quotation marks
         required: true
         schema:
           type: string
@@ -8816,7 +8828,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The version read last, in quotation marks
+        description: The last version you read, in quotation marks
         required: true
         schema:
           type: string
@@ -8865,19 +8877,19 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`nomination_closed`](/problems/nomination_closed): Nominations are neither made nor changed now; the call for candidates says when they are
-            - [`nomination_withdrawn`](/problems/nomination_withdrawn): This nomination was withdrawn; to stand all the same, nominate again
-            - [`no_consent`](/problems/no_consent): The nominee has not agreed yet; they have to agree first, or to sign the paper form
-            - [`not_identified`](/problems/not_identified): Nobody has checked who it is: by a code, or two people of the staff with a document
-            - [`not_in_group`](/problems/not_in_group): Only chair and members review; ask one of them
-            - [`nominated_already`](/problems/nominated_already): This person is nominated already; to correct the name or the form, withdraw that nomination first, then nominate again
-            - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who stands must give up that role first.
-            - [`reviewed_twice`](/problems/reviewed_twice): You have reviewed this nomination; another member has to, too
-            - [`reviewer_partial`](/problems/reviewer_partial): Whoever stands, or recommended the nominee, does not review; ask another member
-            - [`review_decided`](/problems/review_decided): The review is decided; nothing needs to be done
-            - [`reasons`](/problems/reasons): A rejection needs reasons, each once
-            - [`note`](/problems/note): This reason needs a note that says what was found
-            - [`sitting_member`](/problems/sitting_member): This is a sitting member, who cannot stand in a by-election: the seat would stay empty. Reject the nomination and say why. For a namesake, first enter that member's flat under “Committee”
+            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates
+            - [`nomination_withdrawn`](/problems/nomination_withdrawn): This nomination was withdrawn. If you still want to stand, submit a new one
+            - [`no_consent`](/problems/no_consent): The nominee must first accept the nomination or sign the paper form
+            - [`not_identified`](/problems/not_identified): The nominee's identity has not been checked. They need to enter an SMS code or show their ID to two staff members
+            - [`not_in_group`](/problems/not_in_group): Only the chair and members can review nominations
+            - [`nominated_already`](/problems/nominated_already): This person has already been nominated. To correct the details, withdraw that nomination and submit a new one
+            - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first.
+            - [`reviewed_twice`](/problems/reviewed_twice): You have already reviewed this nomination. A second member must review it too
+            - [`reviewer_partial`](/problems/reviewer_partial): You cannot review this nomination if you are a candidate or recommended the nominee. Ask another member
+            - [`review_decided`](/problems/review_decided): This review is already complete
+            - [`reasons`](/problems/reasons): Give at least one reason for the rejection, with no duplicates
+            - [`note`](/problems/note): Add a note explaining what you found
+            - [`sitting_member`](/problems/sitting_member): A sitting member cannot stand in a by-election. Reject the nomination and give the reason. If this is a different person with the same name, first enter the sitting member's flat under “Committee”
             - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first
           headers:
             Yepiao-Request:
@@ -8919,8 +8931,8 @@ paths:
       - nominations
       summary: Record a withdrawal that was submitted on paper.
       description: |-
-        This is not possible if the nominee was identified by a code. If they sent the form online
-        without one, the withdrawal takes effect when a second staff member records it.
+        This is not possible if the nominee was verified by an SMS code. If they submitted the form
+        online without a code, the withdrawal takes effect when a second staff member records it.
       operationId: nominations_record_withdrawal
       parameters:
       - name: community
@@ -8943,7 +8955,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The version read last, in quotation marks
+        description: The last version you read, in quotation marks
         required: true
         schema:
           type: string
@@ -9043,7 +9055,7 @@ paths:
                       properties:
                         delivery:
                           type: boolean
-                          description: Whether posting it counts as delivering ballots to the flats that it lists (公告送达).
+                          description: Whether posting this notice counts as delivering ballots to the flats that it lists (公告送达).
                         digest:
                           type: string
                           description: SHA-256 of the frozen notice, hexadecimal; missing for a draft.
@@ -9192,7 +9204,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`not_counted`](/problems/not_counted): There is no result yet; come again after the count
+            - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count
           headers:
             Yepiao-Request:
               schema:
@@ -9204,8 +9216,8 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "409":
           description: |-
-            - [`notice_too_early`](/problems/notice_too_early): The poll has not come to what this notice would say; take the poll's next step first
-            - [`not_published`](/problems/not_published): It is not published yet; objections are possible afterwards
+            - [`notice_too_early`](/problems/notice_too_early): It is too early to write this notice. Complete the next step under “Progress” first
+            - [`not_published`](/problems/not_published): You can only object once this has been published
           headers:
             Yepiao-Request:
               schema:
@@ -9222,7 +9234,7 @@ paths:
         "422":
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-            - [`no_such_notice`](/problems/no_such_notice): The notice to be corrected is none of this poll, or not frozen; one that is not frozen can be changed itself
+            - [`no_such_notice`](/problems/no_such_notice): You can only issue a correction for a final notice in this poll. If it is still a draft, edit it directly
           headers:
             Yepiao-Request:
               schema:
@@ -9242,7 +9254,7 @@ paths:
       - notices
       summary: Get a notice.
       description: |-
-        For a draft, the reply lists what is still missing. For a frozen notice, it lists where the
+        For a draft, the response lists what is still missing. For a frozen notice, it lists where the
         notice was posted.
       operationId: notices_show
       parameters:
@@ -9312,7 +9324,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The last ETag you received
         required: true
         schema:
           type: string
@@ -9405,7 +9417,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: "- [`notice_frozen`](/problems/notice_frozen): The notice is frozen; mend a mistake by a correction"
+          description: "- [`notice_frozen`](/problems/notice_frozen): This notice is final and cannot be edited. To fix a mistake, issue a correction"
           headers:
             Yepiao-Request:
               schema:
@@ -9456,7 +9468,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The last ETag you received
         required: true
         schema:
           type: string
@@ -9507,7 +9519,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The last ETag you received
         required: true
         schema:
           type: string
@@ -9583,9 +9595,9 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`notice_frozen`](/problems/notice_frozen): The notice is frozen; mend a mistake by a correction
-            - [`notice_twice`](/problems/notice_twice): The very same notice is frozen already; there is no need for another
-            - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have gaps in brackets; fill them in under “Change the questions”
+            - [`notice_frozen`](/problems/notice_frozen): This notice is final and cannot be edited. To fix a mistake, issue a correction
+            - [`notice_twice`](/problems/notice_twice): An identical notice has already been finalised
+            - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have blanks in brackets. Fill them in under “Change the questions”
           headers:
             Yepiao-Request:
               schema:
@@ -9801,7 +9813,7 @@ paths:
         "403":
           description: |-
             - Your account may not do this, usually because of its role (`forbidden`).
-            - [`not_serving`](/problems/not_serving): You were not named for this poll; ask the chair to name you under “Staff and settings → Tellers and canvassers”, then reload this page
+            - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page
           headers:
             Yepiao-Request:
               schema:
@@ -9815,8 +9827,8 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`notice_not_frozen`](/problems/notice_not_frozen): Only a frozen notice can hang; freeze it first
-            - [`files_full`](/problems/files_full): There are enough files; remove one first
+            - [`notice_not_frozen`](/problems/notice_not_frozen): Finalise the notice before you post it
+            - [`files_full`](/problems/files_full): You cannot add any more files. Remove one first
           headers:
             Yepiao-Request:
               schema:
@@ -9831,7 +9843,7 @@ paths:
         "415":
           description: |-
             - The body is not of a type that this operation accepts. If it should be JSON, the code is `not_json`.
-            - [`file_kind`](/problems/file_kind): Only photos (JPEG, PNG, WebP) are taken; papers may be PDF
+            - [`file_kind`](/problems/file_kind): Upload a JPEG, PNG or WebP photo. Supporting documents can also be PDFs
           headers:
             Yepiao-Request:
               schema:
@@ -9844,8 +9856,8 @@ paths:
         "422":
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-            - [`file_unreadable`](/problems/file_unreadable): This picture cannot be read; take it again
-            - [`picture_too_large`](/problems/picture_too_large): This picture is too large: at most 40 million pixels; make it smaller
+            - [`file_unreadable`](/problems/file_unreadable): This picture cannot be read. Take it again
+            - [`picture_too_large`](/problems/picture_too_large): This picture is too large. Reduce it to 40 million pixels or fewer
           headers:
             Yepiao-Request:
               schema:
@@ -9859,8 +9871,8 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         "507":
           description: |-
-            - [`storage_quota`](/problems/storage_quota): This estate has used up its quota of files, and this one was not saved. Ask the operator to raise it under System, then send it again; owners can also take papers to the staff
-            - [`disk_full`](/problems/disk_full): The server's disk is nearly full, and what is left is kept for voting, so this file or signature was not saved. Tell the operator to make room, then send it again
+            - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member
+            - [`disk_full`](/problems/disk_full): This file or signature was not saved because the server's remaining disk space is reserved for voting. Ask the operator to free up space, then try again
           headers:
             Yepiao-Request:
               schema:
@@ -9926,7 +9938,7 @@ paths:
     get:
       tags:
       - notices
-      summary: Get a notice as A4 pages to print, with its annexes.
+      summary: Get a notice as A4 pages to print, with its attachments.
       description: |-
         A draft is marked as a draft. Unlike the public page, this includes the published roll even
         after its publication period has ended. Canvassers have no access.
@@ -9952,7 +9964,7 @@ paths:
           type: string
       - name: annexes
         in: query
-        description: "`false` prints the notice without its annexes."
+        description: "`false` prints the notice without its attachments."
         required: false
         schema:
           type: boolean
@@ -10014,7 +10026,7 @@ paths:
         required: true
       responses:
         "200":
-          description: Those that had no answer before
+          description: The newly answered objections
           content:
             application/json:
               schema:
@@ -10060,14 +10072,14 @@ paths:
       - name: answered
         in: query
         description: |-
-          `true` lists only answered and withdrawn objections, `false` only those that wait for an
-          answer.
+          Set to `true` to list only answered and withdrawn objections, or `false` to list only those
+          awaiting an answer.
         required: false
         schema:
           type: boolean
       - name: q
         in: query
-        description: "Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
+        description: "The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
         required: false
         schema:
           type: string
@@ -10080,26 +10092,26 @@ paths:
           type: string
       - name: order
         in: query
-        description: "The order: `oldest`, `newest`; by default `oldest`."
+        description: "The sort order: `oldest`, `newest`. The default is `oldest`."
         required: false
         schema:
           type: string
       - name: count
         in: query
-        description: Whether the answer has the number of all rows that fit.
+        description: Whether to include the total number of matching rows.
         required: false
         schema:
           type: boolean
       - name: cursor
         in: query
-        description: "`next` of the previous page, with the same filter and order; omitted for the first page."
+        description: The previous page's `next` value. Keep the same filter and order. Omit it for the first page.
         required: false
         schema:
           type: string
           maxLength: 4000
       - name: limit
         in: query
-        description: "Most items on the page: 1 to 200, by default 50."
+        description: The page size, from 1 to 200. Defaults to 50.
         required: false
         schema:
           type: integer
@@ -10108,7 +10120,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page, oldest first; or all rows that fit as `.xlsx`, if `Accept` asks for it
+          description: A page, oldest first; or all matching rows as `.xlsx`, if `Accept` asks for it
           content:
             application/json:
               schema:
@@ -10119,7 +10131,7 @@ paths:
                 properties:
                   count:
                     type: integer
-                    description: The number of all matching rows, if `count=true` was sent.
+                    description: The total number of matching rows, if `count=true` was sent.
                     minimum: 0
                   items:
                     type: array
@@ -10134,7 +10146,7 @@ paths:
                         properties:
                           added_to:
                             type: boolean
-                            description: Whether it waits for its answer and the objector has added to the text.
+                            description: Whether the objection is unanswered and the objector has added to its text.
                           late:
                             type: boolean
                             description: |-
@@ -10246,11 +10258,11 @@ paths:
     post:
       tags:
       - objections
-      summary: Get when and how the ballots came that an objection denies.
+      summary: Find out when and how the disputed ballots were cast.
       description: |-
-        They are those of the objection's `flat`, or else of its `room`. Only supervisors may do this,
-        and the access is recorded in the audit log. For an objection that is not about a ballot, the
-        response is `404`.
+        Returns the ballots for the objection's `flat`, or for its `room` if no flat was given. Only
+        supervisors may do this, and the access is recorded in the audit log. Returns `404` if the
+        objection is not about a ballot.
       operationId: objections_look_at_ballots
       parameters:
       - name: community
@@ -10365,13 +10377,13 @@ paths:
     post:
       tags:
       - polls
-      summary: Open the voting manually (投票开始).
+      summary: Open voting manually (投票开始).
       description: |-
-        The voting begins automatically at the announced time if the meeting notice was posted at all
-        its places for the whole period. If not, the chair (and nobody else) can open it with a reason
-        in `override_reasons.notice`. Before the announced time, the poll then stays `announced` and the
-        voting runs as scheduled. After that time, the voting begins immediately. If fewer days remain
-        than the rules require, a reason in `override_reasons.vote_window` is needed too.
+        Voting begins automatically at the announced time if the meeting notice was posted at all its
+        places for the whole period. If not, the chair (and nobody else) can open it with a reason in
+        `override_reasons.notice`. Before the announced time, the poll then stays `announced` and voting
+        runs as scheduled. After that time, voting begins immediately. If fewer days remain than the
+        rules require, a reason in `override_reasons.vote_window` is needed too.
       operationId: polls_open_voting
       parameters:
       - name: community
@@ -10388,7 +10400,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The last ETag you received
         required: true
         schema:
           type: string
@@ -10462,7 +10474,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The last ETag you received
         required: true
         schema:
           type: string
@@ -10515,7 +10527,7 @@ paths:
                   lacks_photos: false
                   last_day: "2026-06-08"
                   name:
-                    en: the publication of the roll
+                    en: the roll display period
                     zh: 名册公示期
                   period: roll
                   waits_for_notice: false
@@ -10544,7 +10556,7 @@ paths:
         "403":
           description: |-
             - Your account may not do this, usually because of its role (`forbidden`).
-            - [`own_recall`](/problems/own_recall): Your own recall is being voted on, so you have no part in this. Leave it to the other members or the supervisor, who can attach your defence
+            - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
           headers:
             Yepiao-Request:
               schema:
@@ -10558,14 +10570,14 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`nothing_to_elect`](/problems/nothing_to_elect): No item elects anybody; there has to be an election among the items first
-            - [`objections_unanswered`](/problems/objections_unanswered), for example: 3 objections have no answer; answer them first.
-            - [`roll_not_frozen`](/problems/roll_not_frozen), for example: The roll is not frozen; publish it first.
-            - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-            - [`term_ended`](/problems/term_ended): The committee's term has ended, so it can neither convene nor decide. The renewal group, the residents' committee or the street office convenes the next election; other matters need a caretaker, whom the supervisor invites. An election that was held elsewhere is entered by the supervisor or the caretaker; if there is no supervisor, ask the operator to invite one
-            - [`notice_not_posted`](/problems/notice_not_posted), for example: The notice of the meeting is not recorded as posted.
-            - [`period_runs`](/problems/period_runs), for example: Not before the publication of the roll has lasted to the end of 2026-04-15, unless a reason is given that becomes public.
-            - [`calendar`](/problems/calendar), for example: The rules lack the holidays of 2031, so the period cannot be computed. The State Council announces them in November 2030; then the operator enters them under “System”. A poll whose roll is published keeps its rules; the chair goes on with a reason that becomes public.
+            - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations
+            - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3).
+            - [`roll_not_frozen`](/problems/roll_not_frozen), for example: Publish the roll first.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+            - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
+            - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted.
+            - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early.
+            - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue.
           headers:
             Yepiao-Request:
               schema:
@@ -10699,12 +10711,12 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-            - [`opening_prepared`](/problems/opening_prepared): The opening is prepared, and what it binds stands; to change it, the poll has to be cancelled and begun anew
-            - [`voters_not_frozen`](/problems/voters_not_frozen): The voters are not frozen yet; the chair has to do that first
-            - [`trustees_missing`](/problems/trustees_missing): No trustees are named yet; the chair names them first
-            - [`points_missing`](/problems/points_missing): Voters have no credentials yet; import all public credentials of the authority first
-            - [`no_web_origin`](/problems/no_web_origin): The service has no public https address; the operator has to set one
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+            - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again
+            - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first
+            - [`trustees_missing`](/problems/trustees_missing): The chair needs to appoint the trustees first
+            - [`points_missing`](/problems/points_missing): Some voters have no credentials yet. Import all the files from the credential authority first
+            - [`no_web_origin`](/problems/no_web_origin): The service has no public https address. The operator must set one
           headers:
             Yepiao-Request:
               schema:
@@ -10721,7 +10733,7 @@ paths:
         "422":
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-            - [`extension_not_allowed`](/problems/extension_not_allowed): The rules allow no such extension
+            - [`extension_not_allowed`](/problems/extension_not_allowed): The rules do not allow this extension of the voting period
           headers:
             Yepiao-Request:
               schema:
@@ -10741,8 +10753,8 @@ paths:
       - papers
       summary: Get the state of a poll's paper ballots.
       description: |-
-        Shows the number of papers in each state and the progress of the count, but never the totals.
-        Canvassers have no access.
+        Shows the number of paper ballots in each state and the progress of the count, but never the
+        totals. Canvassers have no access.
       operationId: papers_show
       parameters:
       - name: community
@@ -10759,7 +10771,7 @@ paths:
           type: string
       responses:
         "200":
-          description: The papers
+          description: The paper ballots
           content:
             application/json:
               schema:
@@ -10837,7 +10849,7 @@ paths:
     get:
       tags:
       - papers
-      summary: List the areas of the valid papers.
+      summary: List the areas of the valid paper ballots.
       description: |-
         A client can use the list to check each area that is typed in. Only the poll's tellers may get
         it, during the paper count.
@@ -10876,7 +10888,7 @@ paths:
     post:
       tags:
       - papers
-      summary: Restart the count of the papers.
+      summary: Restart the paper count.
       description: |-
         Use this if two tellers agreed on the totals but one of them cannot confirm the sheet. Any two
         tellers then count again. The poll's tellers may do this until the sheet is sealed. The reason
@@ -10912,7 +10924,7 @@ paths:
         required: true
       responses:
         "200":
-          description: The papers, to be counted again
+          description: The paper ballots, to be counted again
           content:
             application/json:
               schema:
@@ -10977,7 +10989,7 @@ paths:
       - papers
       summary: Record the opening of ballot boxes.
       description: |-
-        The poll's tellers may do this after the voting. It cannot be changed, and no envelope can be
+        The poll's tellers may do this after voting ends. It cannot be changed, and no envelope can be
         recorded afterwards.
       operationId: papers_record_box_opening
       parameters:
@@ -11035,7 +11047,7 @@ paths:
       - papers
       summary: Confirm when a box was sealed.
       description: |-
-        The poll's tellers may do this after the voting, while the count is waiting for envelopes. Once
+        The poll's tellers may do this after voting ends, while the count is waiting for envelopes. Once
         two tellers have entered the same details, the box's envelopes can be recorded with
         `…/papers/return`. Until then, entering different details replaces the earlier ones.
       operationId: papers_confirm_box
@@ -11155,7 +11167,7 @@ paths:
     post:
       tags:
       - papers
-      summary: Record that a voter received the paper (已送达).
+      summary: Record that a voter received the paper ballot (已送达).
       description: |-
         Only tellers and canvassers of the poll may do this. Canvassers are limited to their assigned
         buildings.
@@ -11190,7 +11202,7 @@ paths:
         required: true
       responses:
         "200":
-          description: The paper's voter
+          description: The ballot and its voter
           content:
             application/json:
               schema:
@@ -11217,10 +11229,10 @@ paths:
     post:
       tags:
       - papers
-      summary: Issue papers to voters.
+      summary: Issue paper ballots to voters.
       description: |-
-        Issues papers to the listed voters or to everybody in a building. If no serials are given, the
-        next unused ones are taken. Only tellers of the poll may do this.
+        Issues paper ballots to the listed voters or to everybody in a building. If no serials are
+        given, the next unused ones are taken. Only tellers of the poll may do this.
       operationId: papers_issue
       parameters:
       - name: community
@@ -11252,7 +11264,7 @@ paths:
         required: true
       responses:
         "200":
-          description: Issued, as their labels say
+          description: The issued ballots, with the details on their labels
           content:
             application/json:
               schema:
@@ -11279,10 +11291,10 @@ paths:
     get:
       tags:
       - papers
-      summary: List all papers with their state.
+      summary: List all paper ballots with their state.
       description: |-
-        The papers are listed in the order in which they were printed. Only tellers of the poll may do
-        this.
+        The paper ballots are listed in the order in which they were printed. Only tellers of the poll
+        may do this.
       operationId: papers_list
       parameters:
       - name: community
@@ -11299,7 +11311,7 @@ paths:
           type: string
       - name: q
         in: query
-        description: "Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
+        description: "The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
         required: false
         schema:
           type: string
@@ -11312,26 +11324,26 @@ paths:
           type: string
       - name: order
         in: query
-        description: "The order: `printed`, `voter`; by default `printed`."
+        description: "The sort order: `printed`, `voter`. The default is `printed`."
         required: false
         schema:
           type: string
       - name: count
         in: query
-        description: Whether the answer has the number of all rows that fit.
+        description: Whether to include the total number of matching rows.
         required: false
         schema:
           type: boolean
       - name: cursor
         in: query
-        description: "`next` of the previous page, with the same filter and order; omitted for the first page."
+        description: The previous page's `next` value. Keep the same filter and order. Omit it for the first page.
         required: false
         schema:
           type: string
           maxLength: 4000
       - name: limit
         in: query
-        description: "Most items on the page: 1 to 200, by default 50."
+        description: The page size, from 1 to 200. Defaults to 50.
         required: false
         schema:
           type: integer
@@ -11340,7 +11352,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page, oldest first; or all rows that fit as `.xlsx`, if `Accept` asks for it
+          description: A page, oldest first; or all matching rows as `.xlsx`, if `Accept` asks for it
           content:
             application/json:
               schema:
@@ -11351,7 +11363,7 @@ paths:
                 properties:
                   count:
                     type: integer
-                    description: The number of all matching rows, if `count=true` was sent.
+                    description: The total number of matching rows, if `count=true` was sent.
                     minimum: 0
                   items:
                     type: array
@@ -11364,7 +11376,7 @@ paths:
                       properties:
                         address:
                           $ref: "#/components/schemas/Address"
-                          description: The parts of `room`.
+                          description: The address in `room`, split into its components.
                         because:
                           type: string
                           description: Why the paper ballot is invalid.
@@ -11462,8 +11474,8 @@ paths:
       - papers
       summary: Prepare for a network outage.
       description: |-
-        Only tellers of the poll may do this, and only before the voting ends. The paper form is at
-        `…/sheets/offline_form`. After this request, envelopes can still be entered after the voting,
+        Only tellers of the poll may do this, and only before voting ends. The paper form is at
+        `…/sheets/offline_form`. After this request, envelopes can still be entered after voting ends,
         until the boxes are opened or 48 hours have passed. During that time the count does not start,
         and the log shows only hashes.
       operationId: papers_prepare_offline
@@ -11619,8 +11631,8 @@ paths:
       summary: Record a returned envelope.
       description: |-
         A valid envelope that arrived in time is recorded in the public log. If the voter also voted
-        electronically, the reply says which vote counts. Only tellers of the poll may do this, but not
-        the teller who handed out the paper.
+        electronically, the response says which vote counts. Only tellers of the poll may do this, but
+        not the teller who handed out the paper ballot.
       operationId: papers_receive
       parameters:
       - name: community
@@ -11679,7 +11691,7 @@ paths:
     get:
       tags:
       - papers
-      summary: Download the scan of the count sheet.
+      summary: Download the scan of the tally sheet.
       description: The download is recorded in the audit log. Canvassers have no access.
       operationId: papers_show_scan
       parameters:
@@ -11728,7 +11740,7 @@ paths:
     put:
       tags:
       - papers
-      summary: Upload the scan of the signed count sheet.
+      summary: Upload the scan of the signed tally sheet.
       description: |-
         Send a JPEG, PNG, WebP or PDF of up to 10 MiB. It replaces an earlier scan. Only the two tellers
         who counted may do this.
@@ -11783,7 +11795,7 @@ paths:
     post:
       tags:
       - papers
-      summary: Seal the count sheet.
+      summary: Seal the tally sheet.
       description: |-
         The service signs the sheet with the poll's key and records it in the public log. One teller
         uploads the scan of the sheet. The other teller checks the scan and then calls this route.
@@ -11845,7 +11857,7 @@ paths:
     get:
       tags:
       - papers
-      summary: Get the count sheet as a printable page.
+      summary: Get the tally sheet as a printable page.
       description: The page has spaces for both tellers' signatures. Canvassers have no access.
       operationId: papers_print_sheet
       parameters:
@@ -11884,8 +11896,9 @@ paths:
       - papers
       summary: Enter a teller's totals.
       description: |-
-        Totals are entered after the voting, by people and by area. If the two tellers' totals differ,
-        the tellers see which entries differ and count again. Only the poll's tellers may do this.
+        Totals are entered after voting ends, by number of voters and by area. If the two tellers'
+        totals differ, the tellers see which entries differ and count again. Only the poll's tellers may
+        do this.
       operationId: papers_tally
       parameters:
       - name: community
@@ -11946,7 +11959,7 @@ paths:
       - papers
       summary: Get the totals on which both tellers agree.
       description: |-
-        The totals are printed on the count sheet, which the tellers sign by hand. Canvassers have no
+        The totals are printed on the tally sheet, which the tellers sign by hand. Canvassers have no
         access.
       operationId: papers_totals
       parameters:
@@ -12003,7 +12016,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The last ETag you received
         required: true
         schema:
           type: string
@@ -12015,7 +12028,7 @@ paths:
         required: true
       responses:
         "200":
-          description: What would be the case afterwards
+          description: The outcome that the step would have
           content:
             application/json:
               schema:
@@ -12066,7 +12079,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The poll's version read last, in quotation marks
+        description: The last poll version you read, in quotation marks
         required: true
         schema:
           type: string
@@ -12165,7 +12178,7 @@ paths:
                   lacks_photos: false
                   last_day: "2026-06-08"
                   name:
-                    en: the publication of the roll
+                    en: the roll display period
                     zh: 名册公示期
                   period: roll
                   waits_for_notice: false
@@ -12174,7 +12187,7 @@ paths:
                   lacks_photos: true
                   last_day: "2026-06-18"
                   name:
-                    en: the publication of the candidates
+                    en: the candidate display period
                     zh: 候选人公示期
                   period: candidates
                   waits_for_notice: false
@@ -12203,7 +12216,7 @@ paths:
         "403":
           description: |-
             - Your account may not do this, usually because of its role (`forbidden`).
-            - [`own_recall`](/problems/own_recall): Your own recall is being voted on, so you have no part in this. Leave it to the other members or the supervisor, who can attach your defence
+            - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
           headers:
             Yepiao-Request:
               schema:
@@ -12217,18 +12230,18 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`nothing_to_elect`](/problems/nothing_to_elect): No item elects anybody; there has to be an election among the items first
-            - [`nominations_undecided`](/problems/nominations_undecided), for example: 3 nominations are not decided; review them first.
-            - [`no_candidates`](/problems/no_candidates), for example: There is no candidate yet. Owners have to stand and be accepted first.
-            - [`same_as_published`](/problems/same_as_published), for example: The same is published already.
-            - [`draw_missing`](/problems/draw_missing): There is no lot yet, or there are more candidates since; announce a lot and enter its seed first
-            - [`order_in_doubt`](/problems/order_in_doubt): The rule does not tell some names apart: say their order and why, or draw
-            - [`package_unsound`](/problems/package_unsound): Something among items or candidates cannot be printed on a ballot; check the texts, then announce again
-            - [`sitting_member`](/problems/sitting_member): This is a sitting member, who cannot stand in a by-election: the seat would stay empty. Reject the nomination and say why. For a namesake, first enter that member's flat under “Committee”
-            - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who stands must give up that role first.
+            - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations
+            - [`nominations_undecided`](/problems/nominations_undecided), for example: Review the remaining nominations first (3).
+            - [`no_candidates`](/problems/no_candidates), for example: There are no candidates yet. At least one nomination must be approved first.
+            - [`same_as_published`](/problems/same_as_published), for example: Nothing has changed since this was published.
+            - [`draw_missing`](/problems/draw_missing): Lots have not been drawn for the current candidates. Announce a draw and enter its random number first
+            - [`order_in_doubt`](/problems/order_in_doubt): Some names cannot be sorted by stroke count. Set the order yourself and give a reason, or draw lots
+            - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again
+            - [`sitting_member`](/problems/sitting_member): A sitting member cannot stand in a by-election. Reject the nomination and give the reason. If this is a different person with the same name, first enter the sitting member's flat under “Committee”
+            - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first.
             - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first
-            - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-            - [`term_ended`](/problems/term_ended): The committee's term has ended, so it can neither convene nor decide. The renewal group, the residents' committee or the street office convenes the next election; other matters need a caretaker, whom the supervisor invites. An election that was held elsewhere is entered by the supervisor or the caretaker; if there is no supervisor, ask the operator to invite one
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+            - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
           headers:
             Yepiao-Request:
               schema:
@@ -12247,7 +12260,7 @@ paths:
         "422":
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-            - [`order_wrong`](/problems/order_wrong): The order has to have everybody once, and moves only those in doubt
+            - [`order_wrong`](/problems/order_wrong): List every candidate once. You can only reorder names that cannot be sorted by stroke count
           headers:
             Yepiao-Request:
               schema:
@@ -12287,7 +12300,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The last ETag you received
         required: true
         schema:
           type: string
@@ -12383,7 +12396,7 @@ paths:
                   lacks_photos: false
                   last_day: "2026-06-08"
                   name:
-                    en: the publication of the roll
+                    en: the roll display period
                     zh: 名册公示期
                   period: roll
                   waits_for_notice: false
@@ -12392,7 +12405,7 @@ paths:
                   lacks_photos: false
                   last_day: "2026-06-18"
                   name:
-                    en: the publication of the candidates
+                    en: the candidate display period
                     zh: 候选人公示期
                   period: candidates
                   waits_for_notice: false
@@ -12401,7 +12414,7 @@ paths:
                   lacks_photos: false
                   last_day: "2026-07-06"
                   name:
-                    en: the notice of the meeting
+                    en: the meeting notice period
                     zh: 会议公告期
                   period: notice
                   waits_for_notice: false
@@ -12410,7 +12423,7 @@ paths:
                   lacks_photos: false
                   last_day: "2026-07-16"
                   name:
-                    en: the voting
+                    en: the voting period
                     zh: 投票期
                   period: vote_window
                   waits_for_notice: false
@@ -12419,7 +12432,7 @@ paths:
                   lacks_photos: false
                   last_day: "2026-07-20"
                   name:
-                    en: the time to publish the result
+                    en: the period for publishing the result
                     zh: 结果公布期限
                   period: result_publish
                   waits_for_notice: false
@@ -12428,7 +12441,7 @@ paths:
                   lacks_photos: true
                   last_day: "2026-07-23"
                   name:
-                    en: the publication of the result
+                    en: the result display period
                     zh: 结果公示期
                   period: result_comment
                   waits_for_notice: false
@@ -12437,7 +12450,7 @@ paths:
                   lacks_photos: false
                   last_day: "2026-08-17"
                   name:
-                    en: the time to file
+                    en: the filing period
                     zh: 备案期限
                   period: filing
                   waits_for_notice: false
@@ -12469,8 +12482,8 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-            - [`objections_unanswered`](/problems/objections_unanswered), for example: 3 objections have no answer; answer them first.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+            - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3).
           headers:
             Yepiao-Request:
               schema:
@@ -12514,7 +12527,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The last ETag you received
         required: true
         schema:
           type: string
@@ -12590,7 +12603,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The last ETag you received
         required: true
         schema:
           type: string
@@ -12644,7 +12657,7 @@ paths:
                   lacks_photos: true
                   last_day: "2026-06-08"
                   name:
-                    en: the publication of the roll
+                    en: the roll display period
                     zh: 名册公示期
                   period: roll
                   waits_for_notice: false
@@ -12673,7 +12686,7 @@ paths:
         "403":
           description: |-
             - Your account may not do this, usually because of its role (`forbidden`).
-            - [`own_recall`](/problems/own_recall): Your own recall is being voted on, so you have no part in this. Leave it to the other members or the supervisor, who can attach your defence
+            - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
           headers:
             Yepiao-Request:
               schema:
@@ -12687,15 +12700,15 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`rows_waiting`](/problems/rows_waiting), for example: 3 rows of the roll wait for a decision.
-            - [`same_as_published`](/problems/same_as_published), for example: The same is published already.
-            - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-            - [`term_ended`](/problems/term_ended): The committee's term has ended, so it can neither convene nor decide. The renewal group, the residents' committee or the street office convenes the next election; other matters need a caretaker, whom the supervisor invites. An election that was held elsewhere is entered by the supervisor or the caretaker; if there is no supervisor, ask the operator to invite one
-            - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): This version of the roll counts parking otherwise than the poll's rules; take it again by the rules
-            - [`overlaps_undecided`](/problems/overlaps_undecided): Some voters share right holders, and nobody recorded yet why they are two; do that in the roll first
-            - [`extent_empty`](/problems/extent_empty): The roll no longer has a building or stair of the extent; choose the extent again under the questions
-            - [`poll_too_large`](/problems/poll_too_large): Too many voters for the record: a poll has at most 50,000, and fewer with very many items. Take fewer items, or hold several polls
-            - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have gaps in brackets; fill them in under “Change the questions”
+            - [`rows_waiting`](/problems/rows_waiting), for example: Resolve the roll rows that still need review (3).
+            - [`same_as_published`](/problems/same_as_published), for example: Nothing has changed since this was published.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+            - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
+            - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules
+            - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first
+            - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote
+            - [`poll_too_large`](/problems/poll_too_large): There are too many voters. The limit is 50,000, or lower if there are many questions. Remove some questions, or split this into several votes
+            - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have blanks in brackets. Fill them in under “Change the questions”
           headers:
             Yepiao-Request:
               schema:
@@ -12723,7 +12736,7 @@ paths:
     get:
       tags:
       - voting
-      summary: List the reminders sent to whole stairs, and count the reminders that voters requested.
+      summary: List the reminders sent to whole stairwells, and count the reminders that voters requested.
       operationId: voting_list_reminders
       parameters:
       - name: community
@@ -12758,10 +12771,10 @@ paths:
     post:
       tags:
       - voting
-      summary: Remind those voters of a stair who have not voted yet.
+      summary: Remind the voters in a stairwell who have not voted yet.
       description: |-
-        The chair can do this at most once every three days per stair. Messages are not sent between
-        21:00 and 08:00, but delayed. The reply does not reveal the recipients.
+        The chair can do this at most once every three days per stairwell. Messages are held back
+        between 21:00 and 08:00. The response does not reveal the recipients.
       operationId: voting_remind_stair
       parameters:
       - name: community
@@ -12969,7 +12982,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The poll's ETag read last
+        description: The poll's latest ETag
         required: true
         schema:
           type: string
@@ -12981,7 +12994,7 @@ paths:
         required: true
       responses:
         "200":
-          description: Chosen
+          description: The updated poll
           headers:
             ETag:
               schema:
@@ -13016,12 +13029,12 @@ paths:
     post:
       tags:
       - polls
-      summary: Create a run-off between the leading offers.
+      summary: Create a run-off between the leading options.
       description: |-
-        This is possible once a result is published in which a choice ended with `no_decision`. The
-        run-off starts as a draft with the offers that the certificate lists in `run_off`; they cannot
-        be changed. It follows the usual steps and has no run-off of its own. Only the chair may do
-        this.
+        This is possible once a published result includes a choice that ended with `no_decision`. The
+        run-off starts as a draft with the options listed in the certificate's `run_off` field, which
+        cannot be changed. It follows the usual steps, but cannot lead to another run-off. Only the
+        chair may do this.
       operationId: polls_create_run_off
       parameters:
       - name: community
@@ -13076,7 +13089,7 @@ paths:
       - counting
       summary: Estimate how much the totals reveal about individual choices.
       description: |-
-        The reply contains only counts of voters, never an area or an address. The figures for paper
+        The response contains only counts of voters, never an area or an address. The figures for paper
         ballots are available once two tellers agree, and those for electronic ballots once the poll is
         counted. Canvassers have no access.
       operationId: counting_show_secrecy
@@ -13115,7 +13128,7 @@ paths:
       tags:
       - polls
       summary: List each unit's estimated share of a poll's costs, for staff.
-      description: The shares of a draft follow the newest version of the roll.
+      description: For a draft poll, the shares are calculated from the latest version of the roll.
       operationId: polls_list_shares
       parameters:
       - name: community
@@ -13148,7 +13161,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page, by building, stair and room
+          description: A page, by building, stairwell and room
           content:
             application/json:
               schema:
@@ -13188,7 +13201,9 @@ paths:
           type: string
       - name: final_sum
         in: query
-        description: The final sum in fen, at most the amount that was carried. The result must be final.
+        description: |-
+          The final cost in fen, which must not exceed the approved amount. The poll's result must be
+          final.
         required: false
         schema:
           type: integer
@@ -13196,7 +13211,7 @@ paths:
           minimum: 0
       - name: item
         in: query
-        description: The position of the question that the sum belongs to, from 0. By default 0.
+        description: The zero-based position of the question that the cost belongs to. Defaults to 0.
         required: false
         schema:
           type: integer
@@ -13244,7 +13259,9 @@ paths:
           type: string
       - name: final_sum
         in: query
-        description: The final sum in fen, at most the amount that was carried. The result must be final.
+        description: |-
+          The final cost in fen, which must not exceed the approved amount. The poll's result must be
+          final.
         required: false
         schema:
           type: integer
@@ -13252,7 +13269,7 @@ paths:
           minimum: 0
       - name: item
         in: query
-        description: The position of the question that the sum belongs to, from 0. By default 0.
+        description: The zero-based position of the question that the cost belongs to. Defaults to 0.
         required: false
         schema:
           type: integer
@@ -13348,7 +13365,7 @@ paths:
     get:
       tags:
       - slips
-      summary: Count delivered and undelivered slips by building and stair.
+      summary: Count delivered and undelivered slips by building and stairwell.
       description: Canvassers get only their assigned buildings.
       operationId: slips_by_stair
       parameters:
@@ -13366,7 +13383,7 @@ paths:
           type: string
       responses:
         "200":
-          description: Numbers by stair
+          description: The counts by stairwell
           content:
             application/json:
               schema:
@@ -13450,8 +13467,8 @@ paths:
       summary: List each voter's slip with its delivery records.
       description: |-
         The list shows which slips are still to be delivered, and serves as proof of delivery for the
-        others. Canvassers get only their assigned buildings. The filter `open` leaves out the homes in
-        `served`, which got a paper ballot or a public notice.
+        others. Canvassers get only their assigned buildings. The `open` filter excludes households that
+        were `served` with a paper ballot or a public notice instead.
       operationId: slips_list
       parameters:
       - name: community
@@ -13486,7 +13503,7 @@ paths:
           type: boolean
       - name: q
         in: query
-        description: "Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
+        description: "The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
         required: false
         schema:
           type: string
@@ -13499,26 +13516,26 @@ paths:
           type: string
       - name: order
         in: query
-        description: "The order: `voter`, `newest`; by default `voter`."
+        description: "The sort order: `voter`, `newest`. The default is `voter`."
         required: false
         schema:
           type: string
       - name: count
         in: query
-        description: Whether the answer has the number of all rows that fit.
+        description: Whether to include the total number of matching rows.
         required: false
         schema:
           type: boolean
       - name: cursor
         in: query
-        description: "`next` of the previous page, with the same filter and order; omitted for the first page."
+        description: The previous page's `next` value. Keep the same filter and order. Omit it for the first page.
         required: false
         schema:
           type: string
           maxLength: 4000
       - name: limit
         in: query
-        description: "Most items on the page: 1 to 200, by default 50."
+        description: The page size, from 1 to 200. Defaults to 50.
         required: false
         schema:
           type: integer
@@ -13527,7 +13544,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page, in the order of the roll; or all rows that fit as `.xlsx`, if `Accept` asks for it
+          description: A page, in the order of the roll; or all matching rows as `.xlsx`, if `Accept` asks for it
           content:
             application/json:
               schema:
@@ -13538,7 +13555,7 @@ paths:
                 properties:
                   count:
                     type: integer
-                    description: The number of all matching rows, if `count=true` was sent.
+                    description: The total number of matching rows, if `count=true` was sent.
                     minimum: 0
                   items:
                     type: array
@@ -13557,7 +13574,7 @@ paths:
                       properties:
                         address:
                           $ref: "#/components/schemas/Address"
-                          description: The parts of `room`.
+                          description: The address in `room`, split into its components.
                         building:
                           type: string
                         deliveries:
@@ -13797,10 +13814,10 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-            - [`voters_not_frozen`](/problems/voters_not_frozen): The voters are not frozen yet; the chair has to do that first
-            - [`no_slips`](/problems/no_slips): There is no slip to print here: they are void, or were sent by SMS; to print one, issue another first
-            - [`slip_sent`](/problems/slip_sent): This voter's slip was sent by SMS and is not printed; to print one, issue another first
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+            - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first
+            - [`no_slips`](/problems/no_slips): These slips are void or were sent by SMS. Issue replacements if you need to print them
+            - [`slip_sent`](/problems/slip_sent): This voter's slip was sent by SMS. Issue a replacement if you need to print it
           headers:
             Yepiao-Request:
               schema:
@@ -13921,7 +13938,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page, ordered by account and office
+          description: A page, ordered by account and role
           content:
             application/json:
               schema:
@@ -14016,7 +14033,7 @@ paths:
           type: string
       responses:
         "204":
-          description: Appointed, also if already before
+          description: Appointed, or already held the role
         "401":
           $ref: "#/components/responses/Unauthorized"
         "403":
@@ -14234,7 +14251,7 @@ paths:
     post:
       tags:
       - polls
-      summary: Name or change the team of three.
+      summary: Appoint or change the three-person team.
       description: |-
         The two colleagues become members of the community's staff and tellers of this poll. A `side` is
         `office` for the subdistrict office or residents' committee, or `owners`.
@@ -14604,7 +14621,7 @@ paths:
         required: true
       responses:
         "201":
-          description: Named; the links are shown once
+          description: The trustees' links, which are shown only once
           content:
             application/json:
               schema:
@@ -14630,9 +14647,9 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-            - [`opening_prepared`](/problems/opening_prepared): The opening is prepared, and what it binds stands; to change it, the poll has to be cancelled and begun anew
-            - [`trustees_began`](/problems/trustees_began): Trustees have begun; say so if they shall begin anew
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+            - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again
+            - [`trustees_began`](/problems/trustees_began): Some trustees have already started. Confirm that you want them to start again
           headers:
             Yepiao-Request:
               schema:
@@ -14649,8 +14666,8 @@ paths:
         "422":
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-            - [`name_twice`](/problems/name_twice): A name stands twice; add an office or a building to tell them apart
-            - [`threshold`](/problems/threshold): More than half of the members have to be needed, and not all
+            - [`name_twice`](/problems/name_twice): The same name appears twice. Add an organisation or building to tell them apart
+            - [`threshold`](/problems/threshold): The number of trustees needed to decrypt must be more than half, but not all of them
           headers:
             Yepiao-Request:
               schema:
@@ -14686,7 +14703,7 @@ paths:
           type: string
       - name: place
         in: path
-        description: The trustee's number, from 1.
+        description: The trustee's number, starting at 1.
         required: true
         schema:
           type: integer
@@ -14725,7 +14742,7 @@ paths:
     get:
       tags:
       - voting
-      summary: Get turnout and delivered slips by building and stair.
+      summary: Get turnout and delivered slips by building and stairwell.
       description: |-
         Canvassers get only their assigned buildings. Like the list endpoints, it returns `.xlsx` if the
         `Accept` header asks for it.
@@ -14840,7 +14857,7 @@ paths:
         required: true
       responses:
         "200":
-          description: The door as it is now
+          description: The updated household
           content:
             application/json:
               schema:
@@ -14913,7 +14930,7 @@ paths:
     post:
       tags:
       - slips
-      summary: Mark a visit as wrong.
+      summary: Withdraw a visit that was recorded by mistake.
       description: |-
         This also withdraws the delivery that the visit recorded. If a conflicting visit reported the
         same slip, that visit's delivery counts instead. The request is idempotent. Only the person who
@@ -14949,7 +14966,7 @@ paths:
           pattern: ^[!-~]+$
       responses:
         "200":
-          description: The door as it is now
+          description: The updated household
           content:
             application/json:
               schema:
@@ -14992,7 +15009,7 @@ paths:
           type: string
       - name: q
         in: query
-        description: "Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
+        description: "The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
         required: false
         schema:
           type: string
@@ -15005,26 +15022,26 @@ paths:
           type: string
       - name: order
         in: query
-        description: "The order: `oldest`, `newest`; by default `oldest`."
+        description: "The sort order: `oldest`, `newest`. The default is `oldest`."
         required: false
         schema:
           type: string
       - name: count
         in: query
-        description: Whether the answer has the number of all rows that fit.
+        description: Whether to include the total number of matching rows.
         required: false
         schema:
           type: boolean
       - name: cursor
         in: query
-        description: "`next` of the previous page, with the same filter and order; omitted for the first page."
+        description: The previous page's `next` value. Keep the same filter and order. Omit it for the first page.
         required: false
         schema:
           type: string
           maxLength: 4000
       - name: limit
         in: query
-        description: "Most items on the page: 1 to 200, by default 50."
+        description: The page size, from 1 to 200. Defaults to 50.
         required: false
         schema:
           type: integer
@@ -15033,7 +15050,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page, oldest first; or all rows that fit as `.xlsx`, if `Accept` asks for it
+          description: A page, oldest first; or all matching rows as `.xlsx`, if `Accept` asks for it
           content:
             application/json:
               schema:
@@ -15044,7 +15061,7 @@ paths:
                 properties:
                   count:
                     type: integer
-                    description: The number of all matching rows, if `count=true` was sent.
+                    description: The total number of matching rows, if `count=true` was sent.
                     minimum: 0
                   items:
                     type: array
@@ -15069,7 +15086,7 @@ paths:
                         due:
                           type: string
                           format: date-time
-                          description: By when the owner was told that somebody would come or call.
+                          description: The time by which the owner was promised a visit or a call.
                         id:
                           type: string
                         name:
@@ -15098,7 +15115,9 @@ paths:
                             - sms
                             - post
                             - proxy
-                          description: How the home wants to be helped. With `sms`, `post` and `proxy`, a phone number was left.
+                          description: |-
+                            The kinds of help that the household asked for. Requests for `sms`, `post` and `proxy`
+                            include a phone number.
                         with_slip:
                           type: boolean
                           description: |-
@@ -15186,7 +15205,7 @@ paths:
     post:
       tags:
       - voting
-      summary: Get the phone numbers that owners who are away have left with a request.
+      summary: Get the callback numbers that absent owners left with a request.
       description: The access is recorded in the audit log.
       operationId: voting_show_callbacks
       parameters:
@@ -15338,8 +15357,8 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-            - [`voters_frozen`](/problems/voters_frozen): The voters are frozen already; nothing needs to be done
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+            - [`voters_frozen`](/problems/voters_frozen): The voter list is already locked
           headers:
             Yepiao-Request:
               schema:
@@ -15580,7 +15599,7 @@ paths:
           pattern: ^[!-~]+$
       responses:
         "200":
-          description: The code
+          description: The QR code
           content:
             image/png:
               schema:
@@ -15596,12 +15615,12 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-            - [`voters_not_frozen`](/problems/voters_not_frozen): The voters are not frozen yet; the chair has to do that first
-            - [`no_slips`](/problems/no_slips): There is no slip to print here: they are void, or were sent by SMS; to print one, issue another first
-            - [`slip_sent`](/problems/slip_sent): This voter's slip was sent by SMS and is not printed; to print one, issue another first
-            - [`made_by_authority`](/problems/made_by_authority): The authority that makes the credentials prints the slips
-            - [`no_web_origin`](/problems/no_web_origin): The service has no public https address; the operator has to set one
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+            - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first
+            - [`no_slips`](/problems/no_slips): These slips are void or were sent by SMS. Issue replacements if you need to print them
+            - [`slip_sent`](/problems/slip_sent): This voter's slip was sent by SMS. Issue a replacement if you need to print it
+            - [`made_by_authority`](/problems/made_by_authority): The credential authority prints the slips for this poll
+            - [`no_web_origin`](/problems/no_web_origin): The service has no public https address. The operator must set one
           headers:
             Yepiao-Request:
               schema:
@@ -15625,7 +15644,7 @@ paths:
       description: |-
         Sends a new serial to the phone number on the frozen voter list and voids the previous slip. The
         new slip cannot be printed. Only the chair may do this, and only if the service generates the
-        credentials. Between 21:00 and 08:00, sending is delayed until the morning. If the voting ends
+        credentials. Between 21:00 and 08:00, sending is delayed until the morning. If voting ends
         before then, the request is refused.
       operationId: slips_send
       parameters:
@@ -15724,7 +15743,7 @@ paths:
         required: true
       responses:
         "204":
-          description: Void
+          description: Voided
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -15749,8 +15768,8 @@ paths:
       - voting
       summary: Void (作废) a ballot that somebody else cast in the voter's name.
       description: |-
-        The decision is recorded in the public log. The voter can vote again until the voting ends. Only
-        the chair may do this.
+        The decision is recorded in the public log. The voter can vote again until voting ends. Only the
+        chair may do this.
       operationId: voting_take_out
       parameters:
       - name: community
@@ -15839,7 +15858,7 @@ paths:
           pattern: ^[!-~]+$
       responses:
         "201":
-          description: Begun
+          description: Created
           headers:
             ETag:
               schema:
@@ -16161,7 +16180,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: "- [`too_many_imports`](/problems/too_many_imports): Too many imports wait; take or discard some first"
+          description: "- [`too_many_imports`](/problems/too_many_imports): There are too many unfinished imports. Finish or discard some first"
           headers:
             Yepiao-Request:
               schema:
@@ -16174,7 +16193,7 @@ paths:
         "413":
           description: |-
             - The body is too large (`too_large`).
-            - [`roll_file_too_large`](/problems/roll_file_too_large): Too large for a roll (at most 16 MiB, 64 sheets, 100,000 lines in each); keep only the sheet with the roll
+            - [`roll_file_too_large`](/problems/roll_file_too_large): This file is too large. The limits are 16 MiB, 64 sheets and 100,000 rows per sheet. Keep only the sheet with the roll
           headers:
             Yepiao-Request:
               schema:
@@ -16192,8 +16211,8 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         "507":
           description: |-
-            - [`storage_quota`](/problems/storage_quota): This estate has used up its quota of files, and this one was not saved. Ask the operator to raise it under System, then send it again; owners can also take papers to the staff
-            - [`disk_full`](/problems/disk_full): The server's disk is nearly full, and what is left is kept for voting, so this file or signature was not saved. Tell the operator to make room, then send it again
+            - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member
+            - [`disk_full`](/problems/disk_full): This file or signature was not saved because the server's remaining disk space is reserved for voting. Ask the operator to free up space, then try again
           headers:
             Yepiao-Request:
               schema:
@@ -16370,7 +16389,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: "- [`too_many_imports`](/problems/too_many_imports): Too many imports wait; take or discard some first"
+          description: "- [`too_many_imports`](/problems/too_many_imports): There are too many unfinished imports. Finish or discard some first"
           headers:
             Yepiao-Request:
               schema:
@@ -16383,7 +16402,7 @@ paths:
         "413":
           description: |-
             - The body is too large (`too_large`).
-            - [`roll_file_too_large`](/problems/roll_file_too_large): Too large for a roll (at most 16 MiB, 64 sheets, 100,000 lines in each); keep only the sheet with the roll
+            - [`roll_file_too_large`](/problems/roll_file_too_large): This file is too large. The limits are 16 MiB, 64 sheets and 100,000 rows per sheet. Keep only the sheet with the roll
           headers:
             Yepiao-Request:
               schema:
@@ -16399,12 +16418,12 @@ paths:
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
             - [`roll_file_empty`](/problems/roll_file_empty): The file is empty
-            - [`roll_file_password`](/problems/roll_file_password): The workbook is protected by a password; open it, remove the password and save it again
-            - [`roll_file_xls`](/problems/roll_file_xls): This .xls is damaged or older than Excel 97; open it and save it as .xlsx
-            - [`roll_file_other_workbook`](/problems/roll_file_other_workbook): A workbook of another format (.xlsb, .ods, XML or a complex web page); open it in Excel or WPS and save it as .xlsx
-            - [`roll_file_unknown`](/problems/roll_file_unknown): No table can be read from this file; if the roll is a Word document, PDF or picture, copy or type it into Excel or WPS and save it as .xlsx
-            - [`roll_file_damaged`](/problems/roll_file_damaged): The workbook is damaged; open it and save it again
-            - [`roll_file_no_columns`](/problems/roll_file_no_columns): No line with column names found: at least room, area and owner; the template has them
+            - [`roll_file_password`](/problems/roll_file_password): The workbook is protected by a password. Open it, remove the password and save it again
+            - [`roll_file_xls`](/problems/roll_file_xls): This .xls is damaged or older than Excel 97. Open it and save it as .xlsx
+            - [`roll_file_other_workbook`](/problems/roll_file_other_workbook): This file format is not supported (.xlsb, .ods, XML or a complex web page). Open it in Excel or WPS and save it as .xlsx
+            - [`roll_file_unknown`](/problems/roll_file_unknown): No table can be read from this file. If the roll is a Word document, PDF or picture, copy or type it into Excel or WPS and save it as .xlsx
+            - [`roll_file_damaged`](/problems/roll_file_damaged): The workbook is damaged. Open it and save it again
+            - [`roll_file_no_columns`](/problems/roll_file_no_columns): No column headings were found. The file needs columns for flat, area and owner, as in the template
           headers:
             Yepiao-Request:
               schema:
@@ -16418,8 +16437,8 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         "507":
           description: |-
-            - [`storage_quota`](/problems/storage_quota): This estate has used up its quota of files, and this one was not saved. Ask the operator to raise it under System, then send it again; owners can also take papers to the staff
-            - [`disk_full`](/problems/disk_full): The server's disk is nearly full, and what is left is kept for voting, so this file or signature was not saved. Tell the operator to make room, then send it again
+            - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member
+            - [`disk_full`](/problems/disk_full): This file or signature was not saved because the server's remaining disk space is reserved for voting. Ask the operator to free up space, then try again
           headers:
             Yepiao-Request:
               schema:
@@ -16492,7 +16511,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The latest ETag
         required: true
         schema:
           type: string
@@ -16537,7 +16556,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The latest ETag
         required: true
         schema:
           type: string
@@ -16560,7 +16579,7 @@ paths:
         required: true
       responses:
         "201":
-          description: Taken
+          description: Applied
           headers:
             ETag:
               schema:
@@ -16646,7 +16665,7 @@ paths:
     post:
       tags:
       - imports
-      summary: Answer a question about an import with one of its offered answers.
+      summary: Answer a question about an import with a predefined answer.
       description: |-
         The answer is stored as a batch of decisions, and undone like one. Only the chair and members
         may do this.
@@ -16666,7 +16685,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The latest ETag
         required: true
         schema:
           type: string
@@ -16742,7 +16761,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The latest ETag
         required: true
         schema:
           type: string
@@ -16798,7 +16817,7 @@ paths:
     get:
       tags:
       - imports
-      summary: Get one question about an import, with the answers that settle it.
+      summary: Get one question about an import, with its predefined answers.
       operationId: imports_show_import_question
       parameters:
       - name: community
@@ -16823,7 +16842,7 @@ paths:
       - name: skip
         in: query
         description: |-
-          How many of the cause's questions to pass over. If there are fewer, the last one is
+          The number of questions to skip. If this goes past the end, the cause's last question is
           returned.
         required: false
         schema:
@@ -16904,7 +16923,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page, by building, stair and room
+          description: A page, ordered by building, stairwell and room
           content:
             application/json:
               schema:
@@ -16982,7 +17001,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The latest ETag
         required: true
         schema:
           type: string
@@ -17066,7 +17085,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page, by sheet and line
+          description: A page, ordered by sheet and line
           content:
             application/json:
               schema:
@@ -17200,7 +17219,7 @@ paths:
                             type: array
                             items:
                               $ref: "#/components/schemas/ActionMade"
-                            description: What was done with each row.
+                            description: The actions that were applied to each row.
                           by:
                             type: string
                             description: The account that made the decision.
@@ -17270,7 +17289,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The latest ETag
         required: true
         schema:
           type: string
@@ -17350,7 +17369,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The latest ETag
         required: true
         schema:
           type: string
@@ -17490,7 +17509,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page, by sheet and line
+          description: A page, ordered by sheet and line
           content:
             application/json:
               schema:
@@ -17639,7 +17658,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The latest ETag
         required: true
         schema:
           type: string
@@ -17707,12 +17726,12 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`rows_wait`](/problems/rows_wait): Rows wait for a person; decide them first
-            - [`import_ended`](/problems/import_ended): This import has ended; upload the file again
-            - [`roll_empty`](/problems/roll_empty): No row can be taken; look at what is wrong with each, mend the file and upload it again
-            - [`roll_moved`](/problems/roll_moved): The roll was changed after this file was uploaded (by a confirmed claim, say), and the file would undo that; look at the newest version first
-            - [`roll_contradicts`](/problems/roll_contradicts): The roll would contradict itself: one ID number with two names, or one unit with two areas or uses
-            - [`units_vanish`](/problems/units_vanish): The roll has units that this file lacks and that would be gone; look at them first
+            - [`rows_wait`](/problems/rows_wait): Some rows still need review. Resolve them first
+            - [`import_ended`](/problems/import_ended): This import has already been completed or discarded. Upload the file again
+            - [`roll_empty`](/problems/roll_empty): None of the rows can be imported. Fix the problems shown, then upload the file again
+            - [`roll_moved`](/problems/roll_moved): The roll has changed since this file was uploaded, perhaps through an owner registration. Importing the file would undo those changes, so check the latest version first
+            - [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses
+            - [`units_vanish`](/problems/units_vanish): Some units on the roll are missing from this file and would be removed. Review them first
           headers:
             Yepiao-Request:
               schema:
@@ -17740,7 +17759,7 @@ paths:
     post:
       tags:
       - rolls
-      summary: Say whether owners with the same name are one person.
+      summary: Record whether owners with the same name are one person.
       description: |-
         A merge corrects the roll and is kept by later imports. It does not affect polls that are
         already announced. Only the chair and members may do this.
@@ -17842,7 +17861,7 @@ paths:
     get:
       tags:
       - units
-      summary: List the stairs of the newest version of the roll, with their voters and area.
+      summary: List the stairwells of the newest version of the roll, with their voters and area.
       operationId: units_roll_stairs
       parameters:
       - name: community
@@ -17853,7 +17872,7 @@ paths:
           type: string
       responses:
         "200":
-          description: By building and stair; none if there is no roll
+          description: By building and stairwell; none if there is no roll
           content:
             application/json:
               schema:
@@ -17892,7 +17911,7 @@ paths:
           type: string
       - name: q
         in: query
-        description: "Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
+        description: "The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
         required: false
         schema:
           type: string
@@ -17905,26 +17924,26 @@ paths:
           type: string
       - name: order
         in: query
-        description: "The order: `address`, `largest`, `name`; by default `address`."
+        description: "The sort order: `address`, `largest`, `name`. The default is `address`."
         required: false
         schema:
           type: string
       - name: count
         in: query
-        description: Whether the answer has the number of all rows that fit.
+        description: Whether to include the total number of matching rows.
         required: false
         schema:
           type: boolean
       - name: cursor
         in: query
-        description: "`next` of the previous page, with the same filter and order; omitted for the first page."
+        description: The previous page's `next` value. Keep the same filter and order. Omit it for the first page.
         required: false
         schema:
           type: string
           maxLength: 4000
       - name: limit
         in: query
-        description: "Most items on the page: 1 to 200, by default 50."
+        description: The page size, from 1 to 200. Defaults to 50.
         required: false
         schema:
           type: integer
@@ -17933,7 +17952,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page, by building, stair and room; or all rows that fit as `.xlsx`, if `Accept` asks for it
+          description: A page, ordered by building, stairwell and room; or all matching rows as `.xlsx`, if `Accept` asks for it
           content:
             application/json:
               schema:
@@ -17944,7 +17963,7 @@ paths:
                 properties:
                   count:
                     type: integer
-                    description: The number of all matching rows, if `count=true` was sent.
+                    description: The total number of matching rows, if `count=true` was sent.
                     minimum: 0
                   items:
                     type: array
@@ -18008,9 +18027,10 @@ paths:
       - units
       summary: Correct a unit of the roll without uploading a file.
       description: |-
-        Creates a new roll version. Polls whose meeting is already announced keep their roll; other
-        polls get the correction when they are announced. A changed phone number is logged, told to the
-        old number, and ends that owner's passes. Only the chair and members may do this.
+        Creates a new roll version. Polls whose meeting is already announced keep their roll, and other
+        polls get the correction when they are announced. If a phone number changes, the service logs
+        the change, notifies the old number and revokes that owner's passes. Only the chair and members
+        may do this.
       operationId: units_correct
       parameters:
       - name: community
@@ -18129,7 +18149,7 @@ paths:
     post:
       tags:
       - units
-      summary: Preview what the correction of a unit would do to the owners.
+      summary: Preview how correcting a unit would affect owners.
       description: It changes nothing. Only the chair and members may do this.
       operationId: units_effects
       parameters:
@@ -18384,7 +18404,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page, by building, stair and room
+          description: A page, ordered by building, stairwell and room
           content:
             application/json:
               schema:
@@ -18610,7 +18630,7 @@ paths:
     get:
       tags:
       - rolls
-      summary: Preview what restoring an older version of the roll would do to the owners.
+      summary: Preview how restoring an older version of the roll would affect owners.
       description: Only the chair and members may do this.
       operationId: rolls_effects
       parameters:
@@ -18732,7 +18752,7 @@ paths:
           type: string
       - name: q
         in: query
-        description: "Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
+        description: "The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
         required: false
         schema:
           type: string
@@ -18745,26 +18765,26 @@ paths:
           type: string
       - name: order
         in: query
-        description: "The order: `number`, `largest`, `most_units`; by default `number`."
+        description: "The sort order: `number`, `largest`, `most_units`. The default is `number`."
         required: false
         schema:
           type: string
       - name: count
         in: query
-        description: Whether the answer has the number of all rows that fit.
+        description: Whether to include the total number of matching rows.
         required: false
         schema:
           type: boolean
       - name: cursor
         in: query
-        description: "`next` of the previous page, with the same filter and order; omitted for the first page."
+        description: The previous page's `next` value. Keep the same filter and order. Omit it for the first page.
         required: false
         schema:
           type: string
           maxLength: 4000
       - name: limit
         in: query
-        description: "Most items on the page: 1 to 200, by default 50."
+        description: The page size, from 1 to 200. Defaults to 50.
         required: false
         schema:
           type: integer
@@ -18773,7 +18793,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page, ordered by number; or all rows that fit as `.xlsx`, if `Accept` asks for it
+          description: A page, ordered by number; or all matching rows as `.xlsx`, if `Accept` asks for it
           content:
             application/json:
               schema:
@@ -18784,7 +18804,7 @@ paths:
                 properties:
                   count:
                     type: integer
-                    description: The number of all matching rows, if `count=true` was sent.
+                    description: The total number of matching rows, if `count=true` was sent.
                     minimum: 0
                   items:
                     type: array
@@ -18803,7 +18823,9 @@ paths:
                           minimum: 0
                         is_owner_unknown:
                           type: boolean
-                          description: Whether the owner is unknown and has to register before voting. `name` then says so too.
+                          description: |-
+                            Whether the owner is unknown and has to register before voting. If so, `name` is a
+                            placeholder.
                         name:
                           type: string
                           description: The masked name, such as `王**`. Multiple names are joined with `、`.
@@ -18897,7 +18919,7 @@ paths:
           type: string
       responses:
         "204":
-          description: Forgotten
+          description: Deleted
         "401":
           $ref: "#/components/responses/Unauthorized"
         "403":
@@ -18912,7 +18934,7 @@ paths:
     get:
       tags:
       - polls
-      summary: Get the rules that the estate has adopted.
+      summary: Get the rules that the community has adopted.
       operationId: polls_show_estate_rules
       parameters:
       - name: community
@@ -18941,10 +18963,10 @@ paths:
     put:
       tags:
       - polls
-      summary: Save the rules that the estate has adopted.
+      summary: Save the rules that the community has adopted.
       description: |-
-        Every new poll starts from them; existing polls do not change. The limits are those of a poll's
-        overrides. `calendar`, and whatever repeats the rules of the place, is not saved. Only the chair
+        The rules apply to new polls only, and have the same limits as a single poll's overrides. The
+        `calendar` rule and any values that match the regional rule set are not saved. Only the chair
         may do this.
       operationId: polls_save_estate_rules
       parameters:
@@ -19152,8 +19174,8 @@ paths:
       - staff
       summary: Create a password reset link for a staff member.
       description: |-
-        The caller must be allowed to grant every role that the account has. With the fourth set of
-        templates, its phone is told.
+        The caller must be allowed to grant every role that the account has. If the service uses SMS
+        template set 4, the account holder is notified by SMS.
       operationId: staff_reset
       parameters:
       - name: community
@@ -19226,7 +19248,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The version read last, in quotation marks
+        description: The latest version, in quotation marks
         required: true
         schema:
           type: string
@@ -19275,7 +19297,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The version read last, in quotation marks
+        description: The latest version, in quotation marks
         required: true
         schema:
           type: string
@@ -19322,7 +19344,7 @@ paths:
     get:
       tags:
       - notices
-      summary: List what was taken down, as a supervisor.
+      summary: List take-downs, as a supervisor.
       operationId: notices_list_take_downs
       parameters:
       - name: community
@@ -19413,9 +19435,7 @@ paths:
                           description: The id of the entry, list, petition or issue.
                         title:
                           type: string
-                          description: |-
-                            The title or summary of the subject, as far as it is public. Empty for an entry whose text
-                            is down.
+                          description: The subject's public title or summary. Empty for an entry whose text was taken down.
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -19439,8 +19459,9 @@ paths:
       - notices
       summary: Take a public text down.
       description: |-
-        The text is hidden at once. Everybody sees when, in which role and on what ground. Supervisors
-        can read it for three years, and during a hold. Figures and results stay public.
+        The text is hidden immediately. The time, the caller's role and the `ground` are public.
+        Supervisors can read the text for three years, or longer during a legal hold. Figures and
+        results stay public.
 
         The chair, members, supervisors and the operator may do this. A petition's text, a list's title
         and a notice about the committee's members need a supervisor or operator who is not on the
@@ -19536,7 +19557,7 @@ paths:
     get:
       tags:
       - notices
-      summary: Download an annex that was taken down, as a supervisor.
+      summary: Download an attachment that was taken down, as a supervisor.
       description: The access is recorded in the audit log.
       operationId: notices_download_taken_down_file
       parameters:
@@ -19584,10 +19605,10 @@ paths:
     get:
       tags:
       - notices
-      summary: Read the text that undoing a take-down would put back.
+      summary: Read the text that undoing a take-down would restore.
       description: |-
-        It is refused whenever undoing would be, and with `409` once the take-down is undone. The access
-        is recorded with the copy, and in the audit log unless the text is a petition's.
+        The same restrictions apply as for undoing the take-down. If it is already undone, the status is
+        `409`. The access is recorded with the copy and, except for petitions, in the audit log.
       operationId: notices_read_text_to_put_back
       parameters:
       - name: community
@@ -19625,13 +19646,13 @@ paths:
       - notices
       summary: Undo a take-down.
       description: |-
-        The text and its annexes are public again, and its mark says who put them back and when. The
-        chair and members may undo what one of them took down, for 7 days. A supervisor who is not on
-        the committee may undo all but the operator's, and the operator only those. Otherwise the status
-        is `403`.
+        The text and its attachments become public again, with a note of who restored them and when. The
+        chair and members may undo their own and each other's take-downs within 7 days. A supervisor who
+        is not on the committee may undo any take-down except an operator's. Operators may undo only
+        take-downs by an operator. Other attempts return `403`.
 
-        Of several take-downs of one text, the newest has to be undone first (`409`). Once the copy is
-        erased, the status is `410`.
+        If a text has several take-downs, undo the newest first, or the status is `409`. Once the copy
+        is erased, the status is `410`.
       operationId: notices_undo_take_down
       parameters:
       - name: community
@@ -19657,7 +19678,7 @@ paths:
           pattern: ^[!-~]+$
       responses:
         "204":
-          description: The text is back
+          description: Restored
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -19676,10 +19697,10 @@ paths:
     get:
       tags:
       - communities
-      summary: List everything that has to be done in an estate, most urgent first.
+      summary: List a community's tasks, most urgent first.
       description: |-
-        Each task stands once, has at most one date, and can be done now. Chairs, members and
-        supervisors also get each other's tasks; other roles and operators get only their own.
+        Each task appears once, has at most one deadline, and can be done now. Chairs, members and
+        supervisors also get each other's tasks. Other roles and operators get only their own.
       operationId: communities_list_tasks
       parameters:
       - name: community
@@ -19709,8 +19730,8 @@ paths:
     get:
       tags:
       - terms
-      summary: List the changes of the committee that wait for a second party.
-      description: A request that changes a term is answered with 202 if it has become such a proposal.
+      summary: List the committee changes that are awaiting approval.
+      description: A request to change a term returns 202 if the change needs approval.
       operationId: terms_list_term_proposals
       parameters:
       - name: community
@@ -19740,8 +19761,8 @@ paths:
     post:
       tags:
       - terms
-      summary: Confirm a change of the committee.
-      description: It takes effect and is posted on the estate's board. Nobody can confirm their own proposal.
+      summary: Confirm a committee change.
+      description: It takes effect and is posted on the community's board. Nobody can confirm their own proposal.
       operationId: terms_confirm_term_proposal
       parameters:
       - name: community
@@ -19786,7 +19807,7 @@ paths:
     post:
       tags:
       - terms
-      summary: Turn down a change of the committee, or withdraw your own.
+      summary: Reject a committee change, or withdraw your own.
       operationId: terms_reject_term_proposal
       parameters:
       - name: community
@@ -19812,7 +19833,7 @@ paths:
           pattern: ^[!-~]+$
       responses:
         "204":
-          description: Turned down
+          description: Rejected
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -19831,7 +19852,7 @@ paths:
     get:
       tags:
       - terms
-      summary: List the terms of the estate's committees.
+      summary: List the terms of the community's committees.
       operationId: terms_list_terms
       parameters:
       - name: community
@@ -19906,7 +19927,7 @@ paths:
                             vacancies.
                         notice:
                           type: string
-                          description: The id of the newest notice on the estate's board that lists the members.
+                          description: The id of the newest notice on the community's board that lists the members.
                         number:
                           type: integer
                           format: int64
@@ -19931,8 +19952,8 @@ paths:
                         unconfirmed:
                           type: boolean
                           description: |-
-                            Whether the committee gave itself this term, more time or a member, and no supervisor has
-                            confirmed that (未经街道确认).
+                            Whether the committee itself entered this term, extended it or added a member, without
+                            confirmation from a supervisor (未经街道确认).
                         version:
                           type: integer
                           format: int64
@@ -19960,10 +19981,10 @@ paths:
       - terms
       summary: Enter a committee that was elected outside this service.
       description: |-
-        It becomes the current committee, and its members are posted on the estate's board. An election
-        on this service creates its term automatically when the result becomes final. Only the chair and
-        the supervisor may change terms. If the estate has a committee already, the new one can wait for
-        a second party: see `…/term-proposals`.
+        It becomes the current committee, and its members are posted on the community's board. An
+        election on this service creates its term automatically when the result becomes final. Only the
+        chair and the supervisor may change terms. If the community already has a committee, the new one
+        may need a second approver (see `…/term-proposals`).
       operationId: terms_create_term
       parameters:
       - name: community
@@ -19999,7 +20020,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Term"
         "202":
-          description: "The term as before: the change waits for a second party"
+          description: The unchanged term, because the change needs a second approver
           headers:
             ETag:
               schema:
@@ -20030,8 +20051,10 @@ paths:
     put:
       tags:
       - terms
-      summary: Set a term's dates, director and deputy directors.
-      description: A change is posted on the estate's board. A director who has an account becomes the chair.
+      summary: Set a term's dates, committee director and deputy directors.
+      description: |-
+        A change is posted on the community's board. If the committee director has an account, it gets the
+        `chair` role.
       operationId: terms_update_term
       parameters:
       - name: community
@@ -20070,7 +20093,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Term"
         "202":
-          description: "The term as before: the change waits for a second party"
+          description: The unchanged term, because the change needs a second approver
           headers:
             ETag:
               schema:
@@ -20107,8 +20130,8 @@ paths:
       - terms
       summary: Record that a member has left, or that an alternate has filled a vacancy.
       description: |-
-        The change is posted on the estate's board. A member who leaves loses the role of chair or
-        member at once.
+        The change is posted on the community's board. A member who leaves loses the role of chair or
+        member immediately.
       operationId: terms_record_event
       parameters:
       - name: community
@@ -20150,7 +20173,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Term"
         "202":
-          description: "The term as before: the change waits for a second party"
+          description: The unchanged term, because the change needs a second approver
           headers:
             ETag:
               schema:
@@ -20183,7 +20206,7 @@ paths:
       - terms
       summary: Undo an event that was recorded by mistake.
       description: |-
-        A correction is posted on the estate's board. An event that resulted from a poll cannot be
+        A correction is posted on the community's board. An event that resulted from a poll cannot be
         undone.
       operationId: terms_withdraw_event
       parameters:
@@ -20207,7 +20230,7 @@ paths:
           type: string
       responses:
         "202":
-          description: "The term as before: the change waits for a second party"
+          description: The unchanged term, because the change needs a second approver
           headers:
             ETag:
               schema:
@@ -20425,7 +20448,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Term"
         "202":
-          description: "The term as before: the change waits for a second party"
+          description: The unchanged term, because the change needs a second approver
           headers:
             ETag:
               schema:
@@ -20496,7 +20519,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Term"
         "202":
-          description: "The term as before: the change waits for a second party"
+          description: The unchanged term, because the change needs a second approver
           headers:
             ETag:
               schema:
@@ -20529,7 +20552,7 @@ paths:
       - terms
       summary: Create the draft of a recall (罢免), a by-election (补选) or the election of the next committee (换届).
       description: |-
-        The draft copies the settings of the estate's latest poll. Only the chair and members may do
+        The draft copies the settings of the community's latest poll. Only the chair and members may do
         this.
       operationId: terms_begin_poll
       parameters:
@@ -20605,7 +20628,7 @@ paths:
       parameters:
       - name: Yepiao-Timestamp
         in: header
-        description: Seconds since 1970; at most five minutes off
+        description: Unix time in seconds, within five minutes of the server's clock
         required: true
         schema:
           type: integer
@@ -20680,7 +20703,7 @@ paths:
         "400":
           $ref: "#/components/responses/BadRequest"
         "409":
-          description: "- [`login_taken`](/problems/login_taken): Somebody else has this login; choose another"
+          description: "- [`login_taken`](/problems/login_taken): This login is already taken. Choose another"
           headers:
             Yepiao-Request:
               schema:
@@ -20691,7 +20714,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
         "410":
-          description: "- [`invitation_worthless`](/problems/invitation_worthless): This link was used, withdrawn or is too old; ask for another"
+          description: "- [`invitation_worthless`](/problems/invitation_worthless): This link has expired, been withdrawn or already been used. Ask for a new one"
           headers:
             Yepiao-Request:
               schema:
@@ -20708,8 +20731,8 @@ paths:
         "422":
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-            - [`invitation_of_other_kind`](/problems/invitation_of_other_kind): This link is for something else: one for newcomers makes an account, the others are used with the account that you have
-            - [`conflict_of_interest`](/problems/conflict_of_interest): Staff of the property company or of a bidder may not be teller or canvasser; name somebody else
+            - [`invitation_of_other_kind`](/problems/invitation_of_other_kind): This link cannot be used that way. If you were invited as a new staff member, create an account. For any other link, use your existing account
+            - [`conflict_of_interest`](/problems/conflict_of_interest): Employees of the property company or a bidder cannot be tellers or canvassers. Choose someone else
           headers:
             Yepiao-Request:
               schema:
@@ -20810,7 +20833,7 @@ paths:
       - invitations
       summary: Set a new password through a link.
       description: |-
-        Ends all sessions of the account, forgets its browsers and revokes its tokens.
+        Ends all sessions of the account, stops trusting its browsers and revokes its tokens.
 
         **Authentication:** `secret` in the request body.
       operationId: invitations_reset
@@ -20864,8 +20887,9 @@ paths:
       - me
       summary: Send the caller a code.
       description: |-
-        While the second factor is on, a new phone number and a new token need one. An operator also
-        needs one to turn it on or off. A phone gets one code a minute and ten a day.
+        If two-factor authentication is enabled, a code is required to change the phone number or create
+        a token. Operators also need a code to change that setting. Each phone number is limited to one
+        code a minute and ten a day.
       operationId: me_send_own_code
       parameters:
       - name: Idempotency-Key
@@ -20911,7 +20935,7 @@ paths:
       tags:
       - terms
       summary: List the hand-overs that ended the caller's roles.
-      description: There is at most one for each estate in which the caller no longer has a role.
+      description: There is at most one for each community in which the caller no longer has a role.
       operationId: terms_list_own_hand_overs
       responses:
         "200":
@@ -20934,8 +20958,8 @@ paths:
       - me
       summary: End the caller's other sessions.
       description: |-
-        The account's other browsers are forgotten too, so they need a code again. Tokens of programs
-        stay valid.
+        The account's other browsers are no longer trusted, so they need a code again. API tokens stay
+        valid.
       operationId: me_end_other_sessions
       responses:
         "204":
@@ -20954,7 +20978,7 @@ paths:
       - me
       summary: Change the caller's password.
       description: |-
-        Ends all other sessions of the account, and forgets its other browsers. Tokens of programs stay
+        Ends all other sessions of the account and stops trusting its other browsers. API tokens stay
         valid.
       operationId: me_change_password
       requestBody:
@@ -21016,7 +21040,7 @@ paths:
       parameters:
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The latest ETag
         required: true
         schema:
           type: string
@@ -21061,7 +21085,7 @@ paths:
     get:
       tags:
       - me
-      summary: Get how the caller's account is protected.
+      summary: Get the security status of the caller's account.
       operationId: me_show_security
       responses:
         "200":
@@ -21117,7 +21141,7 @@ paths:
                     type: array
                     items:
                       type: object
-                      description: An entry of the log of sign-ins.
+                      description: An entry in the sign-in log.
                       required:
                       - id
                       - at
@@ -21135,12 +21159,12 @@ paths:
                           description: The beginning of the client's `User-Agent`.
                         current:
                           type: boolean
-                          description: Whether it opened the caller's session.
+                          description: Whether this sign-in started the caller's current session.
                         event:
                           type: string
                           description: |-
-                            What happened. `password`, `code`, `known_browser` and `token` opened a session. More kinds
-                            may be added later.
+                            The kind of event. `password`, `code`, `known_browser` and `token` are successful sign-ins.
+                            More kinds may be added later.
                           enum:
                           - password
                           - code
@@ -21156,7 +21180,7 @@ paths:
                           type: string
                         login:
                           type: string
-                          description: Missing if no account has the login that was typed.
+                          description: The login name. Missing if it did not match any account.
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -21225,14 +21249,14 @@ paths:
                           type: string
                         login:
                           type: string
-                          description: The login of its account.
+                          description: The login of the account that owns the token.
                         name:
                           type: string
-                          description: Which program has it.
+                          description: The name of the API client that uses the token.
                         used_at:
                           type: string
                           format: date-time
-                          description: When a program last signed in with it. Missing if none has.
+                          description: When the token was last used to sign in. Missing if it has never been used.
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -21252,11 +21276,11 @@ paths:
     post:
       tags:
       - me
-      summary: Make a token for a program.
+      summary: Create an API token.
       description: |-
-        The program signs in with it in the place of the password, needs no code, and has the rights of
-        the caller's account. A token is valid until it is revoked, or until the password is set through
-        a reset link.
+        A client signs in with the token instead of the password. It needs no code and has the same
+        permissions as the caller's account. A token is valid until it is revoked, or until the password
+        is set through a reset link.
       operationId: me_create_token
       parameters:
       - name: Idempotency-Key
@@ -21358,8 +21382,8 @@ paths:
       - offices
       summary: List offices.
       description: |-
-        Returns those on whose staff the caller is, and the street offices of the caller's districts.
-        Operators get all.
+        Returns the offices that the caller works for, and the subdistrict offices in the caller's
+        districts. Operators get all offices.
       operationId: offices_list_offices
       parameters:
       - name: cursor
@@ -21393,7 +21417,7 @@ paths:
                     type: array
                     items:
                       type: object
-                      description: A street office 街道 or a district 区.
+                      description: A subdistrict office 街道 or a district 区.
                       required:
                       - id
                       - kind
@@ -21401,10 +21425,10 @@ paths:
                       properties:
                         address:
                           type: string
-                          description: Where it receives owners.
+                          description: The address at which owners can visit the office.
                         district:
                           type: string
-                          description: The id of a street office's district.
+                          description: The id of a subdistrict office's district.
                         id:
                           type: string
                         kind:
@@ -21433,7 +21457,7 @@ paths:
     post:
       tags:
       - offices
-      summary: Create a street office or a district.
+      summary: Create a subdistrict office or a district.
       description: Only operators may do this.
       operationId: offices_create_office
       parameters:
@@ -21531,7 +21555,7 @@ paths:
           type: string
       - name: If-Match
         in: header
-        description: The ETag read last
+        description: The latest ETag
         required: true
         schema:
           type: string
@@ -21578,7 +21602,7 @@ paths:
     post:
       tags:
       - communities
-      summary: Create a community that belongs to a street office.
+      summary: Create a community that belongs to a subdistrict office.
       description: Operators, the office's staff and those of its district may do this.
       operationId: communities_create_in_office
       parameters:
@@ -21605,7 +21629,7 @@ paths:
         required: true
       responses:
         "201":
-          description: Entered
+          description: Created
           headers:
             ETag:
               schema:
@@ -21744,8 +21768,10 @@ paths:
     post:
       tags:
       - offices
-      summary: Invite somebody to an office's staff.
-      description: They become a supervisor of all its estates, also of later ones. Only operators may do this.
+      summary: Invite somebody to join an office's staff.
+      description: |-
+        They become a supervisor of all the office's communities, including those added later. Only
+        operators may do this.
       operationId: offices_create_office_invitation
       parameters:
       - name: office
@@ -21831,11 +21857,11 @@ paths:
     get:
       tags:
       - offices
-      summary: List the status of each estate of an office.
+      summary: List the status of each community of an office.
       description: |-
-        Only staff of the office or of its district may do this. `q` searches the estate's name and
-        address. The time for a default page does not depend on the number of estates. Filtering by
-        state, sorting in another order or requesting a count loads all estates, and is slower.
+        Only staff of the office or of its district may do this. `q` searches the community's name and
+        address. The time for a default page does not depend on the number of communities. Filtering by
+        state, sorting in another order or requesting a count loads all communities, and is slower.
       operationId: offices_list_overview
       parameters:
       - name: office
@@ -21846,7 +21872,7 @@ paths:
           type: string
       - name: q
         in: query
-        description: "Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
+        description: "The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
         required: false
         schema:
           type: string
@@ -21859,26 +21885,26 @@ paths:
           type: string
       - name: order
         in: query
-        description: "The order: `oldest`, `urgency`; by default `oldest`."
+        description: "The sort order: `oldest`, `urgency`. The default is `oldest`."
         required: false
         schema:
           type: string
       - name: count
         in: query
-        description: Whether the answer has the number of all rows that fit.
+        description: Whether to include the total number of matching rows.
         required: false
         schema:
           type: boolean
       - name: cursor
         in: query
-        description: "`next` of the previous page, with the same filter and order; omitted for the first page."
+        description: The previous page's `next` value. Keep the same filter and order. Omit it for the first page.
         required: false
         schema:
           type: string
           maxLength: 4000
       - name: limit
         in: query
-        description: "Most items on the page: 1 to 200, by default 50."
+        description: The page size, from 1 to 200. Defaults to 50.
         required: false
         schema:
           type: integer
@@ -21887,7 +21913,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page of estates; or all rows that fit as `.xlsx`, if `Accept` asks for it
+          description: A page of communities; or all matching rows as `.xlsx`, if `Accept` asks for it
           content:
             application/json:
               schema:
@@ -21898,13 +21924,13 @@ paths:
                 properties:
                   count:
                     type: integer
-                    description: The number of all matching rows, if `count=true` was sent.
+                    description: The total number of matching rows, if `count=true` was sent.
                     minimum: 0
                   items:
                     type: array
                     items:
                       type: object
-                      description: The status of one estate in an office's overview.
+                      description: The status of one community in an office's overview.
                       required:
                       - community
                       - name
@@ -21921,12 +21947,12 @@ paths:
                         chair:
                           type: string
                           description: |-
-                            The account of the chair who was appointed last. `POST …/staff/{account}/contact` gives the
-                            phone, and logs the look.
+                            The account of the most recently appointed chair. `POST …/staff/{account}/contact` returns
+                            their phone number and logs the access.
                         chair_invited:
                           type: boolean
                           description: |-
-                            Whether a chair has a valid invitation but has not joined yet. False if the estate has a
+                            Whether a chair has a valid invitation but has not joined yet. False if the community has a
                             chair.
                         community:
                           type: string
@@ -21938,7 +21964,7 @@ paths:
                           description: Whether there is a submitted petition that the supervisors have not marked as handled.
                         has_term_proposal:
                           type: boolean
-                          description: Whether a change of the committee waits for a supervisor to confirm it. Missing if not.
+                          description: Whether a committee change is awaiting a supervisor's confirmation. Missing if false.
                         name:
                           type: string
                         next:
@@ -21977,15 +22003,15 @@ paths:
                           minimum: 0
                         street:
                           type: string
-                          description: The name of the estate's street office.
+                          description: The name of the community's subdistrict office.
                         tasks:
                           type: array
                           items:
                             $ref: "#/components/schemas/EstateTask"
                           description: |-
-                            The estate's tasks, most urgent first: its legal duties, what keeps a poll from opening or
-                            from its result, objections, issues, and a missing chair or roll.
-                            `GET /api/v1/communities/{community}/tasks` has all of them.
+                            The community's main tasks, most urgent first. They cover legal duties, anything that blocks
+                            a poll's opening or result, objections, issues, and a missing chair or roll. For the full
+                            list, use `GET /api/v1/communities/{community}/tasks`.
                         term_ends_on:
                           type: string
                           format: date
@@ -22058,7 +22084,7 @@ paths:
                     type: array
                     items:
                       type: object
-                      description: An account of an office's staff.
+                      description: An office staff account.
                       required:
                       - account
                       - login
@@ -22093,8 +22119,8 @@ paths:
     delete:
       tags:
       - offices
-      summary: Take an account off an office's staff.
-      description: This takes effect immediately in all its estates. Only operators may do this.
+      summary: Remove an account from an office's staff.
+      description: This takes effect immediately in all its communities. Only operators may do this.
       operationId: offices_remove_office_staff
       parameters:
       - name: office
@@ -22126,7 +22152,7 @@ paths:
     post:
       tags:
       - offices
-      summary: Create a password reset link for somebody of an office's staff.
+      summary: Create a password reset link for an office staff member.
       description: Only operators may do this.
       operationId: offices_create_office_reset_link
       parameters:
@@ -22176,7 +22202,7 @@ paths:
     get:
       tags:
       - offices
-      summary: Get statistics of an office's estates.
+      summary: Get statistics of an office's communities.
       description: Only staff of the office or of its district may do this.
       operationId: offices_show_summary
       parameters:
@@ -22188,7 +22214,7 @@ paths:
           type: string
       - name: complete
         in: query
-        description: Whether to compute `figures` even if the office has more than 200 estates.
+        description: Whether to compute `figures` even if the office has more than 200 communities.
         required: false
         schema:
           type: boolean
@@ -22253,7 +22279,7 @@ paths:
       tags:
       - claims
       summary: Withdraw an undecided claim.
-      description: Its personal data are erased at once.
+      description: Its personal data are erased immediately.
       operationId: claims_withdraw
       parameters:
       - name: number
@@ -22329,7 +22355,7 @@ paths:
         "401":
           description: |-
             - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
-            - [`owner_pass_ended`](/problems/owner_pass_ended): Your proof has expired; ask for a new code
+            - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Request a new code
           headers:
             Yepiao-Request:
               schema:
@@ -22342,7 +22368,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`claim_unknown`](/problems/claim_unknown): There is no such registration, or its secret is wrong
+            - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong
           headers:
             Yepiao-Request:
               schema:
@@ -22354,9 +22380,9 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "409":
           description: |-
-            - [`claim_decided`](/problems/claim_decided): This registration was decided or taken back; register again if something is still wrong
-            - [`claim_files_full`](/problems/claim_files_full): Too many files wait for review in this estate, and this one was not saved. Your registration stands; take the papers to the staff
-            - [`files_full`](/problems/files_full): There are enough files; remove one first
+            - [`claim_decided`](/problems/claim_decided): This registration has already been reviewed or withdrawn. If something is still wrong, register again
+            - [`claim_files_full`](/problems/claim_files_full): Your registration was received, but this file was not saved because too many are waiting for review. Please take your documents to a staff member
+            - [`files_full`](/problems/files_full): You cannot add any more files. Remove one first
           headers:
             Yepiao-Request:
               schema:
@@ -22371,7 +22397,7 @@ paths:
         "415":
           description: |-
             - The body is not of a type that this operation accepts. If it should be JSON, the code is `not_json`.
-            - [`file_kind`](/problems/file_kind): Only photos (JPEG, PNG, WebP) are taken; papers may be PDF
+            - [`file_kind`](/problems/file_kind): Upload a JPEG, PNG or WebP photo. Supporting documents can also be PDFs
           headers:
             Yepiao-Request:
               schema:
@@ -22384,8 +22410,8 @@ paths:
         "422":
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-            - [`file_unreadable`](/problems/file_unreadable): This picture cannot be read; take it again
-            - [`picture_too_large`](/problems/picture_too_large): This picture is too large: at most 40 million pixels; make it smaller
+            - [`file_unreadable`](/problems/file_unreadable): This picture cannot be read. Take it again
+            - [`picture_too_large`](/problems/picture_too_large): This picture is too large. Reduce it to 40 million pixels or fewer
           headers:
             Yepiao-Request:
               schema:
@@ -22398,7 +22424,7 @@ paths:
         "429":
           description: |-
             - You reached a rate limit (`too_many_requests`). Wait for `Retry-After`.
-            - [`upload_quota`](/problems/upload_quota): Too many files came from this network today, and this one was not saved. Use another network, try tomorrow, or take the papers to the staff
+            - [`upload_quota`](/problems/upload_quota): This file was not saved because too many were uploaded from this network today. Use another network, try tomorrow, or take your documents to a staff member
           headers:
             Yepiao-Request:
               schema:
@@ -22410,8 +22436,8 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "507":
           description: |-
-            - [`storage_quota`](/problems/storage_quota): This estate has used up its quota of files, and this one was not saved. Ask the operator to raise it under System, then send it again; owners can also take papers to the staff
-            - [`disk_full`](/problems/disk_full): The server's disk is nearly full, and what is left is kept for voting, so this file or signature was not saved. Tell the operator to make room, then send it again
+            - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member
+            - [`disk_full`](/problems/disk_full): This file or signature was not saved because the server's remaining disk space is reserved for voting. Ask the operator to free up space, then try again
           headers:
             Yepiao-Request:
               schema:
@@ -22467,9 +22493,9 @@ paths:
     get:
       tags:
       - public
-      summary: List the estates of this service.
+      summary: List the communities of this service.
       description: |-
-        Owners can find their estate here even if its committee has published nothing. `q` searches
+        Owners can find their community here even if its committee has published nothing. `q` searches
         names and addresses.
       operationId: public_list_estates
       parameters:
@@ -22511,7 +22537,7 @@ paths:
                     type: array
                     items:
                       type: object
-                      description: An estate in the public list of estates.
+                      description: A community in the public list of communities.
                       required:
                       - id
                       - name
@@ -22541,7 +22567,7 @@ paths:
     get:
       tags:
       - public
-      summary: Get an estate with its public polls and its latest accounts.
+      summary: Get a community with its public polls and its latest accounts.
       operationId: public_show_estate
       parameters:
       - name: community
@@ -22552,7 +22578,7 @@ paths:
           type: string
       responses:
         "200":
-          description: The estate
+          description: The community
           content:
             application/json:
               schema:
@@ -22569,7 +22595,7 @@ paths:
     get:
       tags:
       - public
-      summary: List the entries of an estate's notice board, including the notices of its polls.
+      summary: List the entries of a community's notice board, including the notices of its polls.
       operationId: public_list_public_board
       parameters:
       - name: community
@@ -22617,7 +22643,7 @@ paths:
                     type: array
                     items:
                       type: object
-                      description: "An item on the notice board: either a board entry or a notice of one of the estate's polls."
+                      description: "An item on the notice board: either a board entry or a notice of one of the community's polls."
                       required:
                       - kind
                       - state
@@ -22666,7 +22692,7 @@ paths:
                           description: For a poll's notice, the poll's id. Missing until the poll has a public page.
                         poll_result:
                           type: boolean
-                          description: Whether it is the notice of a poll's result, or a correction of that.
+                          description: Whether this item announces or corrects a poll's result.
                         poll_title:
                           type: string
                           description: For a poll's notice, the poll's title. Present with `poll`.
@@ -22675,7 +22701,7 @@ paths:
                           format: date-time
                         relayed_by:
                           type: string
-                          description: The role that entered it in the name of another body (代录).
+                          description: The role of the person who entered the item on behalf of another body (代录).
                           enum:
                           - chair
                           - member
@@ -22686,7 +22712,7 @@ paths:
                           - committee_member
                         signer:
                           type: string
-                          description: The body that signs a typed entry with `relayed_by`.
+                          description: The signing body. Present only for a manually written entry that has `relayed_by`.
                         state:
                           type: string
                           enum:
@@ -22695,10 +22721,10 @@ paths:
                           - taken_down
                         title:
                           type: string
-                          description: Empty if the entry was taken down, unless the service wrote it.
+                          description: The title. Empty if the entry was taken down, unless the service generated it.
                         typed_result:
                           type: boolean
-                          description: Whether the staff typed an entry that reads like the result of a vote.
+                          description: Whether this is a manually written entry that resembles the result of a vote.
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -22719,7 +22745,7 @@ paths:
     get:
       tags:
       - public
-      summary: Get the estate's key and the newest checkpoint of its board.
+      summary: Get the community's key and the newest checkpoint of its board.
       operationId: public_show_board_checkpoint
       parameters:
       - name: community
@@ -22730,7 +22756,7 @@ paths:
           type: string
       responses:
         "200":
-          description: The signed head
+          description: The signed checkpoint
           content:
             application/json:
               schema:
@@ -22748,7 +22774,7 @@ paths:
       tags:
       - public
       summary: Get all leaves of the board's log, with their checkpoint.
-      description: An older checkpoint, such as the one on a printed notice, must follow from the first leaves.
+      description: An older checkpoint, such as the one on a printed notice, must match a prefix of these leaves.
       operationId: public_show_board_log
       parameters:
       - name: community
@@ -22776,7 +22802,7 @@ paths:
     get:
       tags:
       - public
-      summary: Get an entry of an estate's board.
+      summary: Get an entry of a community's board.
       operationId: public_show_public_entry
       parameters:
       - name: community
@@ -22810,7 +22836,7 @@ paths:
     get:
       tags:
       - public
-      summary: Download an annex of an entry.
+      summary: Download an attachment of an entry.
       operationId: public_download_entry_annex
       parameters:
       - name: community
@@ -22884,8 +22910,9 @@ paths:
       - public
       summary: Download the public `evidence.zip` of an entry.
       description: |-
-        It has the entry and the board's signed log. For the result of a named list it also has the
-        list's signed end and the hashes of its lines. `yepiao verify` and `/verify` check it.
+        The file contains the entry and the board's signed log. For the result of a consultation, it
+        also contains the signed tally and the hashes of the responses. Check it with `yepiao verify` or
+        at `/verify`.
       operationId: public_download_entry_evidence
       parameters:
       - name: community
@@ -22902,7 +22929,7 @@ paths:
           type: string
       responses:
         "200":
-          description: A zip
+          description: A ZIP archive
           content:
             application/zip:
               schema:
@@ -23041,7 +23068,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page, by building, stair and room
+          description: A page, ordered by building, stairwell and room
           content:
             application/json:
               schema:
@@ -23092,9 +23119,9 @@ paths:
       - claims
       summary: Register as an owner.
       description: |-
-        Owners use this if they are missing from the roll or wrongly listed, or have another phone
-        number. The reply does not reveal who is on the roll. With an owner's pass in the header
-        `Yepiao-Secret`, the claim is listed in that owner's 我家.
+        Owners use this if they are missing from the roll, are listed incorrectly, or have a new phone
+        number. The reply does not reveal who is on the roll. If you send an owner's pass in the
+        `Yepiao-Secret` header, the claim appears on that owner's My Home page.
       operationId: claims_submit
       parameters:
       - name: community
@@ -23141,7 +23168,7 @@ paths:
         "401":
           description: |-
             - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
-            - [`owner_pass_ended`](/problems/owner_pass_ended): Your proof has expired; ask for a new code
+            - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Request a new code
           headers:
             Yepiao-Request:
               schema:
@@ -23154,7 +23181,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: "- [`claims_full`](/problems/claims_full): Too many registrations wait; turn to the staff"
+          description: "- [`claims_full`](/problems/claims_full): Too many registrations are waiting for review. Please contact a staff member"
           headers:
             Yepiao-Request:
               schema:
@@ -23182,7 +23209,7 @@ paths:
       tags:
       - claims
       summary: Request an SMS code, as a claimant.
-      description: The code goes to the phone that is given. The roll is not read.
+      description: The code is sent to the number in the request, which is not checked against the roll.
       operationId: claims_request_claimant_code
       parameters:
       - name: community
@@ -23284,7 +23311,7 @@ paths:
     get:
       tags:
       - public
-      summary: List an estate's buildings, and the units of one.
+      summary: List a community's buildings and the units in one building.
       operationId: public_list_flats
       parameters:
       - name: community
@@ -23295,7 +23322,9 @@ paths:
           type: string
       - name: building
         in: query
-        description: One of `buildings`, spelled as there. It is empty where the roll names no building.
+        description: |-
+          A value from `buildings`, spelled exactly the same. Use an empty string for units that have
+          no building on the roll.
         required: false
         schema:
           type: string
@@ -23324,8 +23353,8 @@ paths:
       - petitions
       summary: Request an SMS code to sign in again as an initiator.
       description: |-
-        A code is sent only if this phone number has opened a petition in the estate. The reply does not
-        reveal whether it has.
+        A code is sent only if this phone number has opened a petition in the community. The reply does
+        not reveal whether it has.
       operationId: petitions_request_initiator_code
       parameters:
       - name: community
@@ -23466,8 +23495,8 @@ paths:
       - petitions
       summary: Get your own petition with the signers' names.
       description: |-
-        While `area_is_withheld` is true, a signature has only the flat and the name that were typed for
-        it.
+        While `area_is_withheld` is true, a signature has only the flat and the name that were entered
+        for it.
       operationId: petitions_show_own_petition
       parameters:
       - name: community
@@ -23547,10 +23576,11 @@ paths:
     get:
       tags:
       - petitions
-      summary: Download the `evidence.zip` of your own petition, once it is handed in.
+      summary: Download the `evidence.zip` of your own petition, once it is submitted.
       description: |-
-        It has what the roll says of everybody who signed or withdrew. So it is refused while
-        `area_is_withheld` is true, and if you removed more than ten signers; supervisors still get it.
+        The file contains roll data about everybody who signed or withdrew. You therefore cannot
+        download it while `area_is_withheld` is true, or if you removed more than ten signers.
+        Supervisors can still download it.
       operationId: petitions_download_own_evidence
       parameters:
       - name: community
@@ -23573,7 +23603,7 @@ paths:
           type: string
       responses:
         "200":
-          description: A zip
+          description: A ZIP archive
           content:
             application/zip:
               schema:
@@ -23593,7 +23623,7 @@ paths:
     post:
       tags:
       - petitions
-      summary: Hand in a petition, as the initiator.
+      summary: Submit a petition, as the initiator.
       description: |-
         The petition must have reached its threshold, if a statute sets that (`citation.basis` is `L`).
         Afterwards nobody can sign or withdraw, the committee and the public can see the text and the
@@ -23620,7 +23650,7 @@ paths:
           type: string
       responses:
         "204":
-          description: Handed in
+          description: Submitted
         "401":
           $ref: "#/components/responses/Unauthorized"
         "404":
@@ -23637,9 +23667,9 @@ paths:
       - petitions
       summary: Enter a signature collected on paper or at the door, as the initiator.
       description: |-
-        The initiator keeps the signed sheets and gives them to the street office (街道). After an
-        owner's withdrawal by phone this is refused, unless the staff changed that number in the 90 days
-        before the petition.
+        The initiator keeps the signed sheets and gives them to the subdistrict office (街道). The request
+        is rejected if the owner has withdrawn by phone, unless staff changed that phone number in the
+        90 days before the petition.
       operationId: petitions_enter_signature
       parameters:
       - name: community
@@ -23845,8 +23875,8 @@ paths:
     get:
       tags:
       - issues
-      summary: List an estate's issues, or the objections to a named list.
-      description: Issues that the staff have not accepted yet are counted but not listed.
+      summary: List a community's issues, or the objections to a consultation.
+      description: Issues that staff have not accepted yet are counted but not listed.
       operationId: issues_list_public_issues
       parameters:
       - name: community
@@ -23858,8 +23888,8 @@ paths:
       - name: list
         in: query
         description: |-
-          The id of a named list, to get the objections to it. If omitted, the estate's general issues
-          are returned.
+          The id of a consultation, to get the objections to it. If omitted, the community's general
+          issues are returned.
         required: false
         schema:
           type: string
@@ -23901,10 +23931,10 @@ paths:
     post:
       tags:
       - issues
-      summary: Raise an issue, or object to a named list.
+      summary: Raise an issue, or object to a consultation.
       description: |-
-        Anybody may do this, including people outside the buildings that the list covers. An exact
-        duplicate of an issue that is not accepted yet gets the existing number.
+        Anybody may do this, including people outside the buildings that the consultation covers. An
+        exact duplicate of an issue that is not accepted yet gets the existing number.
       operationId: issues_raise_issue
       parameters:
       - name: community
@@ -24000,7 +24030,7 @@ paths:
     post:
       tags:
       - issues
-      summary: Add to your own issue, or withdraw your objection to a named list.
+      summary: Add to your own issue, or withdraw your objection to a consultation.
       description: Both are possible until the issue is closed. Somebody else's issue gives `404`.
       operationId: issues_add_to_issue
       parameters:
@@ -24123,7 +24153,7 @@ paths:
     get:
       tags:
       - lists
-      summary: List the published lists of an estate.
+      summary: List the published lists of a community.
       operationId: lists_list_public_lists
       parameters:
       - name: community
@@ -24162,7 +24192,7 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
@@ -24185,7 +24215,7 @@ paths:
     get:
       tags:
       - lists
-      summary: Download an annex of a published list.
+      summary: Download an attachment of a published list.
       operationId: lists_download_list_annex
       parameters:
       - name: community
@@ -24268,7 +24298,7 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
@@ -24293,8 +24323,9 @@ paths:
       - lists
       summary: Download the public `evidence.zip` of a list that has ended.
       description: |-
-        It has the signed end and the salted hashes of the lines, and with a result also its entry and
-        the board's log. It shows whether a kept receipt is included, and no name or answer.
+        The file contains the signed tally and the salted hashes of the responses. If the list has a
+        result, it also contains the board entry and the board's log. It lets you check that a receipt
+        is included, without revealing any names or answers.
       operationId: lists_download_public_evidence
       parameters:
       - name: community
@@ -24305,13 +24336,13 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
       responses:
         "200":
-          description: A zip
+          description: A ZIP archive
           content:
             application/zip:
               schema:
@@ -24330,7 +24361,9 @@ paths:
       tags:
       - lists
       summary: Get your own response to a list, as an owner.
-      description: A signed vote needs a pass from a code. Other lists also take a remembered pass.
+      description: |-
+        A recorded vote requires a pass obtained with an SMS code. Other lists also accept a pass from a
+        remembered sign-in.
       operationId: lists_show_own_line
       parameters:
       - name: community
@@ -24341,7 +24374,7 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
@@ -24380,8 +24413,8 @@ paths:
         If the staff gave the voter this phone number after the publication, the response is marked, and
         it does not replace one from another number.
 
-        A signed vote needs a pass from a code. Other lists also take a remembered pass, and mark the
-        response `remembered`.
+        A recorded vote requires a pass obtained with an SMS code. Other lists also accept a pass from a
+        remembered sign-in, and mark the response as `remembered`.
       operationId: lists_add_own_line
       parameters:
       - name: community
@@ -24392,7 +24425,7 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
@@ -24458,7 +24491,7 @@ paths:
           type: string
       - name: list
         in: path
-        description: The list's id.
+        description: The consultation's id.
         required: true
         schema:
           type: string
@@ -24575,9 +24608,9 @@ paths:
       - public
       summary: Request an SMS code, as an owner.
       description: |-
-        The code is sent to the owner's phone number on the roll. A former owner of the flat gets one
-        too, to see their lines. The reply does not reveal whether there is such a number. A browser
-        that remembers the owner has its own allowance of codes.
+        The code is sent to the owner's phone number on the roll. Former owners of the flat can also get
+        a code, so that they can see their past responses. The reply does not reveal whether there is
+        such a number. A browser that remembers the owner has a separate rate limit.
       operationId: public_request_owner_code
       parameters:
       - name: community
@@ -24628,7 +24661,7 @@ paths:
     post:
       tags:
       - public
-      summary: Request an owner's code again.
+      summary: Resend an owner's SMS code.
       description: This is possible only once, and at least a minute after the first request.
       operationId: public_request_owner_code_again
       parameters:
@@ -24680,8 +24713,8 @@ paths:
     get:
       tags:
       - public
-      summary: Get your flats, what waits for you and what you did, as an owner.
-      description: A remembered pass is enough. A former owner of the flat is refused.
+      summary: Get your flats, pending actions and past activity, as an owner.
+      description: A pass from a remembered sign-in is sufficient. Former owners of the flat are refused.
       operationId: public_show_owner_home
       parameters:
       - name: community
@@ -24737,7 +24770,7 @@ paths:
           type: string
       responses:
         "200":
-          description: The issues, with your own words
+          description: The issues, including your original text
           content:
             application/json:
               schema:
@@ -24756,7 +24789,7 @@ paths:
     post:
       tags:
       - public
-      summary: Make this browser forget an owner, or sign them out everywhere.
+      summary: Sign an owner out of this browser or out of all browsers.
       operationId: public_sign_owner_out
       parameters:
       - name: community
@@ -24812,10 +24845,10 @@ paths:
     get:
       tags:
       - public
-      summary: List your own objections to an estate's polls, as an owner.
+      summary: List your own objections to a community's polls, as an owner.
       description: |-
-        These are the 20 newest that were raised with your pass, and the 20 newest that were raised with
-        your name and number.
+        Returns the latest 20 objections submitted with your owner token, and the latest 20 submitted
+        with your name and phone number.
       operationId: public_list_own_objections
       parameters:
       - name: community
@@ -24826,13 +24859,13 @@ paths:
           type: string
       - name: Yepiao-Secret
         in: header
-        description: The owner's pass
+        description: The owner token
         required: true
         schema:
           type: string
       responses:
         "200":
-          description: The objections, with your own words
+          description: The objections, including their full text
           content:
             application/json:
               schema:
@@ -24853,8 +24886,8 @@ paths:
       - public
       summary: Exchange the SMS code for an owner's pass.
       description: |-
-        The pass is valid for an hour, in this estate. It ends earlier if the staff change the owner's
-        phone number. With `remember`, the reply also sets the cookie `yepiao_owner`.
+        The pass is valid for one hour, and only in this community. It is revoked if staff change the
+        owner's phone number. If `remember` is true, the reply also sets the `yepiao_owner` cookie.
       operationId: public_create_owner_pass
       parameters:
       - name: community
@@ -24907,9 +24940,9 @@ paths:
       - public
       summary: Remove your mobile numbers from the roll, as an owner.
       description: |-
-        It needs a pass from a code, and ends all of the owner's passes. Polls and petitions keep the
-        numbers that they have frozen, and a roll file that lists the number brings it back. Nothing
-        happens if the roll has no number of this owner.
+        This requires a pass obtained with an SMS code, and revokes all of the owner's passes. Polls and
+        petitions keep their frozen copies of the numbers, and importing a roll file that lists a number
+        restores it. Nothing happens if the roll has no number for this owner.
       operationId: public_remove_owner_phone
       parameters:
       - name: community
@@ -24941,7 +24974,7 @@ paths:
     get:
       tags:
       - public
-      summary: Exchange the cookie `yepiao_owner` for a pass for each owner whom it remembers.
+      summary: Get a pass for each owner remembered in the `yepiao_owner` cookie.
       description: |-
         Such a pass is valid for an hour. Routes that need a fresh code refuse it with
         `owner_code_needed`. Without a cookie, both lists are empty.
@@ -24973,7 +25006,7 @@ paths:
       tags:
       - petitions
       summary: Request an SMS code to open a petition.
-      description: The reply does not reveal whether a code was sent, and the staff do not see the message.
+      description: The reply does not reveal whether a code was sent, and staff do not see the message.
       operationId: petitions_request_opening_code
       parameters:
       - name: community
@@ -25024,7 +25057,7 @@ paths:
     get:
       tags:
       - petitions
-      summary: List the petitions that were handed in, and the thresholds for new petitions.
+      summary: List the petitions that were submitted, and the thresholds for new petitions.
       operationId: petitions_list_public_petitions
       parameters:
       - name: community
@@ -25054,8 +25087,8 @@ paths:
       summary: Open a petition, as an owner.
       description: |-
         No approval is needed, and the initiator becomes the first signer. The petition keeps the
-        current roll, phone numbers and threshold, even if they change later. The reply sets a cookie,
-        which leads back to this petition.
+        current roll, phone numbers and threshold, even if they change later. The reply sets a cookie
+        that lets the initiator return to this petition.
       operationId: petitions_open_petition
       parameters:
       - name: community
@@ -25107,7 +25140,7 @@ paths:
       tags:
       - petitions
       summary: Get a petition.
-      description: A petition is not publicly listed until it is handed in. Before that, visitors need its link.
+      description: A petition is not publicly listed until it is submitted. Before that, visitors need its link.
       operationId: petitions_show_petition
       parameters:
       - name: community
@@ -25144,7 +25177,7 @@ paths:
       summary: Request an SMS code to sign a petition or to check your signature.
       description: |-
         The code goes to the phone that the roll had when the petition began. The reply does not reveal
-        whether a code was sent, and the staff do not see the message.
+        whether a code was sent, and staff do not see the message.
       operationId: petitions_request_signer_code
       parameters:
       - name: community
@@ -25380,8 +25413,8 @@ paths:
       - petitions
       summary: Withdraw your signature.
       description: |-
-        This is possible until the petition is handed in, even if the initiator entered the signature. A
-        number that the staff changed in the 90 days before the petition cannot withdraw a signature
+        This is possible until the petition is submitted, even if the initiator entered the signature. A
+        phone number that staff changed in the 90 days before the petition cannot withdraw a signature
         that the initiator has entered again.
       operationId: petitions_withdraw_signature
       parameters:
@@ -25478,7 +25511,7 @@ paths:
                         never_began:
                           type: boolean
                           description: |-
-                            Whether the time for voting has passed without its opening. The state stays `announced`
+                            Whether the voting period passed without voting being opened. The state stays `announced`
                             until the poll is cancelled.
                         state:
                           type: string
@@ -25498,7 +25531,7 @@ paths:
                           - cancelled
                         title:
                           type: string
-                          description: The title, followed by the extent if the poll has one.
+                          description: The title, followed by the poll's scope if it covers only part of the community.
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -25519,10 +25552,10 @@ paths:
     get:
       tags:
       - lists
-      summary: Look up the line that a receipt names.
+      summary: Look up the response that a receipt refers to.
       description: |-
-        This works for lists and petitions, also while they run. Compare the two hashes with those in
-        the receipt.
+        This works for lists and petitions, even while they are open. Compare the two hashes with those
+        in the receipt.
       operationId: lists_show_receipt_status
       parameters:
       - name: community
@@ -25539,7 +25572,7 @@ paths:
           type: string
       responses:
         "200":
-          description: The hashes in the receipt's place
+          description: The stored hashes for the receipt
           content:
             application/json:
               schema:
@@ -25558,7 +25591,7 @@ paths:
     get:
       tags:
       - public
-      summary: Get an estate's newest committee.
+      summary: Get a community's newest committee.
       operationId: public_show_committee
       parameters:
       - name: community
@@ -25597,7 +25630,7 @@ paths:
           type: string
       - name: Yepiao-Secret
         in: header
-        description: The nomination's secret, or its nominee's pass
+        description: The nomination's secret, or the nominee's owner token
         required: true
         schema:
           type: string
@@ -25639,13 +25672,13 @@ paths:
           type: string
       - name: Yepiao-Secret
         in: header
-        description: The nomination's secret, or its nominee's pass
+        description: The nomination's secret, or the nominee's owner token
         required: true
         schema:
           type: string
       - name: If-Match
         in: header
-        description: The version read last, in quotation marks
+        description: The last version you read, in quotation marks
         required: true
         schema:
           type: string
@@ -25770,7 +25803,7 @@ paths:
           type: string
       responses:
         "202":
-          description: The code's id and limits
+          description: The challenge and its time limits
           content:
             application/json:
               schema:
@@ -25803,7 +25836,7 @@ paths:
           type: string
       - name: Yepiao-Secret
         in: header
-        description: The nomination's secret, or its nominee's pass
+        description: The nomination's secret, or the nominee's owner token
         required: true
         schema:
           type: string
@@ -25862,7 +25895,7 @@ paths:
           type: string
       - name: Yepiao-Secret
         in: header
-        description: The nomination's secret, or its nominee's pass
+        description: The nomination's secret, or the nominee's owner token
         required: true
         schema:
           type: string
@@ -25942,8 +25975,8 @@ paths:
       - public
       summary: Get the notice as A4 pages to print.
       description: |-
-        The notice's annexes are appended while they are public. An annex can be the roll by building,
-        the full texts, the candidates, a sample ballot or the result.
+        The notice's attachments are appended while they are public. An attachment can be the roll by
+        building, the full texts, the candidates, a sample ballot or the result.
       operationId: public_notice_print
       parameters:
       - name: digest
@@ -25954,7 +25987,7 @@ paths:
           type: string
       - name: annexes
         in: query
-        description: "`false` prints the notice without its annexes."
+        description: "`false` prints the notice without its attachments."
         required: false
         schema:
           type: boolean
@@ -26010,7 +26043,7 @@ paths:
       tags:
       - public
       summary: List the public polls of all communities.
-      description: "`q` is searched for in the community's name and the poll's title."
+      description: "`q` searches community names and poll titles."
       operationId: public_list_polls
       parameters:
       - name: q
@@ -26193,7 +26226,7 @@ paths:
                   lacks_photos: false
                   last_day: "2026-06-08"
                   name:
-                    en: the publication of the roll
+                    en: the roll display period
                     zh: 名册公示期
                   period: roll
                   waits_for_notice: false
@@ -26202,7 +26235,7 @@ paths:
                   lacks_photos: false
                   last_day: "2026-06-18"
                   name:
-                    en: the publication of the candidates
+                    en: the candidate display period
                     zh: 候选人公示期
                   period: candidates
                   waits_for_notice: false
@@ -26211,7 +26244,7 @@ paths:
                   lacks_photos: false
                   last_day: "2026-07-06"
                   name:
-                    en: the notice of the meeting
+                    en: the meeting notice period
                     zh: 会议公告期
                   period: notice
                   waits_for_notice: false
@@ -26220,7 +26253,7 @@ paths:
                   lacks_photos: false
                   last_day: "2026-07-16"
                   name:
-                    en: the voting
+                    en: the voting period
                     zh: 投票期
                   period: vote_window
                   waits_for_notice: false
@@ -26255,8 +26288,8 @@ paths:
     get:
       tags:
       - public
-      summary: Open an annex of an announced poll.
-      description: Not found before the announcement. Once the poll's record is erased, the answer is `410`.
+      summary: Download an attachment of an announced poll.
+      description: Returns `404` before the announcement, and `410` once the poll's record has been erased.
       operationId: public_download_public_annex
       parameters:
       - name: poll
@@ -26323,7 +26356,7 @@ paths:
       tags:
       - counting
       summary: Download the archive of the count by area.
-      description: It has the format of `belenios-tool`.
+      description: The archive can be read by `belenios-tool`.
       operationId: counting_area
       parameters:
       - name: poll
@@ -26428,7 +26461,7 @@ paths:
         "401":
           description: |-
             - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
-            - [`cast_session_ended`](/problems/cast_session_ended): The session has ended; scan the slip again
+            - [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again
           headers:
             Yepiao-Request:
               schema:
@@ -26440,8 +26473,8 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "403":
           description: |-
-            - [`ballot_of_another`](/problems/ballot_of_another): The ballot was not made with your slip; scan your own slip and vote again
-            - [`not_recognised`](/problems/not_recognised): Confirm who you are first
+            - [`ballot_of_another`](/problems/ballot_of_another): This ballot does not match your slip. Scan your own slip and vote again
+            - [`not_recognised`](/problems/not_recognised): Please verify your identity first
           headers:
             Yepiao-Request:
               schema:
@@ -26455,12 +26488,12 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`cast_in_flight`](/problems/cast_in_flight): Your ballot is being taken; wait a moment
-            - [`voted_already`](/problems/voted_already): You have voted; the rules allow no more
-            - [`voted_on_paper`](/problems/voted_on_paper): There is a paper ballot already; no electronic one can be cast
-            - [`voting_ended`](/problems/voting_ended): The voting has ended
-            - [`voting_elsewhere`](/problems/voting_elsewhere): By the local rules electronic votes are cast on the official platform; paper can be had here
-            - [`not_open_yet`](/problems/not_open_yet): The voting has not begun; the notice of the meeting says when it does
+            - [`cast_in_flight`](/problems/cast_in_flight): Your ballot is being processed. Please wait a moment
+            - [`voted_already`](/problems/voted_already): You have already voted, and the rules do not allow you to vote again
+            - [`voted_on_paper`](/problems/voted_on_paper): You have already voted on paper, so you cannot vote online
+            - [`voting_ended`](/problems/voting_ended): Voting has ended
+            - [`voting_elsewhere`](/problems/voting_elsewhere): Local rules require online votes to be cast on the official platform. You can request a paper ballot here
+            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
             - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
           headers:
             Yepiao-Request:
@@ -26473,8 +26506,8 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "410":
           description: |-
-            - [`erased`](/problems/erased): The period of retention is over and these data are erased; results and certificates stay public
-            - [`slip_void`](/problems/slip_void): This slip was replaced; use the new one, or ask the staff if none came
+            - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
+            - [`slip_void`](/problems/slip_void): This slip was replaced. Use the new one, or ask a staff member if you have not received it
           headers:
             Yepiao-Request:
               schema:
@@ -26491,7 +26524,7 @@ paths:
         "422":
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-            - [`ballot_false`](/problems/ballot_false): The ballot did not pass its checks and was not taken; open the slip again
+            - [`ballot_false`](/problems/ballot_false): Your ballot could not be verified and was not accepted. Scan your slip and vote again
           headers:
             Yepiao-Request:
               schema:
@@ -26504,7 +26537,7 @@ paths:
         "429":
           $ref: "#/components/responses/TooManyRequests"
         "503":
-          description: "- [`restored`](/problems/restored): The service had a failure, and its log is being checked: no vote and no envelope can be entered now; try again later. The staff can keep a paper ballot until then"
+          description: "- [`restored`](/problems/restored): Voting and envelope entry are paused while records are checked after a server failure. Try again later, or leave a paper ballot with a staff member"
           headers:
             Yepiao-Request:
               schema:
@@ -26566,7 +26599,7 @@ paths:
           type: string
       responses:
         "200":
-          description: The lots
+          description: The draws
           headers:
             ETag:
               schema:
@@ -26675,8 +26708,8 @@ paths:
           $ref: "#/components/responses/BadRequest"
         "403":
           description: |-
-            - [`not_proven`](/problems/not_proven): The slip's credential does not fit; scan the slip's code again
-            - [`slip_unknown`](/problems/slip_unknown): The slip's number does not fit; look at the slip again
+            - [`not_proven`](/problems/not_proven): This QR code is not valid. Scan the code on your slip again
+            - [`slip_unknown`](/problems/slip_unknown): This number is wrong. Check the number on your slip
           headers:
             Yepiao-Request:
               schema:
@@ -26690,7 +26723,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`not_open_yet`](/problems/not_open_yet): The voting has not begun; the notice of the meeting says when it does
+            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
             - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
           headers:
             Yepiao-Request:
@@ -26703,9 +26736,9 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "410":
           description: |-
-            - [`challenge_worthless`](/problems/challenge_worthless): That took too long; try again
-            - [`slip_void`](/problems/slip_void): This slip was replaced; use the new one, or ask the staff if none came
-            - [`erased`](/problems/erased): The period of retention is over and these data are erased; results and certificates stay public
+            - [`challenge_worthless`](/problems/challenge_worthless): That took too long. Try again
+            - [`slip_void`](/problems/slip_void): This slip was replaced. Use the new one, or ask a staff member if you have not received it
+            - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
           headers:
             Yepiao-Request:
               schema:
@@ -26733,7 +26766,8 @@ paths:
       - voting
       summary: Confirm the voter's identity with an in-person check made in advance.
       description: |-
-        Returns a token with the level `witness`. A pass from an SMS sign-in is never accepted.
+        Returns a voting token with the level `witness`. Owner tokens from an SMS sign-in are never
+        accepted.
 
         **Authentication:** `session` in the request body.
       operationId: voting_use_check
@@ -26752,7 +26786,7 @@ paths:
         required: true
       responses:
         "200":
-          description: Recognised
+          description: Identity confirmed
           content:
             application/json:
               schema:
@@ -26811,7 +26845,7 @@ paths:
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
-          description: "- [`cast_session_ended`](/problems/cast_session_ended): The session has ended; scan the slip again"
+          description: "- [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again"
           headers:
             Yepiao-Request:
               schema:
@@ -26825,11 +26859,11 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`voter_has_no_phone`](/problems/voter_has_no_phone): The roll of this poll has no phone of yours; a member of the staff can confirm you by your document
-            - [`level_not_allowed`](/problems/level_not_allowed): This poll does not take that as a proof of who you are; use a way that the voting page offers, or ask the staff
-            - [`witness_only`](/problems/witness_only): For this owner (a company, the developer, or without an ID number on the roll) a member of the staff has to look at the documents
+            - [`voter_has_no_phone`](/problems/voter_has_no_phone): Your phone number is not on the roll for this poll. Show your ID to a staff member instead
+            - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member
+            - [`witness_only`](/problems/witness_only): Companies, the developer and owners with no ID number on the roll must show their documents to a staff member
             - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved
-            - [`not_open_yet`](/problems/not_open_yet): The voting has not begun; the notice of the meeting says when it does
+            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
             - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
           headers:
             Yepiao-Request:
@@ -26842,8 +26876,8 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "410":
           description: |-
-            - [`erased`](/problems/erased): The period of retention is over and these data are erased; results and certificates stay public
-            - [`slip_void`](/problems/slip_void): This slip was replaced; use the new one, or ask the staff if none came
+            - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
+            - [`slip_void`](/problems/slip_void): This slip was replaced. Use the new one, or ask a staff member if you have not received it
           headers:
             Yepiao-Request:
               schema:
@@ -26862,9 +26896,9 @@ paths:
         "429":
           description: |-
             - You reached a rate limit (`too_many_requests`). Wait for `Retry-After`.
-            - [`code_too_soon`](/problems/code_too_soon): A code was sent a moment ago; wait, or ask the staff
-            - [`phone_busy`](/problems/phone_busy): This phone has got too many codes, and the carrier passes on no more for a while; if you are in a hurry, ask the staff
-            - [`sms_budget_spent`](/problems/sms_budget_spent): Today's SMS budget is spent, and no code was sent. Ask the staff to have the operator raise it, or try tomorrow
+            - [`code_too_soon`](/problems/code_too_soon): A code has just been sent. If it does not arrive soon, ask a staff member
+            - [`phone_busy`](/problems/phone_busy): Too many codes have been sent to this phone. Try again later, or ask a staff member if it is urgent
+            - [`sms_budget_spent`](/problems/sms_budget_spent): No code was sent because today's SMS limit has been reached. Ask a staff member to have it raised, or try again tomorrow
           headers:
             Yepiao-Request:
               schema:
@@ -26909,7 +26943,7 @@ paths:
         required: true
       responses:
         "200":
-          description: Recognised
+          description: Identity confirmed
           content:
             application/json:
               schema:
@@ -26922,7 +26956,7 @@ paths:
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
-          description: "- [`cast_session_ended`](/problems/cast_session_ended): The session has ended; scan the slip again"
+          description: "- [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again"
           headers:
             Yepiao-Request:
               schema:
@@ -26933,7 +26967,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
         "403":
-          description: "- [`another_person`](/problems/another_person): Name and document are not those of the owner on this slip; the owner has to do it, or a member of the staff confirms"
+          description: "- [`another_person`](/problems/another_person): The name and ID do not match the owner on this slip. The owner must verify their own identity, or show their ID to a staff member"
           headers:
             Yepiao-Request:
               schema:
@@ -26947,10 +26981,10 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`level_not_allowed`](/problems/level_not_allowed): This poll does not take that as a proof of who you are; use a way that the voting page offers, or ask the staff
-            - [`witness_only`](/problems/witness_only): For this owner (a company, the developer, or without an ID number on the roll) a member of the staff has to look at the documents
+            - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member
+            - [`witness_only`](/problems/witness_only): Companies, the developer and owners with no ID number on the roll must show their documents to a staff member
             - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved
-            - [`not_open_yet`](/problems/not_open_yet): The voting has not begun; the notice of the meeting says when it does
+            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
             - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
           headers:
             Yepiao-Request:
@@ -26963,9 +26997,9 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "410":
           description: |-
-            - [`erased`](/problems/erased): The period of retention is over and these data are erased; results and certificates stay public
-            - [`slip_void`](/problems/slip_void): This slip was replaced; use the new one, or ask the staff if none came
-            - [`code_worthless`](/problems/code_worthless): The code is no longer good; ask for another
+            - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
+            - [`slip_void`](/problems/slip_void): This slip was replaced. Use the new one, or ask a staff member if you have not received it
+            - [`code_worthless`](/problems/code_worthless): This code is no longer valid. Request a new one
           headers:
             Yepiao-Request:
               schema:
@@ -26982,7 +27016,7 @@ paths:
         "422":
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-            - [`code_wrong`](/problems/code_wrong): That is not the code; look again
+            - [`code_wrong`](/problems/code_wrong): That code is wrong. Check it and try again
           headers:
             Yepiao-Request:
               schema:
@@ -26995,7 +27029,7 @@ paths:
         "429":
           description: |-
             - You reached a rate limit (`too_many_requests`). Wait for `Retry-After`.
-            - [`locked`](/problems/locked): Too many attempts; try again later
+            - [`locked`](/problems/locked): Too many attempts. Try again later
           headers:
             Yepiao-Request:
               schema:
@@ -27015,8 +27049,8 @@ paths:
       - voting
       summary: Start identification through a real-name service.
       description: |-
-        Returns the URL for the voter to open. The voting page then asks repeatedly for its token. A new
-        request invalidates the URL.
+        Returns the URL for the voter to open. The voting page then polls for its token. A new request
+        invalidates the previous URL.
 
         **Authentication:** `session` in the request body.
       operationId: voting_refer
@@ -27062,8 +27096,8 @@ paths:
       - voting
       summary: Ask for a reminder by SMS.
       description: |-
-        The reminder is sent once, about two days before the voting ends. If fewer than four days are
-        left, it is sent halfway through the remaining time. No second factor is needed.
+        The reminder is sent once, about two days before voting ends. If fewer than four days are left,
+        it is sent halfway through the remaining time. No second factor is needed.
 
         **Authentication:** `session` in the request body.
       operationId: voting_request_reminder
@@ -27082,7 +27116,7 @@ paths:
         required: true
       responses:
         "200":
-          description: Planned
+          description: Scheduled
           content:
             application/json:
               schema:
@@ -27109,7 +27143,7 @@ paths:
       - voting
       summary: Ask for a paper ballot or a new slip, using the current slip.
       description: |-
-        Notifies the staff; nothing is voided. No second factor is needed. A repeated request creates no
+        Notifies staff; nothing is voided. No second factor is needed. A repeated request creates no
         duplicate.
 
         **Authentication:** `session` in the request body.
@@ -27218,7 +27252,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`not_counted`](/problems/not_counted): There is no result yet; come again after the count
+            - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count
           headers:
             Yepiao-Request:
               schema:
@@ -27239,7 +27273,7 @@ paths:
       tags:
       - counting
       summary: Download the time stamp of `certificate.jws`.
-      description: It is the authority's reply by RFC 3161. Without one, the response is `404`.
+      description: Returns the authority's RFC 3161 response, or `404` if there is no time stamp.
       operationId: counting_download_certificate_stamp
       parameters:
       - name: poll
@@ -27292,7 +27326,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`not_open_yet`](/problems/not_open_yet): The voting has not begun; the notice of the meeting says when it does
+            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
             - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
           headers:
             Yepiao-Request:
@@ -27304,7 +27338,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
         "410":
-          description: "- [`erased`](/problems/erased): The period of retention is over and these data are erased; results and certificates stay public"
+          description: "- [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public"
           headers:
             Yepiao-Request:
               schema:
@@ -27439,7 +27473,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`not_open_yet`](/problems/not_open_yet): The voting has not begun; the notice of the meeting says when it does
+            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
             - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
           headers:
             Yepiao-Request:
@@ -27451,7 +27485,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
         "410":
-          description: "- [`erased`](/problems/erased): The period of retention is over and these data are erased; results and certificates stay public"
+          description: "- [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public"
           headers:
             Yepiao-Request:
               schema:
@@ -27521,7 +27555,7 @@ paths:
       - log
       summary: List the log's entries.
       description: |-
-        Until the voting has ended, only their hashes are returned. Once the record is no longer public,
+        Until voting has ended, only their hashes are returned. Once the record is no longer public,
         entries about individual voters are also returned only as hashes, unless the caller may download
         the record.
       operationId: log_entries
@@ -27570,7 +27604,7 @@ paths:
                       properties:
                         entry:
                           type: string
-                          description: The entry's canonical JSON. Missing until the voting has ended.
+                          description: The entry's canonical JSON. Missing until voting has ended.
                         hash:
                           type: string
                           description: The entry's hash in the Merkle tree.
@@ -27613,7 +27647,7 @@ paths:
           type: string
       - name: index
         in: query
-        description: Index of the entry, from 0.
+        description: Index of the entry, starting at 0.
         required: true
         schema:
           type: integer
@@ -27643,7 +27677,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`not_in_log`](/problems/not_in_log): The log has no such entry; check its number or your tracker
+            - [`not_in_log`](/problems/not_in_log): This entry is not in the public log. Check the entry number or your tracker
           headers:
             Yepiao-Request:
               schema:
@@ -27655,7 +27689,7 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "409":
           description: |-
-            - [`not_open_yet`](/problems/not_open_yet): The voting has not begun; the notice of the meeting says when it does
+            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
             - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
           headers:
             Yepiao-Request:
@@ -27667,7 +27701,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
         "410":
-          description: "- [`erased`](/problems/erased): The period of retention is over and these data are erased; results and certificates stay public"
+          description: "- [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public"
           headers:
             Yepiao-Request:
               schema:
@@ -27716,7 +27750,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/LostReceipt"
         "202":
-          description: Kept until the log goes on after a restore
+          description: Stored until the log is resumed after a restore
           content:
             application/json:
               schema:
@@ -27811,12 +27845,12 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`nomination_closed`](/problems/nomination_closed): Nominations are neither made nor changed now; the call for candidates says when they are
-            - [`nothing_to_elect`](/problems/nothing_to_elect): No item elects anybody; there has to be an election among the items first
-            - [`only_the_tied`](/problems/only_the_tied): A re-vote is among the tied; nobody else is nominated
-            - [`nominated_already`](/problems/nominated_already): This person is nominated already; to correct the name or the form, withdraw that nomination first, then nominate again
-            - [`candidate_touches_ballots`](/problems/candidate_touches_ballots): A candidate may not be teller or canvasser of this poll.
-            - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who stands must give up that role first.
+            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates
+            - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations
+            - [`only_the_tied`](/problems/only_the_tied): Only the tied candidates can stand in a tie-break vote
+            - [`nominated_already`](/problems/nominated_already): This person has already been nominated. To correct the details, withdraw that nomination and submit a new one
+            - [`candidate_touches_ballots`](/problems/candidate_touches_ballots): A candidate cannot be a teller or canvasser in the same vote.
+            - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first.
           headers:
             Yepiao-Request:
               schema:
@@ -27827,7 +27861,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
         "410":
-          description: "- [`code_worthless`](/problems/code_worthless): The code is no longer good; ask for another"
+          description: "- [`code_worthless`](/problems/code_worthless): This code is no longer valid. Request a new one"
           headers:
             Yepiao-Request:
               schema:
@@ -27844,7 +27878,7 @@ paths:
         "422":
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-            - [`code_wrong`](/problems/code_wrong): That is not the code; look again
+            - [`code_wrong`](/problems/code_wrong): That code is wrong. Check it and try again
           headers:
             Yepiao-Request:
               schema:
@@ -27866,7 +27900,7 @@ paths:
       - nominations
       summary: Request an SMS code for a self-nomination.
       description: |-
-        The code is sent to the person's phone number on the roll. The reply does not reveal whether
+        The code is sent to the person's phone number on the roll. The response does not reveal whether
         there is such a number.
       operationId: nominations_ask
       parameters:
@@ -27899,7 +27933,7 @@ paths:
         required: true
       responses:
         "202":
-          description: The code's id and limits
+          description: The challenge and its time limits
           content:
             application/json:
               schema:
@@ -27914,9 +27948,9 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`nomination_closed`](/problems/nomination_closed): Nominations are neither made nor changed now; the call for candidates says when they are
-            - [`nothing_to_elect`](/problems/nothing_to_elect): No item elects anybody; there has to be an election among the items first
-            - [`only_the_tied`](/problems/only_the_tied): A re-vote is among the tied; nobody else is nominated
+            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates
+            - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations
+            - [`only_the_tied`](/problems/only_the_tied): Only the tied candidates can stand in a tie-break vote
           headers:
             Yepiao-Request:
               schema:
@@ -27935,9 +27969,9 @@ paths:
         "429":
           description: |-
             - You reached a rate limit (`too_many_requests`). Wait for `Retry-After`.
-            - [`code_too_soon`](/problems/code_too_soon): A code was sent a moment ago; wait, or ask the staff
-            - [`phone_busy`](/problems/phone_busy): This phone has got too many codes, and the carrier passes on no more for a while; if you are in a hurry, ask the staff
-            - [`sms_budget_spent`](/problems/sms_budget_spent): Today's SMS budget is spent, and no code was sent. Ask the staff to have the operator raise it, or try tomorrow
+            - [`code_too_soon`](/problems/code_too_soon): A code has just been sent. If it does not arrive soon, ask a staff member
+            - [`phone_busy`](/problems/phone_busy): Too many codes have been sent to this phone. Try again later, or ask a staff member if it is urgent
+            - [`sms_budget_spent`](/problems/sms_budget_spent): No code was sent because today's SMS limit has been reached. Ask a staff member to have it raised, or try again tomorrow
           headers:
             Yepiao-Request:
               schema:
@@ -27982,7 +28016,7 @@ paths:
         required: true
       responses:
         "202":
-          description: The code's id and limits
+          description: The challenge and its time limits
           content:
             application/json:
               schema:
@@ -28009,9 +28043,10 @@ paths:
       - nominations
       summary: Submit a self-nomination without a code.
       description: |-
-        Forms are accepted from the publication of the roll until that of the candidates. The response
-        does not reveal who is on the roll. The sender then shows the number and an identity document to
-        two reviewers. With the secret, they can read, change and withdraw the form like any nomination.
+        Forms are accepted after the roll is published and until the candidates are published. The
+        response does not reveal who is on the roll. The sender then shows the reference number and an
+        identity document to two reviewers. The secret lets them read, change and withdraw the form like
+        any other nomination.
       operationId: nominations_submit_form
       parameters:
       - name: poll
@@ -28062,7 +28097,7 @@ paths:
     get:
       tags:
       - nominations
-      summary: Get one's newest nomination in a poll, with an owner's pass.
+      summary: Get your latest nomination in a poll, using an owner token.
       operationId: nominations_show_own_nomination
       parameters:
       - name: poll
@@ -28073,7 +28108,7 @@ paths:
           type: string
       - name: Yepiao-Secret
         in: header
-        description: The owner's pass; a remembered one will do
+        description: The owner token, which may come from a remembered sign-in
         required: true
         schema:
           type: string
@@ -28101,10 +28136,10 @@ paths:
     post:
       tags:
       - nominations
-      summary: Stand as a candidate, with an owner's pass.
+      summary: Stand as a candidate, using an owner token.
       description: |-
-        If somebody has recommended the owner, this is their consent. The pass must come from a code to
-        the owner's own phone.
+        If the owner has already been recommended, this counts as their consent. The token must have
+        been obtained with a code sent to the owner's own phone.
       operationId: nominations_submit_own_nomination
       parameters:
       - name: poll
@@ -28115,7 +28150,7 @@ paths:
           type: string
       - name: Yepiao-Secret
         in: header
-        description: The owner's pass
+        description: The owner token
         required: true
         schema:
           type: string
@@ -28168,7 +28203,7 @@ paths:
       tags:
       - public
       summary: List a poll's frozen notices.
-      description: They are listed from the first one on, also while the poll itself is not public yet.
+      description: A notice is listed as soon as it is frozen, even if the poll itself is not public yet.
       operationId: public_notices
       parameters:
       - name: poll
@@ -28216,7 +28251,7 @@ paths:
                       properties:
                         delivery:
                           type: boolean
-                          description: Whether posting it counts as delivering ballots to the flats that it lists (公告送达).
+                          description: Whether posting this notice counts as delivering ballots to the flats that it lists (公告送达).
                         digest:
                           type: string
                           description: SHA-256 of the frozen notice, hexadecimal; missing for a draft.
@@ -28354,8 +28389,8 @@ paths:
                           type: string
                           format: date-time
                           description: |-
-                            When the objector withdrew it. It then needs no answer. Missing again if it gets one all the
-                            same.
+                            When the objection was withdrawn. A withdrawn objection needs no answer. If staff answer it
+                            anyway, this field is omitted.
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -28377,8 +28412,8 @@ paths:
       - public
       summary: Object to something that was published for a poll.
       description: |-
-        The reply does not reveal whether the person is on the roll. Repeating an unanswered objection
-        returns its existing number.
+        The response does not reveal whether the person is on the roll. Repeating an unanswered
+        objection returns its existing number.
       operationId: public_raise
       parameters:
       - name: poll
@@ -28389,7 +28424,7 @@ paths:
           type: string
       - name: Yepiao-Secret
         in: header
-        description: An owner's pass, to raise it as that owner
+        description: An owner token, to object as a signed-in owner
         required: false
         schema:
           type: string
@@ -28440,8 +28475,9 @@ paths:
       - public
       summary: Add to your own objection, or withdraw it.
       description: |-
-        Both are possible until it is answered. A withdrawn objection no longer holds up the poll. One
-        that is about a ballot cannot be withdrawn. Somebody else's objection gives `404`.
+        You can do either until the objection is answered. A withdrawn objection no longer blocks the
+        poll. Objections about a ballot cannot be withdrawn. Returns `404` if the objection is not
+        yours.
       operationId: public_add_to_objection
       parameters:
       - name: poll
@@ -28460,7 +28496,7 @@ paths:
           minimum: 1
       - name: Yepiao-Secret
         in: header
-        description: The owner's pass
+        description: The owner token
         required: true
         schema:
           type: string
@@ -28505,7 +28541,7 @@ paths:
       tags:
       - counting
       summary: Download the time stamp of `opening.json`.
-      description: It is the authority's reply by RFC 3161. Without one, the response is `404`.
+      description: Returns the authority's RFC 3161 response, or `404` if there is no time stamp.
       operationId: counting_download_opening_stamp
       parameters:
       - name: poll
@@ -28585,7 +28621,7 @@ paths:
         "401":
           description: |-
             - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
-            - [`owner_pass_ended`](/problems/owner_pass_ended): Your proof has expired; ask for a new code
+            - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Request a new code
           headers:
             Yepiao-Request:
               schema:
@@ -28597,8 +28633,8 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "403":
           description: |-
-            - [`owner_code_needed`](/problems/owner_code_needed): This takes a new code, to confirm that it is you
-            - [`former_owner`](/problems/former_owner): Today's roll does not have you for this flat; if that is wrong, register as an owner or ask the committee
+            - [`owner_code_needed`](/problems/owner_code_needed): Please request a new code to confirm your identity
+            - [`former_owner`](/problems/former_owner): You are not listed as an owner of this flat. If that is wrong, register as an owner or contact the committee
           headers:
             Yepiao-Request:
               schema:
@@ -28612,8 +28648,8 @@ paths:
           $ref: "#/components/responses/NotFound"
         "410":
           description: |-
-            - [`record_not_public`](/problems/record_not_public): The record is no longer public. Owners can download it under Files on the public page once they have proved who they are, or ask the estate's staff; result and certificate stay public
-            - [`erased`](/problems/erased): The period of retention is over and these data are erased; results and certificates stay public
+            - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member
+            - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
           headers:
             Yepiao-Request:
               schema:
@@ -28743,8 +28779,8 @@ paths:
     get:
       tags:
       - counting
-      summary: Download the archive of the count by people.
-      description: It has the format of `belenios-tool`.
+      summary: Download the archive of the count by number of voters.
+      description: The archive can be read by `belenios-tool`.
       operationId: counting_people
       parameters:
       - name: poll
@@ -28837,11 +28873,11 @@ paths:
       - counting
       summary: Download the record (选举档案) as `record.zip`.
       description: |-
-        After the voting it contains the data that trustees check. After the count it also has the
+        After voting ends it contains the data that trustees check. After the count it also has the
         result. `yepiao verify` checks it.
 
         The record and its archives stop being public 30 days after the poll is final or cancelled. A
-        download then needs a staff access token or an owner's pass (header `Yepiao-Secret`), and is
+        download then needs a staff access token or a download token (header `Yepiao-Secret`), and is
         logged. Other requests get `410`.
       operationId: counting_record
       parameters:
@@ -28861,7 +28897,7 @@ paths:
           - "null"
       responses:
         "200":
-          description: A zip
+          description: A ZIP archive
           headers:
             ETag:
               schema:
@@ -28885,7 +28921,7 @@ paths:
         "401":
           description: |-
             - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
-            - [`owner_pass_ended`](/problems/owner_pass_ended): Your proof has expired; ask for a new code
+            - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Request a new code
           headers:
             Yepiao-Request:
               schema:
@@ -28897,8 +28933,8 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "403":
           description: |-
-            - [`owner_code_needed`](/problems/owner_code_needed): This takes a new code, to confirm that it is you
-            - [`former_owner`](/problems/former_owner): Today's roll does not have you for this flat; if that is wrong, register as an owner or ask the committee
+            - [`owner_code_needed`](/problems/owner_code_needed): Please request a new code to confirm your identity
+            - [`former_owner`](/problems/former_owner): You are not listed as an owner of this flat. If that is wrong, register as an owner or contact the committee
           headers:
             Yepiao-Request:
               schema:
@@ -28911,7 +28947,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`record_not_ready`](/problems/record_not_ready): What is to be checked and signed is not ready yet; come again later
+            - [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later
           headers:
             Yepiao-Request:
               schema:
@@ -28934,8 +28970,8 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "410":
           description: |-
-            - [`record_not_public`](/problems/record_not_public): The record is no longer public. Owners can download it under Files on the public page once they have proved who they are, or ask the estate's staff; result and certificate stay public
-            - [`erased`](/problems/erased): The period of retention is over and these data are erased; results and certificates stay public
+            - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member
+            - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
           headers:
             Yepiao-Request:
               schema:
@@ -28948,7 +28984,7 @@ paths:
         "429":
           $ref: "#/components/responses/TooManyRequests"
         "503":
-          description: "- [`restored`](/problems/restored): The service had a failure, and its log is being checked: no vote and no envelope can be entered now; try again later. The staff can keep a paper ballot until then"
+          description: "- [`restored`](/problems/restored): Voting and envelope entry are paused while records are checked after a server failure. Try again later, or leave a paper ballot with a staff member"
           headers:
             Yepiao-Request:
               schema:
@@ -28970,7 +29006,7 @@ paths:
       - counting
       summary: Request an SMS code for access to a record that is no longer public.
       description: |-
-        The code is sent to the owner's phone number on the newest roll. The reply does not reveal
+        The code is sent to the owner's phone number on the newest roll. The response does not reveal
         whether there is such a number.
       operationId: counting_request_record_code
       parameters:
@@ -28988,7 +29024,7 @@ paths:
         required: true
       responses:
         "202":
-          description: The code's id
+          description: The challenge and its expiry
           content:
             application/json:
               schema:
@@ -29013,9 +29049,9 @@ paths:
     post:
       tags:
       - counting
-      summary: Exchange the SMS code for a pass.
+      summary: Exchange the SMS code for a download token.
       description: |-
-        The pass gives access to the record and its archives for an hour. The audit log records each
+        The token gives access to the record and its archives for an hour. The audit log records each
         download and the owner's unit.
       operationId: counting_create_record_pass
       parameters:
@@ -29033,7 +29069,7 @@ paths:
         required: true
       responses:
         "201":
-          description: The pass
+          description: The download token
           content:
             application/json:
               schema:
@@ -29358,7 +29394,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`not_counted`](/problems/not_counted): There is no result yet; come again after the count
+            - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count
           headers:
             Yepiao-Request:
               schema:
@@ -29452,9 +29488,7 @@ paths:
       tags:
       - public
       summary: List the units that were added, corrected or removed since the roll was published.
-      description: |-
-        This list stays public after the roll's publication period. Returns `410` once the voting has
-        ended.
+      description: This list stays public after the roll's publication period. Returns `410` once voting has ended.
       operationId: public_roll_corrections
       parameters:
       - name: poll
@@ -29481,7 +29515,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page, by building, stair and room
+          description: A page, by building, stairwell and room
           headers:
             ETag:
               schema:
@@ -29574,8 +29608,8 @@ paths:
       - public
       summary: List each unit's estimated share of a poll's costs.
       description: |-
-        The list has no names. It exists from the announcement until the result is final, if the poll
-        has a cost to split.
+        The list contains no names. It is available from the announcement until the result is final, if
+        the poll has a cost to split.
       operationId: public_shares
       parameters:
       - name: poll
@@ -29620,7 +29654,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page, by building, stair and room
+          description: A page, by building, stairwell and room
           headers:
             ETag:
               schema:
@@ -29772,7 +29806,7 @@ paths:
           type: string
       responses:
         "200":
-          description: The lot
+          description: The draw
           content:
             application/json:
               schema:
@@ -29789,10 +29823,10 @@ paths:
     get:
       tags:
       - counting
-      summary: Get the times of a poll's time stamps.
+      summary: Get a poll's time stamps.
       description: |-
-        A poll has time stamps only where the operator has named an authority. They come a few seconds
-        after the opening and the count.
+        Polls are time-stamped only if the operator has configured a time-stamping authority. The stamps
+        are issued a few seconds after the opening and after the count.
       operationId: counting_show_time_stamps
       parameters:
       - name: poll
@@ -29847,7 +29881,7 @@ paths:
         example: K7P4-92XD-M3TA
       responses:
         "200":
-          description: The trackers that begin so
+          description: The matching trackers
           content:
             application/json:
               schema:
@@ -29926,7 +29960,7 @@ paths:
       - voting
       summary: Ask for a paper ballot or a new slip, by address.
       description: |-
-        Notifies the staff; nothing is voided. The response is the same for every address on the roll. A
+        Notifies staff; nothing is voided. The response is the same for every address on the roll. A
         repeated request creates no duplicate. The rate limit is the same as for sign-in attempts.
       operationId: voting_request_by_address
       parameters:
@@ -30002,8 +30036,8 @@ paths:
       - voting
       summary: Ask for a slip or a paper ballot, and learn who will bring it and when.
       description: |-
-        Notifies the staff; nothing is voided. A repeated request creates no duplicate, and returns a
-        ticket for the open one. The rate limit is the same as for sign-in attempts.
+        Notifies staff; nothing is voided. A repeated request creates no duplicate, and returns a ticket
+        for the open one. The rate limit is the same as for sign-in attempts.
       operationId: voting_create_own_request
       parameters:
       - name: poll
@@ -30045,11 +30079,11 @@ paths:
     get:
       tags:
       - counting
-      summary: Download the signed extract (参加证明) of a participant.
+      summary: Download a voter's proof of participation (参加证明).
       description: |-
-        It is a signed note that says that a ballot of this voter's flats was counted, and no more.
+        The proof is a signed note which states only that a ballot for this voter's flats was counted.
         `yepiao verify --extract` checks it against the record. It is available for as long as the list
-        of participants. For other voters the response is `404`.
+        of participants is. Returns `404` for voters who did not take part.
       operationId: counting_download_extract
       parameters:
       - name: poll
@@ -30176,7 +30210,7 @@ paths:
     get:
       tags:
       - public
-      summary: Get whether SMS are out.
+      summary: Check for an SMS outage.
       operationId: public_show_sms_state
       responses:
         "200":
@@ -30276,10 +30310,10 @@ paths:
           $ref: "#/components/responses/BadRequest"
         "409":
           description: |-
-            - [`step_too_early`](/problems/step_too_early): This round has not come; others have to hand in first
-            - [`opening_prepared`](/problems/opening_prepared): The opening is prepared, and what it binds stands; to change it, the poll has to be cancelled and begun anew
-            - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-            - [`message_given`](/problems/message_given): Another message of this round was handed in and stands; if it was wrong, ask the chair to name the trustees anew
+            - [`step_too_early`](/problems/step_too_early): This round of key creation has not started. Wait for the other trustees to finish
+            - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+            - [`message_given`](/problems/message_given): You have already completed this round and cannot change it. If you made a mistake, ask the chair to appoint the trustees again
           headers:
             Yepiao-Request:
               schema:
@@ -30290,7 +30324,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
         "410":
-          description: "- [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee's link is not good; ask the chair for another"
+          description: "- [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee link is not valid. Ask the chair for a new one"
           headers:
             Yepiao-Request:
               schema:
@@ -30334,7 +30368,7 @@ paths:
         required: true
       responses:
         "200":
-          description: The count with them
+          description: The updated progress
           content:
             application/json:
               schema:
@@ -30367,7 +30401,7 @@ paths:
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
-          description: "- [`record_not_ready`](/problems/record_not_ready): What is to be checked and signed is not ready yet; come again later"
+          description: "- [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later"
           headers:
             Yepiao-Request:
               schema:
@@ -30379,10 +30413,10 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "409":
           description: |-
-            - [`too_few_signed`](/problems/too_few_signed): Too few trustees have signed; nothing is decrypted until others have
-            - [`shares_complete`](/problems/shares_complete): Enough trustees have done their part; nothing more is needed
-            - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-            - [`message_given`](/problems/message_given): Another message of this round was handed in and stands; if it was wrong, ask the chair to name the trustees anew
+            - [`too_few_signed`](/problems/too_few_signed): More trustees must sign before the totals can be decrypted
+            - [`shares_complete`](/problems/shares_complete): Enough trustees have done their part. Nothing more is needed
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+            - [`message_given`](/problems/message_given): You have already completed this round and cannot change it. If you made a mistake, ask the chair to appoint the trustees again
           headers:
             Yepiao-Request:
               schema:
@@ -30393,7 +30427,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
         "410":
-          description: "- [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee's link is not good; ask the chair for another"
+          description: "- [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee link is not valid. Ask the chair for a new one"
           headers:
             Yepiao-Request:
               schema:
@@ -30436,7 +30470,7 @@ paths:
         required: true
       responses:
         "200":
-          description: The count with it
+          description: The updated progress
           content:
             application/json:
               schema:
@@ -30466,7 +30500,7 @@ paths:
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
-          description: "- [`record_not_ready`](/problems/record_not_ready): What is to be checked and signed is not ready yet; come again later"
+          description: "- [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later"
           headers:
             Yepiao-Request:
               schema:
@@ -30478,8 +30512,8 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-            - [`message_given`](/problems/message_given): Another message of this round was handed in and stands; if it was wrong, ask the chair to name the trustees anew
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+            - [`message_given`](/problems/message_given): You have already completed this round and cannot change it. If you made a mistake, ask the chair to appoint the trustees again
           headers:
             Yepiao-Request:
               schema:
@@ -30490,7 +30524,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
         "410":
-          description: "- [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee's link is not good; ask the chair for another"
+          description: "- [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee link is not valid. Ask the chair for a new one"
           headers:
             Yepiao-Request:
               schema:
@@ -30577,10 +30611,10 @@ paths:
       - sessions
       summary: Sign in.
       description: |-
-        If the operator has turned the second factor on, the right password on a browser that is new to
-        the account gets 403 `sign_in_code_required`, or `phone_required` if the account has no phone.
-        Ask for a code then, and repeat the request with it. A program sends its token as the password,
-        and needs no code.
+        If two-factor authentication is enabled, signing in from a new browser with the correct password
+        returns 403 `sign_in_code_required`, or `phone_required` if the account has no phone number. In
+        that case, request a code and repeat the request with it. API clients send their token as the
+        password and do not need a code.
 
         **Authentication:** `password` in the request body.
       operationId: sessions_open
@@ -30608,8 +30642,8 @@ paths:
           $ref: "#/components/responses/BadRequest"
         "401":
           description: |-
-            - [`sign_in_failed`](/problems/sign_in_failed): Login or password is wrong; if you forgot it, ask the chair for a link to set a new password
-            - [`token_revoked`](/problems/token_revoked): This token was revoked; make another under My account at the desk
+            - [`sign_in_failed`](/problems/sign_in_failed): The login or password is wrong. If you forgot your password, ask the chair for a reset link
+            - [`token_revoked`](/problems/token_revoked): This API token was revoked. Create a new one under “My account”
           headers:
             Yepiao-Request:
               schema:
@@ -30621,8 +30655,8 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "403":
           description: |-
-            - [`sign_in_code_required`](/problems/sign_in_code_required): This also takes a code from an SMS; a program uses a token instead, which is made under My account at the desk
-            - [`phone_required`](/problems/phone_required): Codes go to a phone; first give your account a mobile number of mainland China
+            - [`sign_in_code_required`](/problems/sign_in_code_required): Enter the code sent to you by SMS. API clients should use an API token instead, which you can create under “My account”
+            - [`phone_required`](/problems/phone_required): To receive codes, first add a mainland China mobile number to your account
           headers:
             Yepiao-Request:
               schema:
@@ -30633,7 +30667,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
         "410":
-          description: "- [`code_worthless`](/problems/code_worthless): The code is no longer good; ask for another"
+          description: "- [`code_worthless`](/problems/code_worthless): This code is no longer valid. Request a new one"
           headers:
             Yepiao-Request:
               schema:
@@ -30650,7 +30684,7 @@ paths:
         "422":
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-            - [`code_wrong`](/problems/code_wrong): That is not the code; look again
+            - [`code_wrong`](/problems/code_wrong): That code is wrong. Check it and try again
           headers:
             Yepiao-Request:
               schema:
@@ -30663,7 +30697,7 @@ paths:
         "429":
           description: |-
             - You reached a rate limit (`too_many_requests`). Wait for `Retry-After`.
-            - [`locked`](/problems/locked): Too many attempts; try again later
+            - [`locked`](/problems/locked): Too many attempts. Try again later
           headers:
             Yepiao-Request:
               schema:
@@ -30681,10 +30715,10 @@ paths:
     post:
       tags:
       - sessions
-      summary: Send a code to sign in with.
+      summary: Send a sign-in code.
       description: |-
-        It goes to the account's phone and is valid for ten minutes. A phone gets one code a minute and
-        ten a day.
+        The code is sent to the account's phone and is valid for ten minutes. Each phone number is
+        limited to one code a minute and ten a day.
 
         **Authentication:** `password` in the request body.
       operationId: sessions_send_sign_in_code
@@ -30749,13 +30783,13 @@ paths:
           type: string
       - name: Yepiao-Attempt
         in: header
-        description: A random text that stays the same until an answer has arrived. With it, a request whose answer was lost can be repeated
+        description: A random string. Reuse it to retry a request whose response was lost
         required: false
         schema:
           type: string
       responses:
         "201":
-          description: Continued
+          description: Refreshed
           content:
             application/json:
               schema:
@@ -30807,7 +30841,7 @@ paths:
     get:
       tags:
       - system
-      summary: Get whether the time has to be confirmed.
+      summary: Check whether the time needs to be confirmed.
       operationId: system_show_clock
       responses:
         "200":
@@ -30872,7 +30906,7 @@ paths:
     get:
       tags:
       - system
-      summary: Get the years of holidays that were entered, and the next one that is missing.
+      summary: Get the manually entered holidays and the next year that has none.
       description: Only operators may do this.
       operationId: system_show_holidays
       responses:
@@ -30895,8 +30929,8 @@ paths:
       - system
       summary: Enter or correct the holidays of a year.
       description: |-
-        They apply at once on all instances, to every poll whose roll is not published yet. A poll whose
-        roll is published keeps its rules and its deadlines. Only operators may do this.
+        They apply immediately on all instances, to every poll whose roll is not published yet. A poll
+        whose roll is published keeps its rules and its deadlines. Only operators may do this.
       operationId: system_enter_holidays
       parameters:
       - name: Idempotency-Key
@@ -30939,8 +30973,8 @@ paths:
       - system
       summary: Set a limit on SMS or files.
       description: |-
-        It applies at once on all instances, and goes before the option of the same name. Only operators
-        may do this.
+        The limit applies immediately on all instances, and overrides the option of the same name. Only
+        operators may do this.
       operationId: system_set_limit
       parameters:
       - name: Idempotency-Key
@@ -30981,7 +31015,7 @@ paths:
     get:
       tags:
       - system
-      summary: Get the state of the second factor.
+      summary: Get the status of two-factor authentication.
       description: Only operators may do this.
       operationId: system_show_second_factor
       responses:
@@ -31002,10 +31036,10 @@ paths:
     put:
       tags:
       - system
-      summary: Turn the second factor on or off.
+      summary: Enable or disable two-factor authentication.
       description: |-
-        It takes a code to the operator's own phone, so that nobody locks themselves out. Sessions go
-        on. Only operators may do this.
+        This requires a code sent to the operator's own phone, so that they cannot lock themselves out.
+        Existing sessions stay valid. Only operators may do this.
       operationId: system_switch_second_factor
       requestBody:
         content:
@@ -31041,7 +31075,7 @@ paths:
       tags:
       - system
       summary: List the sign-ins, failures and lock-outs of all accounts.
-      description: With `q`, only those of the account that has exactly this login. Only operators may do this.
+      description: Use `q` to filter by exact login name. Only operators may do this.
       operationId: system_list_sign_ins
       parameters:
       - name: q
@@ -31082,7 +31116,7 @@ paths:
                     type: array
                     items:
                       type: object
-                      description: An entry of the log of sign-ins.
+                      description: An entry in the sign-in log.
                       required:
                       - id
                       - at
@@ -31100,12 +31134,12 @@ paths:
                           description: The beginning of the client's `User-Agent`.
                         current:
                           type: boolean
-                          description: Whether it opened the caller's session.
+                          description: Whether this sign-in started the caller's current session.
                         event:
                           type: string
                           description: |-
-                            What happened. `password`, `code`, `known_browser` and `token` opened a session. More kinds
-                            may be added later.
+                            The kind of event. `password`, `code`, `known_browser` and `token` are successful sign-ins.
+                            More kinds may be added later.
                           enum:
                           - password
                           - code
@@ -31121,7 +31155,7 @@ paths:
                           type: string
                         login:
                           type: string
-                          description: Missing if no account has the login that was typed.
+                          description: The login name. Missing if it did not match any account.
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -31239,14 +31273,14 @@ paths:
                           type: string
                         login:
                           type: string
-                          description: The login of its account.
+                          description: The login of the account that owns the token.
                         name:
                           type: string
-                          description: Which program has it.
+                          description: The name of the API client that uses the token.
                         used_at:
                           type: string
                           format: date-time
-                          description: When a program last signed in with it. Missing if none has.
+                          description: When the token was last used to sign in. Missing if it has never been used.
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -31267,20 +31301,20 @@ paths:
     get:
       tags:
       - system
-      summary: Get the SMS and the disk that the service uses, with their limits.
+      summary: Get the service's SMS and disk usage and limits.
       description: Only operators may do this.
       operationId: system_show_usage
       parameters:
       - name: month
         in: query
-        description: A month in China, such as `2027-03`; by default the current one.
+        description: A month in China Standard Time, such as `2027-03`. The default is the current month.
         required: false
         schema:
           type: string
           pattern: ^[0-9]{4}-[0-9]{2}$
       responses:
         "200":
-          description: Use and limits
+          description: Usage and limits
           content:
             application/json:
               schema:
@@ -31301,49 +31335,50 @@ paths:
     get:
       tags:
       - system
-      summary: List the SMS and the files of each estate.
+      summary: List each community's SMS and storage usage.
       description: |-
-        Only operators may do this. `q` searches the estate's name and address. Messages of petitions
-        are left out; the spreadsheet has a row with the service's total. The time for a default page
-        does not depend on the number of estates. Another order or a count loads all estates.
+        Only operators may do this. `q` searches the community's name and address. Petition messages are
+        excluded, but the spreadsheet has a row with the service's total. With the default options, the
+        response time does not depend on the number of communities. Sorting in another order or
+        requesting a count loads all communities.
       operationId: system_list_estate_usage
       parameters:
       - name: month
         in: query
-        description: A month in China, such as `2027-03`; by default the current one.
+        description: A month in China Standard Time, such as `2027-03`. The default is the current month.
         required: false
         schema:
           type: string
           pattern: ^[0-9]{4}-[0-9]{2}$
       - name: q
         in: query
-        description: "Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
+        description: "The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number."
         required: false
         schema:
           type: string
           maxLength: 100
       - name: order
         in: query
-        description: "The order: `oldest`, `messages`, `storage`; by default `oldest`."
+        description: "The sort order: `oldest`, `messages`, `storage`. The default is `oldest`."
         required: false
         schema:
           type: string
       - name: count
         in: query
-        description: Whether the answer has the number of all rows that fit.
+        description: Whether to include the total number of matching rows.
         required: false
         schema:
           type: boolean
       - name: cursor
         in: query
-        description: "`next` of the previous page, with the same filter and order; omitted for the first page."
+        description: The previous page's `next` value. Keep the same filter and order. Omit it for the first page.
         required: false
         schema:
           type: string
           maxLength: 4000
       - name: limit
         in: query
-        description: "Most items on the page: 1 to 200, by default 50."
+        description: The page size, from 1 to 200. Defaults to 50.
         required: false
         schema:
           type: integer
@@ -31352,7 +31387,7 @@ paths:
           minimum: 1
       responses:
         "200":
-          description: A page of estates; or all rows that fit as `.xlsx`, if `Accept` asks for it
+          description: A page of communities; or all matching rows as `.xlsx`, if `Accept` asks for it
           content:
             application/json:
               schema:
@@ -31363,13 +31398,13 @@ paths:
                 properties:
                   count:
                     type: integer
-                    description: The number of all matching rows, if `count=true` was sent.
+                    description: The total number of matching rows, if `count=true` was sent.
                     minimum: 0
                   items:
                     type: array
                     items:
                       type: object
-                      description: What an estate and its rehearsal use. Messages of petitions are left out.
+                      description: Resource usage for a community and its rehearsal, excluding petition messages.
                       required:
                       - id
                       - name
@@ -31394,7 +31429,7 @@ paths:
                             - sms_per_estate
                             - estate_mib
                             - database_mib
-                          description: The limits that were set for this estate alone.
+                          description: The limits that were set for this community alone.
                         quota_bytes:
                           type: integer
                           format: int64
@@ -31407,7 +31442,7 @@ paths:
                         sms_per_day:
                           type: integer
                           format: int64
-                          description: The estate's daily limit.
+                          description: The community's daily limit.
                         stored_bytes:
                           type: integer
                           format: int64
@@ -31440,8 +31475,8 @@ paths:
       - me
       summary: Revoke a token.
       description: |-
-        The sessions that it opened end at once. Everybody may revoke their own, and operators
-        anybody's.
+        Sessions that were started with the token end immediately. Users may revoke their own tokens,
+        and operators may revoke any token.
       operationId: me_revoke_token
       parameters:
       - name: token
@@ -31469,8 +31504,8 @@ paths:
       - me
       summary: List the caller's pending tasks in all communities and polls.
       description: |-
-        These are counts. `GET /api/v1/communities/{community}/tasks` has one estate's tasks with their
-        words, dates and order.
+        This returns only counts. Use `GET /api/v1/communities/{community}/tasks` to get one community's
+        tasks in order, with descriptions and dates.
       operationId: me_list_work
       parameters:
       - name: q
@@ -31530,7 +31565,7 @@ paths:
       operationId: health_live
       responses:
         "200":
-          description: The service runs
+          description: The service is running
           content:
             application/json:
               schema:
@@ -31546,7 +31581,9 @@ paths:
       tags:
       - health
       summary: Check that the database is reachable, writable and up to date, that its disk has free space, and that the clock is plausible.
-      description: An empty database beside the backups of another one is taken for lost, and is not ready.
+      description: |-
+        If the database is empty but backups of another database exist, the service assumes data loss
+        and reports that it is not ready.
       operationId: health_ready
       responses:
         "200":
@@ -31638,15 +31675,16 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Annex"
-          description: The annexes of the whole poll.
+          description: The attachments that apply to the whole poll.
         began_from:
           $ref: "#/components/schemas/IgnoredField"
         convener:
           oneOf:
           - type: string
             description: |-
-              Who convenes the meeting and signs its notices. If omitted, a poll keeps its convener, a new
-              one gets `preparatory_group`, and `…/next` uses the one that it proposes.
+              The body that convenes the meeting and signs its notices. If omitted, an existing poll keeps
+              its convener, a new poll defaults to `preparatory_group`, and a poll created with `…/next`
+              uses the suggested convener.
             enum:
             - preparatory_group
             - owners_committee
@@ -31661,14 +31699,14 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ExtentPart"
-          description: The buildings and stairs that decide alone. Leave it out if the whole estate decides.
+          description: The buildings and stairwells to limit the vote to. Omit this if the whole community votes.
         first_meeting:
           type:
           - boolean
           - "null"
           description: |-
-            Whether this is the estate's first meeting, whose notices cite additional local articles. If
-            omitted, a poll keeps its value. The default is true if the title contains 首次 or 第一次.
+            Whether this is the community's first meeting, whose notices cite additional local articles.
+            If omitted, a poll keeps its value. The default is true if the title contains 首次 or 第一次.
         follows:
           $ref: "#/components/schemas/IgnoredField"
         items:
@@ -31684,16 +31722,16 @@ components:
           - boolean
           - "null"
           description: |-
-            Whether owners vote only on paper. Slips and ballot sessions then fail with `paper_only`.
-            It is fixed when the roll is published. If omitted, a poll keeps its value, which is false
-            for a new one.
+            Whether owners vote only on paper. Requests for slips and voting sessions then fail with
+            `paper_only`. This cannot be changed once the roll is published. If omitted, the current
+            value is kept, which is false for a new poll.
         petition:
           type:
           - string
           - "null"
           description: |-
-            The id of a petition that was handed in and that this poll answers. Its deadline then shapes
-            the proposed days. If omitted, a poll keeps the one that it has.
+            The id of the submitted petition that this poll responds to. The suggested dates then take
+            the petition's deadline into account. If omitted, the current value is kept.
         relayed_by:
           $ref: "#/components/schemas/IgnoredField"
         run_off:
@@ -31716,9 +31754,9 @@ components:
           - "null"
           format: int32
           description: |-
-            The number that you appended to make the title unique, as in `（第2次）`, or 1 if you appended
-            none. A repeat of the poll replaces only that number. If omitted, a poll keeps its value. By
-            default, any such ending is replaced.
+            The number that you appended to make the title unique, as in `（第2次）`, or 1 if you did not
+            append one. When the poll is repeated, only this number is replaced. If omitted, the current
+            value is kept. If it was never set, any suffix of this form is replaced.
           minimum: 0
       additionalProperties: false
     Accept:
@@ -31767,7 +31805,7 @@ components:
           description: The account's id.
     AccountSecurity:
       type: object
-      description: How the caller's account is protected.
+      description: The security status of the caller's account.
       required:
       - needs_code
       - other_sessions
@@ -31775,15 +31813,15 @@ components:
         needs_code:
           type: boolean
           description: |-
-            Whether the second factor is on. Then a new browser, a new phone number and a new token each
-            need a code.
+            Whether two-factor authentication is enabled. If so, a code is required to use a new
+            browser, change the phone number or create a token.
         other_sessions:
           type: integer
           format: int64
           description: How many other sessions the account has.
     AccountWarnings:
       type: object
-      description: Who is behind the tasks `many_looks` and `accounts_outlived`.
+      description: The accounts that triggered the tasks `many_looks` and `accounts_outlived`.
       required:
       - many_looks
       - outlived
@@ -31793,8 +31831,8 @@ components:
           items:
             $ref: "#/components/schemas/ManyLooks"
           description: |-
-            Those who looked at phone numbers 30 times within 24 hours, in the last seven days. The
-            caller is left out.
+            Staff other than the caller who viewed phone numbers 30 times within 24 hours during the
+            last seven days.
         outlived:
           type: array
           items:
@@ -31802,7 +31840,7 @@ components:
           description: The names of the chairs and members whose term has ended.
     ActionMade:
       type: object
-      description: What was done with a row.
+      description: An action that was applied to a row.
       required:
       - action
       properties:
@@ -31841,7 +31879,7 @@ components:
           description: The stairwell (单元). Empty if there is none.
     AdoptedRules:
       type: object
-      description: The rules that polls have adopted since rules were last posted, as one entry.
+      description: A draft entry with all rules that polls have adopted since the rules were last posted.
       required:
       - title
       - text
@@ -31931,7 +31969,7 @@ components:
       additionalProperties: false
     AnnexFile:
       type: object
-      description: A stored file that polls can name as an annex.
+      description: A stored file that polls can use as an attachment.
       required:
       - sha256
       - bytes
@@ -31949,7 +31987,9 @@ components:
           - application/pdf
         sha256:
           type: string
-          description: SHA-256 of the stored file. For a picture it differs from that of the upload.
+          description: |-
+            SHA-256 of the stored file. Images are re-encoded, so their digest differs from the
+            upload's.
     Announcement:
       type: object
       description: The voting period.
@@ -31960,7 +32000,7 @@ components:
         closes:
           type: string
           format: date-time
-          description: The end of the voting (exclusive).
+          description: The end of voting (exclusive).
           example: "2027-03-27T16:00:00Z"
         keep_roll:
           type:
@@ -31974,7 +32014,7 @@ components:
         opens:
           type: string
           format: date-time
-          description: The start of the voting. It must not be before the end of the notice period.
+          description: The start of voting. It must not be before the end of the notice period.
           example: "2027-03-20T01:00:00Z"
         override_reason:
           type:
@@ -32185,7 +32225,7 @@ components:
         closing:
           type: integer
           format: int64
-          description: Below 0 for a deficit.
+          description: The closing balance, which is negative for a deficit.
         income:
           type: integer
           format: int64
@@ -32193,7 +32233,7 @@ components:
         opening:
           type: integer
           format: int64
-          description: Below 0 for a deficit.
+          description: The opening balance, which is negative for a deficit.
         spent:
           type: integer
           format: int64
@@ -32201,7 +32241,9 @@ components:
       additionalProperties: false
     BoardCheckpoint:
       type: object
-      description: The signed head of an estate's board. `docs/spec/evidence.md` has the formats.
+      description: |-
+        A signed checkpoint of a community's notice board. The formats are specified in
+        `docs/spec/evidence.md`.
       required:
       - key
       - fingerprint
@@ -32210,20 +32252,18 @@ components:
       properties:
         checkpoint:
           type: string
-          description: A signed note.
+          description: The checkpoint, in signed note format.
         fingerprint:
           type: string
-          description: |-
-            The key's fingerprint (小区印记), as it is printed on notices and on the poster for the
-            stairs.
+          description: The key's fingerprint (小区印记), as printed on notices and on the stairwell poster.
           example: 3f2a 91c0 77be 04d1 a9e5
         key:
           type: string
-          description: The estate's public key. It also signs the receipts and the ends of lists.
+          description: The community's public key. It also verifies the receipts and signed tallies of lists.
         proved_from:
           type: string
           format: date-time
-          description: From when on the board is proved. Older entries joined the log at this time.
+          description: When the signed log began. Older entries were added to the log at this time.
     BoardContent:
       type: object
       description: The content of a board entry.
@@ -32247,7 +32287,7 @@ components:
           description: The posting date, formatted for printing.
         link:
           type: string
-          description: A route on the estate's page that shows more details, without the leading `#/`.
+          description: A route on the community's page that shows more details, without the leading `#/`.
         names:
           type: array
           items:
@@ -32265,7 +32305,7 @@ components:
           $ref: "#/components/schemas/BoardSettlement"
         signature:
           type: string
-          description: The body that signs, followed by the mark 代录 if the entry has it.
+          description: The signing body, followed by 代录 if somebody else posted the entry on its behalf.
         text:
           type: string
           description: The text, with one paragraph per line.
@@ -32291,7 +32331,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/RelayedSigner"
-          description: The signers that the caller does not speak for.
+          description: The signers that the caller does not represent.
         signer:
           type: string
           description: The suggested signer.
@@ -32304,7 +32344,7 @@ components:
           - street_office
         street_signature:
           type: string
-          description: The name with which the street office signs.
+          description: The subdistrict office's name as it appears in a signature.
         works:
           type: array
           items:
@@ -32312,7 +32352,7 @@ components:
           description: The approved projects whose final cost can be split between the units.
     BoardEntry:
       type: object
-      description: An entry of the estate's board (公告栏).
+      description: An entry of the community's board (公告栏).
       required:
       - id
       - number
@@ -32337,9 +32377,7 @@ components:
           description: SHA-256 of the entry's content as it was posted.
         first_figures:
           $ref: "#/components/schemas/BoardFigures"
-          description: |-
-            The accounts or the final cost as they were first posted, if this correction has other
-            figures.
+          description: The originally posted accounts or final cost, if this correction changes the figures.
         id:
           type: string
         kind:
@@ -32357,12 +32395,12 @@ components:
         number:
           type: integer
           format: int64
-          description: The entry's number. Each estate counts from 1, and skips numbers only after a restore.
+          description: The entry's number. Each community counts from 1, and skips numbers only after a restore.
         origin:
           type: string
           description: |-
-            Who wrote the entry: the staff (`typed`), or the service. A `result` and a `setting` can be
-            neither corrected nor taken down.
+            Whether staff wrote the entry (`typed`) or the service generated it. A `result` or `setting`
+            entry cannot be corrected or taken down.
           enum:
           - typed
           - meeting
@@ -32374,7 +32412,7 @@ components:
           format: date-time
         relayed_by:
           type: string
-          description: The role that entered it in the name of another body (代录).
+          description: The role of the person who posted the entry on behalf of another body (代录).
           enum:
           - chair
           - member
@@ -32385,7 +32423,7 @@ components:
           - committee_member
         remainder:
           $ref: "#/components/schemas/BoardFigures"
-          description: What stays public of an entry that was taken down.
+          description: The parts of the entry that stay public after a take-down.
         state:
           type: string
           enum:
@@ -32400,10 +32438,10 @@ components:
           format: date-time
         typed_result:
           type: boolean
-          description: Whether the staff typed an entry that reads like the result of a vote.
+          description: Whether this is a manually written entry that resembles the result of a vote.
     BoardFigures:
       type: object
-      description: The figures of an entry, without anything that the staff wrote in words.
+      description: The figures of an entry, without any text written by staff.
       required:
       - title
       - text
@@ -32412,7 +32450,7 @@ components:
           $ref: "#/components/schemas/BoardAccounts"
         link:
           type: string
-          description: A route on the estate's page that shows more details, without the leading `#/`.
+          description: A route on the community's page that shows more details, without the leading `#/`.
         period:
           $ref: "#/components/schemas/BoardPeriod"
         previous_closing:
@@ -32423,13 +32461,13 @@ components:
           $ref: "#/components/schemas/BoardSettlement"
         text:
           type: string
-          description: The totals of a named list, or the votes of a meeting. Otherwise empty.
+          description: The totals of a consultation, or the votes of a meeting. Otherwise empty.
         title:
           type: string
-          description: Empty unless the service wrote it.
+          description: The title. Empty unless the service generated it.
     BoardLeaves:
       type: object
-      description: The whole log of an estate's board.
+      description: The whole log of a community's board.
       required:
       - head
       - leaves
@@ -32440,10 +32478,10 @@ components:
           type: array
           items:
             type: string
-          description: The canonical JSON of each leaf that the checkpoint counts, oldest first.
+          description: The canonical JSON of each leaf that the checkpoint covers, oldest first.
     BoardPeriod:
       type: object
-      description: A range of dates in the estate's time zone. Both ends are included.
+      description: A range of dates in the community's time zone. Both ends are included.
       required:
       - from
       - until
@@ -32459,7 +32497,7 @@ components:
       additionalProperties: false
     BoardPreview:
       type: object
-      description: What its author should look at before posting an entry.
+      description: Details that the author should review before posting an entry.
       required:
       - numbers
       properties:
@@ -32489,7 +32527,7 @@ components:
           minimum: 0
         name:
           type: string
-          description: The title of the agenda item, or the name of the winning offer.
+          description: The title of the agenda item, or the name of the winning bid.
         poll:
           type: string
         voted_sum:
@@ -32505,7 +32543,7 @@ components:
         ground:
           oneOf:
           - type: string
-            description: The reason that everybody sees.
+            description: The publicly visible reason.
             enum:
             - personal_data
             - abuse
@@ -32516,18 +32554,18 @@ components:
           description: If true, only the files are taken down and the text stays public.
         reason:
           type: string
-          description: The reason in words. Only supervisors read it.
+          description: A free-text explanation. Only supervisors can read it.
           maxLength: 500
       additionalProperties: false
     BoardWords:
       type: object
-      description: The words of an entry that is not posted yet.
+      description: A draft entry to check before posting.
       required:
       - text
       properties:
         text:
           type: string
-          description: Its title and its text.
+          description: The entry's title and text.
       additionalProperties: false
     BoxOpening:
       type: object
@@ -32607,25 +32645,27 @@ components:
         emptied_afterwards:
           type: boolean
           description: |-
-            Whether some boxes are emptied only after the voting. This is the case if papers were issued
-            with `boxes: true`.
+            Whether some boxes are emptied only after voting ends. This is the case if paper ballots
+            were issued with `boxes: true`.
         openings:
           type: array
           items:
             $ref: "#/components/schemas/BoxOpening"
         photos:
           type: integer
-          description: The number of photos of the opening. The filing needs at least one if envelopes came back.
+          description: |-
+            The number of photos of the box opening. The filing needs at least one if any envelopes were
+            returned.
           minimum: 0
         seals:
           type: array
           items:
             $ref: "#/components/schemas/BoxSeal"
-          description: The boxes whose envelopes are recorded after the voting.
+          description: The boxes whose envelopes are recorded after voting ends.
         takes_entries:
           type: boolean
           description: |-
-            Whether envelopes can still be recorded after the voting. This is no longer possible once
+            Whether envelopes can still be recorded after voting ends. This is no longer possible once
             the first box is opened.
     Building:
       type: object
@@ -32754,7 +32794,9 @@ components:
         unchecked_forms:
           type: integer
           format: int64
-          description: The number of forms that were left out because no reviewer has seen their senders.
+          description: |-
+            The number of forms that were left out because their senders have not shown ID to a
+            reviewer.
         undecided:
           type: array
           items:
@@ -32930,7 +32972,7 @@ components:
           minimum: 0
         name:
           type: string
-          description: The title of the agenda item, or the name of the winning offer.
+          description: The title of the agenda item, or the name of the winning bid.
         poll:
           type: string
         poll_title:
@@ -33030,7 +33072,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/OwnShare"
-          description: The voter's estimated share of each cost. Missing if the poll splits none.
+          description: The voter's estimated share of each cost. Missing if the poll has no shared costs.
         tracker:
           type: string
           description: |-
@@ -33083,13 +33125,15 @@ components:
         checkpoint:
           $ref: "#/components/schemas/LogHead"
           description: |-
-            The checkpoint that the trustees signed. It covers the log up to the entry for the count
-            sheet of the paper ballots.
+            The checkpoint that the trustees signed. It covers the log up to the entry for the paper
+            tally sheet.
         extent:
           type: array
           items:
             $ref: "#/components/schemas/ExtentPart"
-          description: The buildings and stairs that decided alone. Missing if the whole estate decided.
+          description: |-
+            The buildings and stairwells that the vote was limited to. Missing if it covered the whole
+            community.
         files:
           type: object
           description: SHA-256 of every file in the record, by name.
@@ -33216,7 +33260,9 @@ components:
       additionalProperties: false
     CheckedPasses:
       type: object
-      description: A voting session, with the passes of the owners who were checked in person on this phone.
+      description: |-
+        A voting session, with the tokens of the owners whose identity was checked in person on this
+        phone.
       required:
       - session
       - passes
@@ -33233,7 +33279,7 @@ components:
       additionalProperties: false
     ChoiceDecided:
       type: object
-      description: The decision on a choice among offers.
+      description: The result of a choice between several options.
       required:
       - title
       - subject
@@ -33247,7 +33293,7 @@ components:
         majority:
           type: string
           description: |-
-            The majority that an offer needs: `ordinary` (more than half) or `special` (at least three
+            The majority that an option needs: `ordinary` (more than half) or `special` (at least three
             quarters).
           enum:
           - ordinary
@@ -33256,7 +33302,9 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/OptionCounted"
-          description: Votes for each offer in the announced order, then for 都不同意 and 弃权.
+          description: |-
+            The votes for each option in the announced order, followed by "none of these" (都不同意) and
+            abstentions (弃权).
         readings:
           $ref: "#/components/schemas/ChoiceOutcomes"
         run_off:
@@ -33264,16 +33312,16 @@ components:
           items:
             $ref: "#/components/schemas/NamedOffer"
           description: |-
-            The offers that go into a run-off, in the announced order. Empty unless a first round ended
+            The options that go into a run-off, in the announced order. Empty unless a first round ended
             with `no_decision`.
         sentences:
           type: array
           items:
             $ref: "#/components/schemas/SentenceSaid"
-          description: Sentences that describe the turnout, the outcome, and each offer.
+          description: Sentences that describe the turnout, the outcome, and each option.
         subject:
           type: string
-          description: The legal subject, as stated in `package.json`.
+          description: The legal category, as stated in `package.json`.
           enum:
           - rules_of_procedure
           - management_rules
@@ -33290,12 +33338,12 @@ components:
           $ref: "#/components/schemas/ItemTurnout"
         winner:
           $ref: "#/components/schemas/NamedOffer"
-          description: The offer that was chosen. Missing if none has the majority.
+          description: The winning option. Missing if no option has the required majority.
     ChoiceOutcome:
       type: object
       description: |-
-        A choice's outcome under one rule for blank and invalid ballots. Offers are 0-based positions in
-        the announced order.
+        The outcome of a choice under one rule for blank and invalid ballots. Options are identified by
+        their zero-based position in the announced order.
       required:
       - took_part
       - participation
@@ -33307,7 +33355,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ApprovalReached"
-          description: Whether each offer has the majority.
+          description: Whether each option has the required majority.
         participation:
           $ref: "#/components/schemas/Standings"
           description: How the turnout compares with the required two thirds.
@@ -33321,7 +33369,9 @@ components:
           $ref: "#/components/schemas/Votes"
         verdict:
           type: string
-          description: "`carried` if an offer has the majority, `rejected` if the owners turned down all offers."
+          description: |-
+            `carried` if an option has the required majority, or `rejected` if the owners turned them
+            all down.
           enum:
           - too_few_took_part
           - carried
@@ -33344,7 +33394,7 @@ components:
           $ref: "#/components/schemas/ChoiceOutcome"
     Citation:
       type: object
-      description: The source of a value.
+      description: The legal source of a period or threshold.
       required:
       - basis
       - source
@@ -33352,14 +33402,14 @@ components:
         basis:
           type: string
           description: |-
-            `L`: read in the statute; `S`: from a secondary source; `A`: a default of this program, not
-            law.
+            `L`: taken from the statute. `S`: taken from a secondary source. `A`: a Yepiao default that
+            is not required by law.
         source:
           type: string
-          description: The statute and its article, or a sentence that says that this is a default.
+          description: The statute and article, or a note that the value is a default.
     Claim:
       type: object
-      description: A claim without personal data.
+      description: An owner registration, without personal data.
       required:
       - id
       - number
@@ -33388,14 +33438,12 @@ components:
         due_on:
           type: string
           format: date
-          description: |-
-            The day by which the claimant was promised an answer. Only a waiting change of number has
-            one.
+          description: The deadline for the staff's reply. Present only for a pending phone number change.
         id:
           type: string
         is_phone_change:
           type: boolean
-          description: Whether it asks for nothing but another phone number.
+          description: Whether the request only changes the phone number.
         number:
           type: string
           description: The reference number that was given to the claimant.
@@ -33465,14 +33513,14 @@ components:
         due_on:
           type: string
           format: date
-          description: The day by which the staff answer. Only a waiting change of number has one.
+          description: The deadline for staff to answer. Present only for a pending phone number change.
         files:
           type: array
           items:
             $ref: "#/components/schemas/KeptFile"
         is_phone_change:
           type: boolean
-          description: Whether it asks for nothing but another phone number.
+          description: Whether the claim only requests a phone number change.
         number:
           type: string
         reason:
@@ -33503,7 +33551,7 @@ components:
       properties:
         answer:
           type: string
-          description: The answer that the claimant got.
+          description: The answer that was given to the claimant.
         name:
           type: string
         note:
@@ -33512,7 +33560,7 @@ components:
           type: string
     ClaimantChallenge:
       type: object
-      description: The reply to a request for a code. It does not reveal whether a claim has this phone.
+      description: The reply to a request for a code. It does not reveal whether any claim uses this phone number.
       required:
       - challenge
       properties:
@@ -33521,7 +33569,7 @@ components:
           description: Identifies this request. Send it back together with the code.
     ClaimantPass:
       type: object
-      description: A pass for one phone, with the claims that were filed with it.
+      description: A pass for one phone number, and the claims that were filed with that number.
       required:
       - secret
       - claims
@@ -33534,11 +33582,11 @@ components:
         secret:
           type: string
           description: |-
-            For an hour it opens these claims in the header `Yepiao-Secret`, and proves the phone of a
-            new one as `phone_pass`.
+            The pass, which is valid for an hour. Send it in the `Yepiao-Secret` header to access these
+            claims, or as `phone_pass` to verify the phone number of a new claim.
     ClaimantPhone:
       type: object
-      description: The phone that is to get a code.
+      description: The phone number to send a code to.
       required:
       - phone
       properties:
@@ -33549,7 +33597,7 @@ components:
       additionalProperties: false
     ClaimantProof:
       type: object
-      description: A phone with the code that it received.
+      description: A phone number and the code that was sent to it.
       required:
       - phone
       - challenge
@@ -33576,7 +33624,7 @@ components:
         now:
           type: string
           format: date-time
-          description: It must be within ten minutes of the service's clock.
+          description: The current time. It must be within ten minutes of the service's clock.
       additionalProperties: false
     ClockState:
       type: object
@@ -33600,7 +33648,7 @@ components:
     CodeSent:
       type: object
       description: |-
-        The reply to a request for a code. It does not reveal whether the roll has a phone number for
+        The response to a request for a code. It does not reveal whether the roll has a phone number for
         this person.
       required:
       - challenge
@@ -33629,7 +33677,7 @@ components:
           - integer
           - "null"
           format: int64
-          description: "Only if the estate has no roll: the area that the person owns, in 0.01 m²."
+          description: "Only if the community has no roll: the area that the person owns, in 0.01 m²."
         name:
           type: string
           description: The name as written on the roll.
@@ -33675,7 +33723,7 @@ components:
           description: Candidates who become alternates no matter how ties are resolved, ordered by rank.
         each:
           type: boolean
-          description: Whether each candidate was voted on separately with 同意, 反对, 弃权.
+          description: Whether each candidate was voted on separately (for, against or abstain).
         elected:
           type: array
           items:
@@ -33708,14 +33756,14 @@ components:
           $ref: "#/components/schemas/ItemTurnout"
     CommitteeInBrief:
       type: object
-      description: An estate's newest committee.
+      description: A community's newest committee.
       required:
       - name
       - in_office
       properties:
         in_office:
           type: boolean
-          description: Whether its term has not ended.
+          description: Whether the committee is still in office.
         name:
           $ref: "#/components/schemas/Words"
     CommitteeMeeting:
@@ -33754,7 +33802,7 @@ components:
             description: The date on which members requested the meeting.
           discussion:
             type: string
-            description: What was said. It is not published.
+            description: A record of the discussion. It is not published.
           guests:
             type: string
             description: Other people who attended without a vote (列席).
@@ -33782,7 +33830,7 @@ components:
             type: array
             items:
               $ref: "#/components/schemas/OwnersMatterCue"
-            description: The words by which the service guesses that a resolution is about a matter of the owners.
+            description: The keywords used to detect resolutions on matters that only the owners can decide.
           resolutions:
             type: array
             items:
@@ -33798,7 +33846,7 @@ components:
           today:
             type: string
             format: date
-            description: Today in the estate's time zone.
+            description: Today in the community's time zone.
           version:
             type: integer
             format: int64
@@ -33807,8 +33855,8 @@ components:
     CommitteeRead:
       type: object
       description: |-
-        An election's outcome under one rule for blank and invalid ballots. Candidates are 0-based
-        positions in the published order.
+        An election's outcome under one rule for blank and invalid ballots. Candidates are identified by
+        their zero-based position in the published order.
       required:
       - took_part
       - participation
@@ -33909,7 +33957,7 @@ components:
           type: string
         office:
           type: string
-          description: The id of its street office.
+          description: The id of its subdistrict office.
         rehearsal_of:
           type: string
           description: "For a rehearsal: the id of the real community. Missing otherwise."
@@ -33950,15 +33998,15 @@ components:
         has_committee:
           type: boolean
           description: |-
-            Whether the caller is to read `chair` and `member` as 主任 and 委员 of a committee, and not
-            as 组长 and 成员. Missing if not.
+            Whether `chair` and `member` mean the committee director (主任) and a member (委员) of a committee,
+            rather than the leader (组长) and a member (成员) of the preparatory group. Missing if false.
         name:
           type: string
         office_staff:
           type: boolean
           description: |-
-            Whether the caller is on the staff of the community's street office or district. Missing if
-            not.
+            Whether the caller is on the staff of the community's subdistrict office or district.
+            Missing if false.
         plan:
           type: array
           items:
@@ -34121,7 +34169,7 @@ components:
         place:
           type: integer
           format: int64
-          description: The trustee's number, from 1.
+          description: The trustee's number, starting at 1.
         record:
           type: string
           description: The path of the record, which the trustee has to check first.
@@ -34151,7 +34199,7 @@ components:
           type: string
           description: |-
             The closing statement that the trustees sign. It covers both encrypted sums, and the log up
-            to the entry for the count sheet of the paper ballots.
+            to the entry for the paper tally sheet.
         statement_digest:
           type: string
           description: The SHA-256 of the closing statement. The trustees compare it with each other by telephone.
@@ -34211,7 +34259,7 @@ components:
         papers_open:
           type: boolean
           description: |-
-            Whether the paper ballots still have to be counted, or their count sheet still has to be
+            Whether the paper ballots still have to be counted, or their tally sheet still has to be
             sealed.
         shared:
           type: integer
@@ -34251,7 +34299,9 @@ components:
           $ref: "#/components/schemas/OwnRequest"
         ticket:
           type: string
-          description: Shows the request's state when it is sent in `Yepiao-Secret`. It gives no other access.
+          description: |-
+            Send this in the `Yepiao-Secret` header to check the request's status. It grants no other
+            access.
     CreatedProgramToken:
       type: object
       description: A new token. It cannot be shown again.
@@ -34263,9 +34313,7 @@ components:
           type: string
         token:
           type: string
-          description: |-
-            The program sends this as the `password` of `POST /api/v1/sessions`, with the account's
-            login.
+          description: The token. Send it as the `password` of `POST /api/v1/sessions`, with the account's login.
     DataRetention:
       type: object
       description: How long a community's personal data is kept, and what will be erased next.
@@ -34277,8 +34325,8 @@ components:
         acts_as_supervisor:
           type: boolean
           description: |-
-            Whether the caller is a supervisor who is not on the committee. A hold that they place is a
-            supervisor's hold.
+            Whether the caller is a supervisor who is not on the committee. If so, only a supervisor can
+            lift a hold that the caller places.
         hold:
           $ref: "#/components/schemas/ErasureHold"
         kinds:
@@ -34323,8 +34371,8 @@ components:
         before_count:
           type: boolean
           description: |-
-            Present and true if it dates a handing in or an acceptance before the day of the count. Such
-            a record meets no deadline.
+            Present and true if this is a submission or an acceptance dated before the day of the count.
+            Such an entry does not satisfy any deadline.
         event:
           type: string
           enum:
@@ -34472,7 +34520,7 @@ components:
       properties:
         address:
           $ref: "#/components/schemas/Address"
-          description: The parts of `room`.
+          description: The same flat as `room`, as a structured address.
         handed_at:
           type: string
           format: date-time
@@ -34532,7 +34580,7 @@ components:
         at:
           type: string
           format: date-time
-          description: When it was marked.
+          description: When the duty was marked as done.
         kind:
           type: string
           description: The duty.
@@ -34559,7 +34607,9 @@ components:
           description: The name of the person who delivered the slip.
         is_owner_unknown:
           type: boolean
-          description: Whether the owner is unknown and has to register before voting. `name` then says so too.
+          description: |-
+            Whether the owner is unknown and has to register before voting. If so, `name` is a
+            placeholder.
         name:
           type: string
           description: Masked name.
@@ -34571,15 +34621,13 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/DoorRequest"
-          description: What the owner has asked for on the phone and has not got yet. Voting does not change it.
+          description: The owner's outstanding online requests. Voting does not close a request.
         room:
           type: string
           example: "501"
         serial:
           type: string
-          description: |-
-            The serial on the slip's stub. For a replacement slip, it is missing until the voting has
-            ended.
+          description: The serial on the slip's stub. For a replacement slip, it is missing until voting has ended.
         slip:
           type: string
           description: The id of the voter's printed slip that is currently valid.
@@ -34639,11 +34687,11 @@ components:
       properties:
         away:
           type: boolean
-          description: Whether the owner is away, and waits for a call instead of a visit.
+          description: Whether the owner is away and expects a call instead of a visit.
         due:
           type: string
           format: date-time
-          description: The time that the owner was promised.
+          description: The time by which the owner was promised a visit or a call.
         state:
           type: string
           enum:
@@ -34657,7 +34705,7 @@ components:
           $ref: "#/components/schemas/VoterWants"
     DoubtedCandidate:
       type: object
-      description: An accepted nomination that the latest roll does not support.
+      description: An accepted nomination that conflicts with the latest roll.
       required:
       - nomination
       - name
@@ -34678,18 +34726,18 @@ components:
     DoubtfulWithdrawal:
       type: object
       description: |-
-        A withdrawal from a number that the staff changed in the 90 days before the petition. It may not
-        be the owner's.
+        A withdrawal from a phone number that staff changed in the 90 days before the petition. It may
+        not have come from the owner.
       required:
       - unit
       - name
       properties:
         name:
           type: string
-          description: The name that was typed.
+          description: The name that was entered.
         unit:
           $ref: "#/components/schemas/Address"
-          description: The flat that was typed.
+          description: The flat that was entered.
     DroppedCandidate:
       type: object
       description: A published candidate who is no longer standing.
@@ -34741,7 +34789,7 @@ components:
           description: The error code, if the step failed at its scheduled time.
     DueDay:
       type: object
-      description: The last day for an answer, with its source.
+      description: The deadline for a reply, with its legal source.
       required:
       - day
       - citation
@@ -34802,7 +34850,7 @@ components:
       - vacancies
     EndShown:
       type: object
-      description: The time at which the voting ends.
+      description: The time at which voting ends.
       required:
       - ends
       properties:
@@ -34811,7 +34859,7 @@ components:
           format: date-time
     EndedSignIn:
       type: object
-      description: An owner in the cookie who has to enter a code again.
+      description: A remembered owner who must sign in with a new code.
       required:
       - id
       - name
@@ -34821,7 +34869,7 @@ components:
         changed_at:
           type: string
           format: date-time
-          description: When the number was last changed. Only with `number_changed`.
+          description: When the number was last changed. Present only if `reason` is `number_changed`.
         check:
           $ref: "#/components/schemas/AdvanceCheck"
           description: The in-person check with which the owner signed in, if they did not use a code.
@@ -34844,7 +34892,7 @@ components:
       properties:
         counts:
           type: boolean
-          description: Whether this line counts. False if the owner has a line that was signed later.
+          description: Whether this response counts. False if the owner has signed a later one.
         household:
           $ref: "#/components/schemas/ListHousehold"
         id:
@@ -34948,7 +34996,7 @@ components:
           format: date-time
     EstateFlats:
       type: object
-      description: Addresses on the newest roll. They say nothing about who owns a unit.
+      description: Addresses on the newest roll, without any information about the owners.
       required:
       - buildings
       - flats
@@ -34957,15 +35005,15 @@ components:
           type: array
           items:
             type: string
-          description: Empty without a roll.
+          description: The building names. Empty if there is no roll.
         flats:
           type: array
           items:
             $ref: "#/components/schemas/Address"
-          description: The first 2,000 units of the building that was asked for.
+          description: The first 2,000 units of the requested building.
     EstatePoll:
       type: object
-      description: A public poll of an estate.
+      description: A public poll of a community.
       required:
       - id
       - title
@@ -34974,32 +35022,34 @@ components:
         closes:
           type: string
           format: date-time
-          description: When the voting ends. Missing until the date is announced.
+          description: When voting ends. Missing until the date is announced.
         decided_nothing:
           type: boolean
           description: |-
-            Whether the count has left every question undecided. Such a poll becomes final too, but has
-            nothing to file.
+            Whether the count has left every question undecided. Such a poll still becomes final, but
+            there is no result to file.
         expected_start:
           type: string
           format: date
-          description: "After a late notice: the day after its period, on which the chair can begin the voting."
+          description: |-
+            The day after the notice period ends, when the chair can open voting. Present only if the
+            notice was posted late.
         id:
           type: string
         never_began:
           type: boolean
           description: |-
-            Whether the time for voting has passed without its opening. The state stays `announced`
+            Whether the voting period passed without the poll being opened. The state stays `announced`
             until the poll is cancelled.
         opens:
           type: string
           format: date-time
-          description: When the voting begins. Missing until the date is announced.
+          description: When voting begins. Missing until the date is announced.
         start_delayed:
           type: boolean
           description: |-
-            Whether the voting has not begun at its announced time, or will not begin by itself because
-            its notice was late.
+            Whether voting did not begin at the announced time, or will not begin automatically because
+            the notice was posted late.
         state:
           type: string
           enum:
@@ -35017,10 +35067,10 @@ components:
           - cancelled
         title:
           type: string
-          description: The poll's title. If only some buildings or stairs vote, their names follow.
+          description: The poll's title. If only some buildings or stairwells vote, their names follow.
     EstateRules:
       type: object
-      description: How the rules from which a new poll starts differ from those of the estate's place.
+      description: The community's overrides of its regional rule set, which apply to new polls.
       required:
       - saved
       - changes
@@ -35034,13 +35084,13 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Rule"
-          description: Changes that are left out, because the rules of the place no longer allow them.
+          description: Overrides that are ignored because the regional rule set no longer allows them.
         saved:
           type: boolean
-          description: Whether the estate has saved rules of its own.
+          description: Whether the community has saved rules of its own.
     EstateTask:
       type: object
-      description: Something that somebody in an estate can do now.
+      description: A task that can be done now in a community.
       required:
       - key
       - kind
@@ -35058,7 +35108,7 @@ components:
       properties:
         about:
           type: string
-          description: The title of its poll, or the name of its meeting or period, in Chinese.
+          description: The name of the related poll, meeting or period, in Chinese.
         area:
           type: string
           enum:
@@ -35073,11 +35123,11 @@ components:
           - estate
         button:
           $ref: "#/components/schemas/Words"
-          description: The words on its button.
+          description: The label of the task's button.
         count:
           type: integer
           format: int64
-          description: How many things wait.
+          description: The number of pending items.
         days_left:
           type: integer
           format: int64
@@ -35086,19 +35136,19 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Words"
-          description: Further lines. Missing if there are none.
+          description: Additional explanations. Missing if there are none.
         due:
           type: string
           format: date
-          description: The last day (inclusive), in the estate's time zone.
+          description: The last day (inclusive), in the community's time zone.
         hint:
           $ref: "#/components/schemas/Words"
-          description: Why it matters or how it is done, in a line.
+          description: A one-line explanation of why the task matters or how to do it.
         key:
           type: string
           description: |-
-            Unique in the estate. It is the same from day to day, for every caller, and in the office's
-            overview.
+            A stable key that is unique within the community. It is the same for every caller and in the
+            office's overview.
         kind:
           type: string
           description: |-
@@ -35106,22 +35156,24 @@ components:
             added later.
         law:
           $ref: "#/components/schemas/Citation"
-          description: Where the date comes from. Missing if it follows from the estate's own plans.
+          description: |-
+            The legal source of the deadline. Missing if the deadline comes from the community's own
+            schedule.
         member:
           type: string
-          description: The id of the committee's member whom it is about.
+          description: The id of the committee member that the task concerns.
         mine:
           type: boolean
-          description: Whether the caller may do it.
+          description: Whether the caller may perform the task.
         of_poll:
           type: boolean
-          description: Whether `screen` is below `poll`.
+          description: Whether `screen` is relative to `poll`.
         only_tick:
           type: boolean
-          description: Whether it is done outside the service, so that the mark is all there is to do here.
+          description: Whether the work happens outside Yepiao, so that the task only has to be marked as done.
         poll:
           type: string
-          description: The id of the poll that it belongs to.
+          description: The id of the related poll.
         roles:
           type: array
           items:
@@ -35133,13 +35185,13 @@ components:
             - teller
             - canvasser
             - auditor
-          description: The roles that may do it.
+          description: The roles that may perform the task.
         screen:
           type: string
-          description: The path of the desk's screen on which it is done, below the estate or below `poll`.
+          description: The path of the task's screen in the staff console, relative to the community or to `poll`.
         step:
           type: string
-          description: The step of `poll` that it consists of.
+          description: The poll step that completes the task.
           enum:
           - publish_roll
           - open_nomination
@@ -35158,13 +35210,13 @@ components:
         subject:
           type: string
           description: |-
-            What tells it from others of its kind: the subject of a duty, the kind of a notice, or the
-            id of a member.
+            Distinguishes tasks of the same kind. This is a duty's subject, a notice's kind or a
+            member's id.
         tickable_duty:
           type: string
           description: |-
-            The duty that the caller can mark as done, together with `subject`. Missing if the task
-            takes no mark.
+            The duty that the caller can mark as done, identified together with `subject`. Missing if
+            the task cannot be marked as done manually.
           enum:
           - post_result
           - file_result
@@ -35206,10 +35258,10 @@ components:
           - optional
         when:
           $ref: "#/components/schemas/Words"
-          description: When it is due or how long it has waited, in a few words.
+          description: A short description of when the task is due or how long it has been pending.
     EstateTasks:
       type: object
-      description: What has to be done in an estate, and what is under way.
+      description: A community's pending tasks and ongoing activities.
       required:
       - today
       - tasks
@@ -35225,26 +35277,28 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/DoneTask"
-          description: The 20 duties that the caller's side has marked as done last, newest first.
+          description: |-
+            The last 20 duties marked as done by the caller's side (the committee or the supervisors),
+            newest first.
         lists:
           type: array
           items:
             $ref: "#/components/schemas/RunningList"
-          description: The named lists that are announced or take answers.
+          description: The named lists that are announced or open for responses.
         meetings:
           type: array
           items:
             $ref: "#/components/schemas/RunningMeeting"
           description: |-
-            The committee's meetings that are still to be held, the next one first. Empty if the caller
-            may not see the committee.
+            The upcoming committee meetings, earliest first. Empty if the caller may not see the
+            committee.
         polls:
           type: array
           items:
             $ref: "#/components/schemas/RunningPoll"
           description: |-
-            The polls that are neither filed nor cancelled: first those that are being voted on or
-            counted, then the oldest.
+            The polls that are neither filed nor cancelled. Polls in voting or counting come first,
+            followed by the rest, oldest first.
         tasks:
           type: array
           items:
@@ -35253,13 +35307,13 @@ components:
         today:
           type: string
           format: date
-          description: The day in the estate's time zone.
+          description: Today's date in the community's time zone.
         voting_years:
           $ref: "#/components/schemas/VotingYears"
           description: Missing unless the caller may begin a poll.
     ExpectedVoter:
       type: object
-      description: What a witness compares with the voter's identity document.
+      description: The details that a witness compares with the voter's identity document.
       required:
       - unit
       - names
@@ -35272,7 +35326,7 @@ components:
           type: array
           items:
             type: string
-          description: The owners' full names. It can be empty for the developer.
+          description: The owners' full names. The list can be empty if the voter is the developer.
         representative:
           type: string
           description: The person whom the owners have chosen to vote for them.
@@ -35303,18 +35357,18 @@ components:
           minimum: 0
     ExtentPart:
       type: object
-      description: A building, or one stair of it.
+      description: A whole building, or one of its stairwells.
       required:
       - building
       properties:
         building:
           type: string
-          description: The building as the roll spells it.
+          description: The building, as written in the owner roll.
           example: "3"
           minLength: 1
         stair:
           type: string
-          description: The stair (单元) as the roll spells it. Missing for the whole building.
+          description: The stairwell (单元), as written in the owner roll. Omit it to include the whole building.
           example: "2"
           minLength: 1
       additionalProperties: false
@@ -35368,8 +35422,8 @@ components:
         lacks_box_photos:
           type: boolean
           description: |-
-            Whether the gap `boxes` is closed by a photo in the folder `boxes`. The preparatory group
-            may add one.
+            Whether uploading a photo to the `boxes` folder would satisfy the `boxes` requirement in
+            `gaps`. The preparatory group may upload one.
         minutes:
           $ref: "#/components/schemas/Minutes"
         warnings:
@@ -35427,7 +35481,7 @@ components:
             the flat has no vote or the caller is a canvasser.
     FormDismissal:
       type: object
-      description: Why a form is set aside.
+      description: The reason for dismissing a form.
       required:
       - reason
       properties:
@@ -35454,7 +35508,7 @@ components:
       properties:
         address:
           $ref: "#/components/schemas/Address"
-          description: The parts of `unit`.
+          description: The same flat as `unit`, as a structured address.
         birth:
           $ref: "#/components/schemas/BirthMonth"
         education:
@@ -35575,7 +35629,7 @@ components:
       description: A page of issues, with the counts for all pages.
     Handover:
       type: object
-      description: What a vote that begins from a poll takes over.
+      description: The settings that a new poll inherits from an earlier one.
       required:
       - title
       - convener
@@ -35589,8 +35643,8 @@ components:
         convener:
           type: string
           description: |-
-            The owners' committee if the estate has one, the residents' committee after its term,
-            otherwise the poll's own convener.
+            The suggested convener. This is the owners' committee while it is in office, the residents'
+            committee once that term has ended, and otherwise the earlier poll's convener.
           enum:
           - preparatory_group
           - owners_committee
@@ -35601,7 +35655,7 @@ components:
         erased:
           type: boolean
           description: |-
-            Whether the poll's personal data were erased, and with them its contact, notices and
+            Whether the earlier poll's personal data has been erased, including its contact, notices and
             appointments.
         notice_places:
           type: array
@@ -35610,7 +35664,7 @@ components:
           description: Where notices are posted.
         roll:
           $ref: "#/components/schemas/HandoverRoll"
-          description: Missing if the estate has no roll.
+          description: Missing if the community has no roll.
         rules:
           $ref: "#/components/schemas/EstateRules"
         staff:
@@ -35623,18 +35677,18 @@ components:
           description: The title of the earlier poll.
         trustees:
           $ref: "#/components/schemas/HandoverTrustees"
-          description: "Only a proposal: trustees are appointed anew and make new keys."
+          description: The suggested trustees. They still have to be appointed again and generate new keys.
     HandoverRoll:
       type: object
-      description: The estate's newest roll, compared with that of the earlier poll.
+      description: The community's newest roll, compared with that of the earlier poll.
       required:
       - version
       properties:
         changed_units:
           type: integer
           description: |-
-            The number of units that differ between the two. `…/roll/versions/{version}/changes?since=`
-            lists them.
+            The number of units that differ between the two versions.
+            `…/roll/versions/{version}/changes?since=` lists them.
           minimum: 0
         since:
           type: string
@@ -35678,7 +35732,7 @@ components:
             type: string
         needed:
           type: integer
-          description: How many of them the count needed.
+          description: The number of trustees who were needed for the count.
           minimum: 0
     Health:
       type: object
@@ -35727,7 +35781,7 @@ components:
             vote again.
     HolidayDays:
       type: object
-      description: Up to 14 days off in a row. Those of New Year may begin in December.
+      description: A holiday of up to 14 consecutive days. The New Year holiday may begin in December.
       required:
       - name
       - from
@@ -35738,7 +35792,7 @@ components:
           format: date
         name:
           type: string
-          description: One line of at most 20 characters.
+          description: The holiday's name, as a single line of at most 20 characters.
         to:
           type: string
           format: date
@@ -35756,7 +35810,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/HolidayDays"
-          description: They must include 1 January, 1 May and 1 October.
+          description: The holiday periods. They must include 1 January, 1 May and 1 October.
           maxItems: 12
         working_weekends:
           type: array
@@ -35768,14 +35822,14 @@ components:
           type: integer
           format: int32
           description: |-
-            The current year or one of the next two. Neither the program nor the file of `--holidays`
-            may have it.
+            The current year or one of the next two. It must not already be built in or listed in the
+            `--holidays` file.
           maximum: 2100
           minimum: 2000
       additionalProperties: false
     HomeList:
       type: object
-      description: A list, as it concerns one owner.
+      description: A list and the owner's response to it.
       required:
       - id
       - title
@@ -35799,12 +35853,12 @@ components:
           description: Whether the flats have co-owners, who may have given the response.
         takes_lines:
           type: boolean
-          description: Whether an owner can answer now.
+          description: Whether the list is open for responses.
         title:
           type: string
     HomeResponse:
       type: object
-      description: The latest response for an owner's flats, in brief.
+      description: A summary of the latest response for an owner's flats.
       required:
       - at
       - entered
@@ -35826,20 +35880,20 @@ components:
           type: array
           items:
             type: string
-          description: The options that were chosen in a survey. Always empty for a signed vote.
+          description: The options that were chosen in a survey. Always empty for a recorded vote.
         comments:
           type: integer
           description: The number of comments on a draft.
           minimum: 0
         entered:
           type: boolean
-          description: Whether the staff entered it.
+          description: Whether staff entered it.
         has_receipt:
           type: boolean
-          description: Whether the list's route `own` gives a receipt for it.
+          description: Whether a receipt is available from the list's `…/own` endpoint.
         left_out:
           type: boolean
-          description: Whether the owner was taken off the list's roll, so that it does not count.
+          description: Whether the response does not count because the owner was removed from the list's roll.
         withdrawn:
           type: boolean
     HomeUnit:
@@ -35891,12 +35945,12 @@ components:
           type: string
           format: date-time
           description: |-
-            Since when the notice has been posted at all required places. Omitted if it is not posted at
-            one of them.
+            The time from which the notice has been on display at all required locations. Omitted if it
+            is missing from any of them.
     IgnoredField:
       description: |-
-        A read-only field of the matching response. It is accepted with any value and ignored, so that
-        a client that does not know it can send back what it read.
+        A read-only field of the corresponding response. Any value is accepted and ignored, so that
+        clients can send back an object exactly as they received it.
     ImportCause:
       type: object
       description: One problem of an import and the rows that have it. A row may have several problems.
@@ -35932,9 +35986,12 @@ components:
           oneOf:
           - type: string
             description: |-
-              Tells apart problems that have the same code. `outdated`: the file marks the rows as no
-              longer true, with `word`. `odd_place`: no flat is called so. `one_number`: several owners
-              have one ID number. `number_twice`: one ID number has different names.
+              Distinguishes problems that have the same code.
+
+              - `outdated`: the file marks the rows as out of date, using the text in `word`.
+              - `odd_place`: the address does not look like a flat.
+              - `one_number`: several owners share one ID number.
+              - `number_twice`: one ID number appears with different names.
             enum:
             - outdated
             - odd_place
@@ -35997,13 +36054,13 @@ components:
           effects:
             $ref: "#/components/schemas/RollEffects"
             description: |-
-              What the import would do to the owners if the file replaces the whole roll. Only with
-              `base`, and without `kind` and `cursor`.
+              The effects on owners if the file replaces the whole roll. Present only if there is a `base`
+              and the request has neither `kind` nor `cursor`.
           effects_keeping_others:
             $ref: "#/components/schemas/RollEffects"
             description: |-
-              The same with `keep_others`. Missing also if the file lacks no unit, or contradicts those
-              that it lacks.
+              Like `effects`, but for an import with `keep_others`. It is also missing if the file covers
+              every unit, or conflicts with the units that would be kept.
           removed:
             type: integer
             description: |-
@@ -36157,14 +36214,14 @@ components:
             items:
               $ref: "#/components/schemas/OfferedAnswer"
             description: |-
-              The answers that need no typing. Each is accepted; none is recommended. Send typed
-              corrections to `…/causes/decisions`.
+              The predefined answers. All are valid, and none is a recommendation. Send manual corrections
+              to `…/causes/decisions`.
           cause:
             type: string
             description: The cause's id.
           count:
             type: integer
-            description: The number of the cause's questions.
+            description: The total number of questions for this cause.
             minimum: 0
           following:
             type: array
@@ -36178,7 +36235,7 @@ components:
             description: The rows that the question is about; at most seven.
           skipped:
             type: integer
-            description: The number of the cause's questions before this one.
+            description: The number of earlier questions for this cause.
             minimum: 0
       description: One question about a row, a flat or an ID number.
     ImportRow:
@@ -36302,7 +36359,7 @@ components:
           type:
           - string
           - "null"
-          description: To object to a published named list, give its id.
+          description: To object to a published consultation, give its id.
         name:
           type: string
           description: The reporter's name. Stored encrypted, like `room`, `contact` and `text`.
@@ -36369,11 +36426,11 @@ components:
         signed_in:
           type: boolean
           description: |-
-            Whether the reporter was signed in as an owner. If not, name, room and contact are as
-            somebody typed them.
+            Whether the reporter was signed in as an owner. If not, `name`, `room` and `contact` are
+            unverified.
         text:
           type: string
-          description: With the reporter's additions.
+          description: The issue's text, including anything that the reporter added later.
     IssueFigures:
       type: object
       description: The number of issues across all pages.
@@ -36392,16 +36449,14 @@ components:
         waiting:
           type: integer
           format: int64
-          description: The number of issues that the staff have not accepted yet. `open` includes them.
+          description: The number of issues that staff have not accepted yet. `open` includes them.
         withdrawn:
           type: integer
           format: int64
-          description: |-
-            Among the objections to one list, the number that were withdrawn, if any. `closed` includes
-            them.
+          description: The number of withdrawn objections to the list, if any. `closed` includes them.
     IssueLink:
       type: object
-      description: A meeting, named list or poll that resulted from an issue.
+      description: A meeting, consultation or poll that resulted from an issue.
       required:
       - kind
       - id
@@ -36422,7 +36477,7 @@ components:
           - poll
         stage:
           type: string
-          description: The stage of the linked item. In the stage `preparing`, only the staff can see the item.
+          description: The stage of the linked item. In the stage `preparing`, only staff can see the item.
           enum:
           - preparing
           - running
@@ -36453,7 +36508,7 @@ components:
           - property_company
         relayed:
           type: boolean
-          description: Whether the staff entered the reply on behalf of a party that they do not speak for (代录).
+          description: Whether staff entered the reply on behalf of another party (代录).
         relayed_by:
           type: string
           description: The role that entered a relayed reply.
@@ -36470,7 +36525,7 @@ components:
           description: Says who took the text down, and when.
         text:
           type: string
-          description: Missing if the staff took the text down.
+          description: Missing if staff took the text down.
     ItemDecided:
       oneOf:
       - $ref: "#/components/schemas/TaggedCommitteeDecided"
@@ -36480,8 +36535,8 @@ components:
     ItemMeaning:
       type: object
       description: |-
-        What an agenda item means, whatever its wording. A field that does not apply to the item's
-        subject is ignored.
+        The effect of an agenda item, independent of its wording. Fields that do not apply to the item's
+        subject are ignored.
       properties:
         company_decision:
           type: string
@@ -36499,8 +36554,8 @@ components:
           type: string
           description: |-
             For `use_of_fund`, `raising_of_fund` and `rebuilding`: how the cost is divided. `agreement`
-            requires an annex, and no shares are calculated. The default is `area`, unless the title of
-            one of the item's annexes contains 约定分摊.
+            requires an attachment, and no shares are calculated. The default is `area`, unless the
+            title of one of the item's attachments contains 约定分摊.
           enum:
           - area
           - agreement
@@ -36610,7 +36665,7 @@ components:
           $ref: "#/components/schemas/BoardAccounts"
         changed:
           type: boolean
-          description: Whether the entry is a correction with other figures than were first posted.
+          description: Whether the entry is a correction whose figures differ from the original.
         entry:
           type: string
           description: The id of the board entry that published these accounts.
@@ -36627,7 +36682,7 @@ components:
         approved_at:
           type: string
           format: date-time
-          description: When the second of them approved.
+          description: When the second staff member gave their approval.
         checked_by:
           type: array
           items:
@@ -36662,7 +36717,7 @@ components:
           - filing
     LatestIssueReply:
       type: object
-      description: What a party has last said about an issue.
+      description: The latest reply to an issue.
       required:
       - party
       - relayed
@@ -36677,7 +36732,7 @@ components:
           - property_company
         relayed:
           type: boolean
-          description: Whether the staff entered it on the party's behalf (代录).
+          description: Whether staff entered it on the party's behalf (代录).
         text:
           type: string
     Level:
@@ -36697,18 +36752,20 @@ components:
           - integer
           - "null"
           format: int64
-          description: Messages a day, or MiB. Without it, the limit for all estates or the option applies again.
+          description: |-
+            The limit, in messages per day or MiB. Omit it to revert to the service-wide limit or the
+            configured default.
           maximum: 100000000
           minimum: 1
         community:
           type:
           - string
           - "null"
-          description: The id of the one estate that the limit is for.
+          description: The community's id, if the limit applies to only one community.
           maxLength: 100
         limit:
           type: string
-          description: Which limit. `sms_per_estate` and `estate_mib` can be set for one estate.
+          description: The limit to set. `sms_per_estate` and `estate_mib` can be set for an individual community.
           enum:
           - sms_per_day
           - sms_per_estate
@@ -36749,8 +36806,8 @@ components:
         has_committee:
           type: boolean
           description: |-
-            Whether `chair` and `member` mean the director (主任) and a member (委员) of a committee.
-            Missing if not.
+            Whether `chair` and `member` mean the committee director (主任) and a member (委员) of a committee.
+            Missing if false.
         login:
           type: string
           description: The login of the account whose password the link resets.
@@ -36767,11 +36824,11 @@ components:
         needs_code:
           type: boolean
           description: |-
-            Whether signing in takes a code by SMS. A new account can then leave out `phone`, and prove
-            a number at its first sign-in.
+            Whether signing in requires an SMS code. If so, a new account can omit `phone` and verify a
+            number at its first sign-in.
         office_name:
           type: string
-          description: The street office or district whose staff the link's holder joins.
+          description: The subdistrict office or district whose staff the link's holder joins.
         role:
           type: string
           description: The role that the link grants. Missing if the link resets a password.
@@ -36870,8 +36927,8 @@ components:
     ListDisclosure:
       type: object
       description: |-
-        What a result says beside its totals: how the electorate changed after the publication, and how
-        the responses came.
+        Background information published with a result: how the electorate changed after publication,
+        and how the responses were submitted.
       required:
       - published
       - removed
@@ -36898,7 +36955,7 @@ components:
         added_earlier:
           type: integer
           format: int64
-          description: The number of voters who were added in those days.
+          description: The number of voters who were added in the 30 days before publication.
           minimum: 0
         door:
           type: integer
@@ -36906,23 +36963,23 @@ components:
           minimum: 0
         entered_late:
           type: integer
-          description: The number of voters whose last line was entered after `closes_at`.
+          description: The number of voters whose latest response was entered after `closes_at`.
           minimum: 0
         entered_replaced:
           type: integer
-          description: The number of other voters for whom the staff entered differing lines.
+          description: The number of other voters for whom staff entered conflicting responses.
           minimum: 0
         from_changed_numbers:
           type: integer
           description: |-
-            The number of voters whose last line came from a number that the staff gave them after the
+            The number of voters whose latest response came from a phone number that staff entered after
             publication.
           minimum: 0
         held_back:
           type: integer
           description: |-
-            The number of voters for whom a line from such a number was kept from replacing an earlier
-            one.
+            The number of voters whose response from a changed phone number was not allowed to replace
+            their earlier response.
           minimum: 0
         mandate:
           type: integer
@@ -36930,15 +36987,15 @@ components:
           minimum: 0
         numbers_changed:
           type: integer
-          description: The number of voters for whom the staff changed or added a phone number.
+          description: The number of voters for whom staff changed or added a phone number.
           minimum: 0
         numbers_changed_earlier:
           type: integer
-          description: The number of voters whose phone number was changed in those days.
+          description: The number of voters whose phone number changed in the 30 days before publication.
           minimum: 0
         own_replaced:
           type: integer
-          description: The number of voters whose response by phone was replaced by a line that the staff entered.
+          description: The number of voters whose phone response was replaced by one that staff entered.
           minimum: 0
         paper:
           type: integer
@@ -36946,21 +37003,21 @@ components:
           minimum: 0
         phone:
           type: integer
-          description: The number of valid responses that came by phone.
+          description: The number of valid responses submitted by phone.
           minimum: 0
         published:
           $ref: "#/components/schemas/Counted"
-          description: The eligible voters at the publication.
+          description: The eligible voters at the time of publication.
         remarks:
           type: array
           items:
             $ref: "#/components/schemas/ListDisclosureRemark"
-          description: All this in sentences, as on the board.
+          description: A summary of these figures in sentences, as shown on the notice board.
         removed:
           $ref: "#/components/schemas/Counted"
           description: |-
-            The voters who were taken off the roll since. A sale or a changed area counts as removed and
-            as added.
+            The voters who were removed from the roll after publication. A sale or a change of area
+            counts as both a removal and an addition.
         removed_earlier:
           type: integer
           format: int64
@@ -36968,16 +37025,18 @@ components:
           minimum: 0
         renamed:
           type: integer
-          description: The number of voters who stayed, with other names or co-owners.
+          description: The number of remaining voters whose names or co-owners changed.
           minimum: 0
         roll_versions:
           type: integer
           format: int64
-          description: The number of versions of the roll that were made between the publication and the end.
+          description: The number of roll versions created between publication and closing.
           minimum: 0
         verdict_as_published:
           type: string
-          description: The verdict by the roll of the publication. Present only if it differs.
+          description: |-
+            The verdict based on the roll at the time of publication. Present only if it differs from
+            the actual verdict.
           enum:
           - too_few_took_part
           - carried
@@ -36986,8 +37045,8 @@ components:
         verdict_by_own_lines:
           type: string
           description: |-
-            The verdict without changed numbers, and with each owner's own response in place of an
-            entered one. Present only if it differs.
+            The verdict if responses from changed phone numbers are ignored, and owners' own responses
+            override those entered by staff. Present only if it differs from the actual verdict.
           enum:
           - too_few_took_part
           - carried
@@ -37002,7 +37061,7 @@ components:
       properties:
         warns:
           type: boolean
-          description: Whether it says that the verdict depends on what the staff did.
+          description: Whether the remark warns that the staff's actions affected the verdict.
         words:
           $ref: "#/components/schemas/Words"
     ListFlat:
@@ -37056,7 +37115,7 @@ components:
           minimum: 0
     ListHeadCount:
       type: object
-      description: How many people had voted when a signed vote was cancelled.
+      description: How many people had voted when a recorded vote was cancelled.
       required:
       - entitled
       - answered
@@ -37076,10 +37135,10 @@ components:
             type: integer
             format: int64
             minimum: 0
-          description: The people for each option. Present from five responses on.
+          description: The number of people who chose each option. Present if there are at least five responses.
         words:
           $ref: "#/components/schemas/Words"
-          description: The same in a sentence.
+          description: A sentence that summarises these figures.
     ListHousehold:
       type: object
       description: A voter of a list. Shows whether the voter has responded, but not the answers.
@@ -37138,7 +37197,7 @@ components:
           - mandate
         withdrawn:
           type: string
-          description: How the withdrawal was collected, if the voter's last line is one.
+          description: How the withdrawal was collected, if the voter's latest response is a withdrawal.
           enum:
           - phone
           - door
@@ -37207,13 +37266,13 @@ components:
               type: integer
               minimum: 0
           description: |-
-            For each question, the indexes of all chosen options. Of several, `answers` has only the
-            first.
+            The indexes of all chosen options for each question. `answers` contains only the first
+            option.
         comment:
           $ref: "#/components/schemas/ListRemark"
         entered_by:
           type: string
-          description: The name of the staff member who entered the line.
+          description: The name of the staff member who entered the response.
         id:
           type: string
         marks:
@@ -37230,13 +37289,13 @@ components:
             - remembered
         mistyped:
           type: boolean
-          description: Whether the staff have corrected the line as a typing mistake.
+          description: Whether staff have corrected this response because of a data entry error.
         name:
           type: string
         recorded_at:
           type: string
           format: date-time
-          description: When the service received the line.
+          description: When the service received the response.
         scan:
           type: string
           description: The id of the scan.
@@ -37245,8 +37304,8 @@ components:
         status:
           type: string
           description: |-
-            Whether the line counts. `replaced`: another line of the voter stands. `lapsed`: the signer
-            no longer owns the flat.
+            Whether the response counts. `replaced` means that another response from the voter counts
+            instead. `lapsed` means that the signer no longer owns the flat.
           enum:
           - counts
           - replaced
@@ -37256,7 +37315,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Address"
-          description: The voter's flats at the time when the service received the line.
+          description: The voter's flats at the time when the response was received.
         voter:
           type: string
           description: The voter's key.
@@ -37269,10 +37328,10 @@ components:
           - mandate
         withdraws:
           type: boolean
-          description: Whether the line is a withdrawal, also if another line has replaced it.
+          description: Whether this is a withdrawal, even if another response has replaced it.
     ListLines:
       type: object
-      description: All lines of a list, in the order of arrival.
+      description: All responses to a list, in order of arrival.
       required:
       - items
       properties:
@@ -37299,7 +37358,7 @@ components:
       additionalProperties: false
     ListQuestion:
       type: object
-      description: A question of a list.
+      description: A question in a consultation.
       required:
       - text
       - options
@@ -37332,13 +37391,15 @@ components:
             $ref: "#/components/schemas/Counted"
           description: |-
             The totals for each option, in the order of the question's options. A voter who chose
-            several counts in each.
+            several options is counted in each of them.
         skipped:
           $ref: "#/components/schemas/Counted"
-          description: The voters who responded to the list but skipped this question.
+          description: The voters who responded to the consultation but skipped this question.
     ListReceipt:
       type: object
-      description: The signed receipt (回执) for a line. Only a receipt that its owner keeps binds the service.
+      description: |-
+        The signed receipt (回执) for a response or signature. The owner must keep it to be able to prove
+        what the service accepted.
       required:
       - number
       - note
@@ -37346,26 +37407,26 @@ components:
       properties:
         key:
           type: string
-          description: The estate's public key, which signed it.
+          description: The community's public key, for verifying the note.
         line:
           type: string
           description: |-
-            The canonical JSON whose leaf hash is in the note. Present only for a line that this reply
-            shows anyway.
+            The canonical JSON whose leaf hash is in the note. Present only if the API response already
+            reveals the entry's content.
         note:
           type: string
           description: |-
-            A signed note that shows no answer and no flat. `yepiao verify --receipt` and `/verify` take
-            it.
+            A signed note that reveals neither the answer nor the flat. You can check it with `yepiao
+            verify --receipt` or at `/verify`.
         number:
           type: integer
           format: int64
-          description: The line's number in its list, from 1.
+          description: The entry's number in the consultation or petition, starting at 1.
     ListReceiptStatus:
       type: object
       description: |-
-        What the service has in the place that a receipt names: from its rows while the list runs, and
-        then from the signed end.
+        The hashes that the service has stored for a receipt. They come from the database while the list
+        is open, and from the signed tally afterwards.
       required:
       - title
       - purpose
@@ -37382,13 +37443,13 @@ components:
         is_replaced:
           type: boolean
           description: |-
-            Whether another response or a withdrawal of the same voter stands in place of this one.
-            Missing after the list has ended, or if the service does not have the receipt's line.
+            Whether another response or a withdrawal from the same voter has replaced this one. Missing
+            after the list has ended, or if the service does not have the response.
         line:
           type: string
           description: |-
-            The hash of the line with the receipt's number, in hexadecimal. Missing if there is no such
-            line.
+            The hash of the response with the receipt's number, in hexadecimal. Missing if there is no
+            such response.
         opening:
           type: string
           description: The hash of leaf 0, in hexadecimal.
@@ -37430,7 +37491,7 @@ components:
       additionalProperties: false
     ListRestore:
       type: object
-      description: A restore from a backup while the list ran.
+      description: A backup restore that happened while the list was open.
       required:
       - at
       - kept
@@ -37438,16 +37499,16 @@ components:
         at:
           type: integer
           format: int64
-          description: When, in milliseconds since 1970, as in the signed end.
+          description: The time of the restore in milliseconds since 1970, as in the signed tally.
         kept:
           type: integer
           format: int64
           description: |-
-            The number of the last line in the backup. Those that came between the backup and `at` are
-            lost.
+            The number of the last response in the backup. Responses received between the backup and
+            `at` are lost.
     ListScan:
       type: object
-      description: A scan of a signed sheet or of a proxy's mandate.
+      description: A scan of a signed form or a proxy authorisation.
       required:
       - id
       - media
@@ -37479,7 +37540,7 @@ components:
             $ref: "#/components/schemas/ListScan"
     ListSharePlan:
       type: object
-      description: The data for the form in which the staff enter cost shares.
+      description: The data for the form in which staff enter cost shares.
       required:
       - flats
       properties:
@@ -37488,7 +37549,7 @@ components:
           items:
             $ref: "#/components/schemas/ListFlat"
           description: |-
-            All flats that the list covers, ordered by address. Empty unless the list is a signed vote
+            All flats that the list covers, ordered by address. Empty unless the list is a recorded vote
             that is running or has passed.
         published:
           $ref: "#/components/schemas/PublicListShares"
@@ -37496,12 +37557,12 @@ components:
           type: integer
           format: int64
           description: |-
-            The cost that the list's text names, in fen (0.01 yuan). Missing if it names none, or leaves
-            any doubt.
+            The cost mentioned in the list's text, in fen (0.01 yuan). Missing if there is none or it is
+            ambiguous.
           minimum: 0
     ListSignedEnd:
       type: object
-      description: The signed tally with which a list or petition ended.
+      description: The final signed tally of a consultation or petition.
       required:
       - digest
       - proved_from
@@ -37513,8 +37574,8 @@ components:
           type: string
           format: date-time
           description: |-
-            From when changes would show: the publication, or the upgrade if a program before 0.4.0
-            published it.
+            The time from which tampering can be detected. This is the publication time, or the time of
+            the upgrade if it was published by a version before 0.4.0.
     ListTable:
       type: object
       description: The voters with a valid response, in the order of the roll.
@@ -37567,8 +37628,8 @@ components:
               type: integer
               minimum: 0
           description: |-
-            For each question, the indexes of all chosen options. Of several, `answers` has only the
-            first.
+            The indexes of all chosen options for each question. `answers` contains only the first
+            option.
         marks:
           type: array
           items:
@@ -37596,7 +37657,7 @@ components:
           - mandate
     ListTotals:
       type: object
-      description: The totals of a list, by people and area.
+      description: The totals of a consultation, by number of voters and by area.
       required:
       - entitled
       - answered
@@ -37615,7 +37676,7 @@ components:
           minimum: 0
         majority:
           type: string
-          description: The majority that a signed vote needs.
+          description: The majority that a recorded vote needs.
           enum:
           - ordinary
           - special
@@ -37628,7 +37689,7 @@ components:
           description: The voters who did not respond, or who withdrew their response.
         verdict:
           type: string
-          description: The result. Present only for a signed vote that is closed.
+          description: The result. Present only for a recorded vote that is closed.
           enum:
           - too_few_took_part
           - carried
@@ -37636,7 +37697,7 @@ components:
           - no_decision
     LogHead:
       type: object
-      description: The head of a log.
+      description: The size and root hash of a log.
       required:
       - size
       - root
@@ -37709,15 +37770,17 @@ components:
             $ref: "#/components/schemas/KeptFile"
         is_name_on_roll:
           type: boolean
-          description: Whether one of them has the claimant's name, in any script and case.
+          description: |-
+            Whether one of the right holders has the claimant's name, ignoring differences in script and
+            case.
         is_owner_unknown:
           type: boolean
           description: Whether the roll has only a placeholder for the unit's owner.
         is_phone_proven:
           type: boolean
           description: |-
-            Whether the claimant entered a code that went to the phone they gave. That says nothing
-            about who they are.
+            Whether the claimant verified their phone number with an SMS code. This does not prove their
+            identity.
         on_roll:
           type: array
           items:
@@ -37750,8 +37813,8 @@ components:
     LostPeriod:
       type: object
       description: |-
-        The time between a backup and its restore. Answers to lists, signatures, withdrawals, issues and
-        entries of the board from this time may be lost.
+        The period between a backup and its restore. List responses, signatures, withdrawals, issues and
+        board entries from this period may be lost.
       required:
       - from
       - until
@@ -37807,7 +37870,7 @@ components:
         number:
           type: integer
           format: int64
-          description: The number of the draw, from 0.
+          description: The number of the draw, starting at 0.
         order:
           type: array
           items:
@@ -37838,7 +37901,9 @@ components:
           description: The random draws, oldest first.
     MandateShown:
       type: object
-      description: A mandate. Names are masked; the full names are in the scanned documents.
+      description: |-
+        An authorisation to vote for or assist an owner. Names are masked here, and appear in full in
+        the scanned documents.
       required:
       - id
       - kind
@@ -37854,7 +37919,7 @@ components:
       properties:
         address:
           $ref: "#/components/schemas/Address"
-          description: The parts of `room`.
+          description: The same flat as `room`, as a structured address.
         area:
           type: integer
           format: int64
@@ -37864,7 +37929,7 @@ components:
           $ref: "#/components/schemas/ProxyAuthority"
         folder:
           type: string
-          description: The folder that holds the mandate's scans, at `…/documents/{folder}`.
+          description: The folder that holds the authorisation's scans, at `…/documents/{folder}`.
         id:
           type: string
         kind:
@@ -37897,7 +37962,7 @@ components:
           - withdrawn
     ManyLooks:
       type: object
-      description: Somebody who looked at many people's data.
+      description: A staff member who viewed an unusual amount of personal data.
       required:
       - name
       - count
@@ -37906,16 +37971,16 @@ components:
         began_at:
           type: string
           format: date-time
-          description: When the 24 hours began.
+          description: The start of the 24-hour period that triggered the warning.
         count:
           type: integer
           format: int64
-          description: Their looks in the last seven days.
+          description: The number of times they viewed personal data in the last seven days.
         name:
           type: string
     MatterDecided:
       type: object
-      description: The decision on a matter.
+      description: The result of a proposal.
       required:
       - title
       - subject
@@ -37945,7 +38010,7 @@ components:
           description: Sentences that describe the turnout and the outcome.
         subject:
           type: string
-          description: The matter's legal subject, as stated in `package.json`.
+          description: The proposal's legal category, as stated in `package.json`.
           enum:
           - rules_of_procedure
           - management_rules
@@ -37962,7 +38027,7 @@ components:
           $ref: "#/components/schemas/ItemTurnout"
     MatterRead:
       type: object
-      description: The outcome of a matter under one rule for blank and invalid ballots.
+      description: The outcome of a proposal under one rule for blank and invalid ballots.
       required:
       - took_part
       - participation
@@ -38009,7 +38074,7 @@ components:
           items:
             $ref: "#/components/schemas/ServedCommunity"
           description: |-
-            The communities in which the account answers for the property company. Missing if there are
+            The communities in which the account represents the property company. Missing if there are
             none.
         id:
           type: string
@@ -38023,8 +38088,8 @@ components:
           items:
             $ref: "#/components/schemas/SupervisingOffice"
           description: |-
-            The offices on whose staff the account is. It supervises their communities, which `roles`
-            does not list.
+            The offices that the account works for. The account supervises their communities, but these
+            are not listed in `roles`.
         operator:
           type: boolean
           description: Whether this is an operator's account.
@@ -38047,7 +38112,7 @@ components:
         closes:
           type: string
           format: date-time
-          description: The end of the voting (exclusive).
+          description: The end of the voting period (exclusive).
         opens:
           type: string
           format: date-time
@@ -38084,7 +38149,7 @@ components:
           description: The agenda must be posted this many days before a meeting.
         term_has_ended:
           type: boolean
-          description: Whether the committee's term has ended. Missing if the estate has no committee.
+          description: Whether the committee's term has ended. Missing if the community has no committee.
     MeetingCancellation:
       type: object
       required:
@@ -38171,7 +38236,7 @@ components:
       properties:
         discussion:
           type: string
-          description: What was said. It is printed in the minutes, and not published.
+          description: A record of the discussion. It is printed in the minutes but not published.
           maxLength: 4000
         guests:
           type: string
@@ -38259,7 +38324,7 @@ components:
           minLength: 1
         time:
           type: string
-          description: The start time, in the estate's time zone.
+          description: The start time, in the community's time zone.
           example: "19:00"
       additionalProperties: false
     MeetingResolution:
@@ -38285,8 +38350,8 @@ components:
         owners_matter:
           type: boolean
           description: |-
-            Whether only the owners can decide the matter. To pass then means that the committee puts it
-            to the assembly.
+            Whether only the owners can decide the matter. If so, passing the resolution refers it to
+            the assembly.
         text:
           type: string
         verdict:
@@ -38348,7 +38413,7 @@ components:
           - cancelled
         time:
           type: string
-          description: The start time, in the estate's time zone.
+          description: The start time, in the community's time zone.
           example: "19:00"
         title:
           type: string
@@ -38496,8 +38561,8 @@ components:
     NamedList:
       type: object
       description: |-
-        A named list (签名册). This view contains no owners' names, and is the same for the staff and
-        the public.
+        A non-secret consultation (签名册). This view contains no owners' names, and is the same for staff
+        and the public.
       required:
       - id
       - version
@@ -38552,47 +38617,49 @@ components:
           minimum: 0
         digest:
           type: string
-          description: SHA-256 of `table.csv`. Present once the list is closed.
+          description: SHA-256 of `table.csv`. Present once the consultation is closed.
         disclosure:
           $ref: "#/components/schemas/ListDisclosure"
-          description: Present with `totals` or `head_count`, unless a program before 0.4.0 closed the list.
+          description: |-
+            Present with `totals` or `head_count`, unless the consultation was closed by a version
+            before 0.4.0.
         ended_at:
           type: string
           format: date-time
-          description: When the list was closed or cancelled.
+          description: When the consultation was closed or cancelled.
         entitled:
           $ref: "#/components/schemas/Counted"
-          description: The eligible voters at the time of publication. Updated when the list is closed.
+          description: The eligible voters at the time of publication. Updated when the consultation is closed.
         entry_ends_at:
           type: string
           format: date-time
           description: |-
-            Until when the staff can enter responses that were signed in time. The list then closes by
-            itself. Missing in a draft.
+            The deadline for staff to enter responses that were signed in time. The consultation then
+            closes automatically. Missing for a draft.
         extent:
           type: array
           items:
             $ref: "#/components/schemas/ExtentPart"
-          description: The buildings and stairs whose owners are asked. Empty for the whole estate.
+          description: The buildings and stairwells whose owners are asked. Empty for the whole community.
         head_count:
           $ref: "#/components/schemas/ListHeadCount"
-          description: Present if a signed vote was cancelled after owners had voted.
+          description: Present if a recorded vote was cancelled after owners had voted.
         id:
           type: string
         opens_at:
           type: string
           format: date-time
-          description: When the list opens. For a draft, this assumes that it is published now.
+          description: When the consultation opens. For a draft, this assumes that it is published now.
         paragraphs:
           type: array
           items:
             type: string
           description: |-
-            The paragraphs of the text, if the list collects comments on a draft. Comments refer to them
-            by number, from 1. Empty for other lists.
+            The paragraphs of the text, if the consultation collects comments on a draft. Comments refer
+            to them by number, from 1. Empty for other consultations.
         phone_note:
           $ref: "#/components/schemas/Words"
-          description: What the law of the place says about votes by phone, if it restricts them.
+          description: An explanation of the local restrictions on phone voting, if there are any.
         published_at:
           type: string
           format: date-time
@@ -38609,7 +38676,7 @@ components:
             $ref: "#/components/schemas/ListQuestion"
         relayed_by:
           type: string
-          description: The role that published the list in the name of another body (代录).
+          description: The role that published the consultation in the name of another body (代录).
           enum:
           - chair
           - member
@@ -38621,12 +38688,12 @@ components:
         signed_end:
           $ref: "#/components/schemas/ListSignedEnd"
           description: |-
-            Present once it has ended, unless a program before 0.4.0 ended it. There is then an
-            `evidence.zip`.
+            The signed tally. Present once the consultation has ended, unless it ended under a version
+            before 0.4.0. If present, `evidence.zip` is available.
         state:
           type: string
           description: |-
-            A list stays `open` after `closes_at`, until the staff close it or `entry_ends_at` is
+            A consultation stays `open` after `closes_at`, until staff close it or `entry_ends_at` is
             reached.
           enum:
           - draft
@@ -38636,7 +38703,7 @@ components:
           - cancelled
         subject:
           type: string
-          description: The legal category of a signed vote's proposal.
+          description: The legal category of a recorded vote's proposal.
           enum:
           - rules_of_procedure
           - management_rules
@@ -38649,17 +38716,17 @@ components:
           - other_major
         taken_down:
           $ref: "#/components/schemas/TakeDownMark"
-          description: Present if the text or the annexes were taken down.
+          description: Present if the text or the attachments were taken down.
         takes_lines:
           type: boolean
           description: Whether an owner can answer now.
         takes_phone:
           type: boolean
-          description: False for a signed vote in a place whose law allows votes by phone only on its own platform.
+          description: False for a recorded vote if local law allows phone voting only on the official platform.
         tells_owner:
           type: boolean
           description: |-
-            Whether owners get an SMS when the staff enter a response for them. This depends on the
+            Whether owners get an SMS when staff enter a response for them. This depends on the
             operator's SMS provider and templates.
         text:
           type: string
@@ -38667,7 +38734,7 @@ components:
           type: string
         totals:
           $ref: "#/components/schemas/ListTotals"
-          description: Present once the list is closed.
+          description: Present once the consultation is closed.
         version:
           type: integer
           format: int64
@@ -38684,7 +38751,7 @@ components:
             $ref: "#/components/schemas/NamedList"
     NamedOffer:
       type: object
-      description: An offer.
+      description: One of the options in a choice.
       required:
       - position
       - name
@@ -38694,7 +38761,7 @@ components:
         position:
           type: integer
           format: int64
-          description: The offer's position in the announced order, starting at 0.
+          description: The option's position in the announced order, starting at 0.
           minimum: 0
     Namesake:
       type: object
@@ -38740,7 +38807,7 @@ components:
           maxLength: 64
         verdict:
           $ref: "#/components/schemas/NamesakeVerdict"
-          description: What staff found out.
+          description: The result of the staff's check.
       additionalProperties: false
     NamesakeAnswers:
       type: object
@@ -38811,19 +38878,19 @@ components:
       - undo
     NewAddition:
       type: object
-      description: More words about your own issue or objection, or the withdrawal of an objection.
+      description: A follow-up comment on your own issue or objection, or the withdrawal of an objection.
       properties:
         text:
           type: string
           description: |-
-            It is appended to the text under today's date, and is not published. A withdrawal needs
-            none.
+            The comment, which is appended to the original text with today's date and is not published.
+            Optional for a withdrawal.
           maxLength: 2000
         withdraws:
           type: boolean
           description: |-
-            Whether this withdraws the objection. That cannot be undone, and takes a pass from a code,
-            not a remembered one.
+            Whether to withdraw the objection. This cannot be undone. It requires an owner token
+            obtained with a verification code, so a remembered sign-in is not enough.
       additionalProperties: false
     NewAnswer:
       type: object
@@ -38870,8 +38937,8 @@ components:
           - string
           - "null"
           description: |-
-            Hints in base64 that speed up the check. They are not signed or stored and never decide
-            whether a ballot is valid.
+            Base64-encoded hints that speed up verification. They are not signed or stored, and never
+            affect whether a ballot is valid.
       additionalProperties: false
     NewBoardEntry:
       type: object
@@ -38891,13 +38958,13 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Annex"
-          description: Files that were uploaded as annexes. The kind `accounts` needs at least one.
+          description: Files that were uploaded as attachments. The kind `accounts` needs at least one.
         corrects:
           type:
           - string
           - "null"
           description: |-
-            The id of an entry of the same kind that this one replaces. The result of a named list
+            The id of an entry of the same kind that this one replaces. The result of a consultation
             cannot be replaced.
         final_sum:
           oneOf:
@@ -38930,16 +38997,16 @@ components:
           items:
             $ref: "#/components/schemas/NewPollNews"
           description: |-
-            The cancellations and delays that the entry announces, which completes the tasks to tell the
-            owners. By default, these are the polls whose titles it quotes in 《》, if it also contains
-            取消 (cancelled) or 推迟 (delayed).
+            The cancellations and delays that the entry announces. Posting it completes the
+            corresponding tasks to notify the owners. The default is the polls whose titles the entry
+            quotes in 《》, if it also contains 取消 (cancelled) or 推迟 (delayed).
           maxItems: 20
         signer:
           oneOf:
           - type: string
             description: |-
-              The body that signs the entry. The default is the owners' committee. For another body than
-              the caller's, the entry is marked 代录.
+              The body that signs the entry. The default is the owners' committee. If the caller does not
+              represent that body, the entry is marked as entered on its behalf (代录).
             enum:
             - preparatory_group
             - owners_committee
@@ -38983,7 +39050,7 @@ components:
         sealed_at:
           type: string
           format: date-time
-          description: When the box was sealed. Must not be after the end of the voting.
+          description: When the box was sealed. Must not be after the end of voting.
       additionalProperties: false
     NewCauseDecision:
       type: object
@@ -39052,8 +39119,8 @@ components:
           - boolean
           - "null"
           description: |-
-            Whether the claimant is on the roll and asks for nothing but `phone` as their number. The
-            staff answer within three days.
+            Whether the claimant is already on the roll and only wants to change their number to
+            `phone`. Staff must answer within three days.
         name:
           type: string
           description: The name as written on the document.
@@ -39074,9 +39141,7 @@ components:
           type:
           - string
           - "null"
-          description: |-
-            The pass from `…/claims/pass`. If it is valid for `phone`, the staff see that the claimant
-            has this phone.
+          description: The pass from `…/claims/pass`. If it is valid for `phone`, staff see the number as verified.
         unit:
           $ref: "#/components/schemas/Unit"
       additionalProperties: false
@@ -39140,8 +39205,8 @@ components:
         text:
           type: string
           description: |-
-            For `asked`: the document (up to 60 characters). For `returned`, `refused`: the reason. Else
-            an optional receipt number.
+            The name of the requested document (up to 60 characters) for `asked`, or the reason for
+            `returned` and `refused`. For other events, this is an optional receipt number.
           maxLength: 1000
       additionalProperties: false
     NewDecision:
@@ -39220,7 +39285,7 @@ components:
       additionalProperties: false
     NewEnd:
       type: object
-      description: A request to extend the voting, with the new end time.
+      description: A request to extend voting, with the new end time.
       required:
       - until
       properties:
@@ -39271,8 +39336,8 @@ components:
         above_vote:
           type: boolean
           description: |-
-            Set to true to post a cost above the approved amount. The entry and its shares then say by
-            how much.
+            Set to true to post a cost above the approved amount. The entry and its cost shares then
+            show the excess.
         amount:
           type: integer
           format: int64
@@ -39313,41 +39378,43 @@ components:
         role:
           type: string
           description: |-
-            The role. Operators can invite a `chair` or `supervisor`; the chair a `member`, `teller`,
-            `canvasser` or `auditor`, or somebody of the `property_company`, who sees only the issues
-            assigned to it. The staff of the community's office can invite a `chair`, unless it has a
-            committee that is able to work.
+            The role. Operators can invite a `chair` or `supervisor`. The chair can invite a `member`,
+            `teller`, `canvasser` or `auditor`, or a `property_company` employee, who sees only the
+            issues assigned to the company. Office staff can invite a `chair`, unless the community has
+            a functioning committee.
           example: canvasser
       additionalProperties: false
     NewIssue:
       type: object
-      description: "The voters who get papers: the listed voters, or everybody in a building who has no paper yet."
+      description: The recipients of paper ballots, given either as a list of voters or as a building.
       properties:
         again:
           type: boolean
-          description: Whether voters who already have a paper get a new one, which voids the old one.
+          description: Whether voters who already have a paper ballot get a new one, which voids the old one.
         boxes:
           type: boolean
           description: |-
-            Whether envelopes can be returned to ballot boxes that are emptied only after the voting. If
-            so, and papers are still outstanding when the voting ends, the count waits up to 48 hours
-            for the box opening to be recorded.
+            Whether envelopes can be returned to ballot boxes that are emptied only after voting ends.
+            If so, and paper ballots are still outstanding when voting ends, the count waits up to 48
+            hours for the box opening to be recorded.
         building:
           type:
           - string
           - "null"
           description: |-
-            Issue papers to everybody in this building who has none yet. Use either this field or
+            Issue paper ballots to everybody in this building who has none yet. Use either this field or
             `voters`.
           maxLength: 40
         handed:
           type: boolean
-          description: Whether the papers are handed to the voters immediately, at the desk where they are issued.
+          description: |-
+            Whether the paper ballots are handed to the voters immediately, at the desk where they are
+            issued.
         stair:
           type:
           - string
           - "null"
-          description: Issue papers only to voters in this stair of the building.
+          description: Issue paper ballots only to voters in this stairwell of the building.
           maxLength: 40
         voters:
           type:
@@ -39360,7 +39427,7 @@ components:
       additionalProperties: false
     NewIssueLink:
       type: object
-      description: A meeting, named list or poll of the same community that resulted from an issue.
+      description: A meeting, consultation or poll of the same community that resulted from an issue.
       required:
       - kind
       - id
@@ -39374,7 +39441,7 @@ components:
       additionalProperties: false
     NewIssueReply:
       type: object
-      description: A progress report or the final answer. It is published at once.
+      description: A progress report or the final answer. It is published immediately.
       required:
       - text
       properties:
@@ -39387,8 +39454,8 @@ components:
           - "null"
           description: |-
             The party that gives the reply. The default is the responsible party. The property company
-            can reply only in its own name. A reply that the staff enter for another party than their
-            own is marked 代录.
+            can reply only in its own name. If staff enter a reply on behalf of another party, it is
+            marked as relayed (代录).
         relayed_by:
           $ref: "#/components/schemas/IgnoredField"
         taken_down:
@@ -39435,7 +39502,7 @@ components:
             enum:
             - committee
       - type: object
-        description: A question on any other matter. The possible answers are 同意, 反对 and 弃权.
+        description: A proposal. Voters can vote for it (同意), vote against it (反对) or abstain (弃权).
         required:
         - subject
         - title
@@ -39446,7 +39513,7 @@ components:
             - integer
             - "null"
             format: int64
-            description: What the matter costs the owners together, in fen.
+            description: The proposal's total cost to the owners, in fen.
             minimum: 1
           annexes:
             type: array
@@ -39456,10 +39523,12 @@ components:
             $ref: "#/components/schemas/IgnoredField"
           meaning:
             $ref: "#/components/schemas/ItemMeaning"
-            description: If omitted, an item keeps its meaning as long as its title and annexes stay the same.
+            description: |-
+              If omitted, the current value is kept as long as the item's title and attachments are
+              unchanged.
           subject:
             type: string
-            description: The subject according to 民法典 278. It determines the majority. One of `rules_of_procedure`, `management_rules`, `property_company`, `use_of_fund`, `raising_of_fund`, `rebuilding`, `common_parts` or `other_major`.
+            description: The legal category under article 278 of the Civil Code (民法典), which determines the required majority. One of `rules_of_procedure`, `management_rules`, `property_company`, `use_of_fund`, `raising_of_fund`, `rebuilding`, `common_parts` or `other_major`.
             examples:
             - property_company
             x-extensible-enum:
@@ -39486,7 +39555,9 @@ components:
             enum:
             - matter
       - type: object
-        description: A choice of one of several offers. The possible answers are the offers, 都不同意 and 弃权.
+        description: |-
+          A choice between several options. Voters can pick one, reject them all (都不同意) or abstain
+          (弃权).
         required:
         - subject
         - title
@@ -39501,24 +39572,26 @@ components:
             type: array
             items:
               type: string
-            description: The headings under which the offers are compared, such as price, services and term.
+            description: The headings under which the options are compared, such as price, services and term.
             maxItems: 8
           effective_meaning:
             $ref: "#/components/schemas/IgnoredField"
           meaning:
             $ref: "#/components/schemas/ItemMeaning"
-            description: If omitted, an item keeps its meaning as long as its title and annexes stay the same.
+            description: |-
+              If omitted, the current value is kept as long as the item's title and attachments are
+              unchanged.
           offers:
             type: array
             items:
               $ref: "#/components/schemas/NewOffer"
             description: |-
-              The offers; an announcement needs at least two. Their order on the ballot is drawn by
-              lot at the announcement.
+              The options. At least two are needed to announce the meeting, at which point their order
+              on the ballot is drawn at random.
             maxItems: 9
           subject:
             type: string
-            description: The subject according to 民法典 278. It determines the majority. One of `rules_of_procedure`, `management_rules`, `property_company`, `use_of_fund`, `raising_of_fund`, `rebuilding`, `common_parts` or `other_major`.
+            description: The legal category under article 278 of the Civil Code (民法典), which determines the required majority. One of `rules_of_procedure`, `management_rules`, `property_company`, `use_of_fund`, `raising_of_fund`, `rebuilding`, `common_parts` or `other_major`.
             examples:
             - property_company
             x-extensible-enum:
@@ -39567,7 +39640,7 @@ components:
       additionalProperties: false
     NewListLine:
       type: object
-      description: A response (line) that the staff enter on behalf of an owner.
+      description: A response (line) that staff enter on behalf of an owner.
       required:
       - id
       - voter
@@ -39593,8 +39666,8 @@ components:
           - "null"
           format: date-time
           description: |-
-            When the owner signed. Of a voter's lines, the one signed last counts. The default is now; a
-            future time is treated as now.
+            When the owner signed. A voter's most recently signed response is the one that counts. If
+            omitted or in the future, the current time is used.
           maxLength: 40
         choices:
           type: array
@@ -39604,8 +39677,8 @@ components:
               type: integer
               minimum: 0
           description: |-
-            In place of `answers`: for each question, the indexes of all chosen options. Several need a
-            question with `multiple`.
+            The indexes of all chosen options for each question, as an alternative to `answers`. Only
+            questions with `multiple` accept more than one option.
         comment:
           oneOf:
           - $ref: "#/components/schemas/ListRemark"
@@ -39613,9 +39686,9 @@ components:
         corrects:
           type: boolean
           description: |-
-            Set to true if the voter's latest line was entered wrongly. That line then stops counting,
-            even if it was signed later than this one. Only `paper` and `mandate` lines can be
-            corrected, also withdrawals; comments on a draft cannot.
+            Set to true if the voter's latest response was entered incorrectly. That response then stops
+            counting, even if it was signed later than this one. Only `paper` and `mandate` responses,
+            including withdrawals, can be corrected. Comments on a draft cannot be corrected.
         id:
           type: string
           description: A random id that the client generates.
@@ -39635,8 +39708,8 @@ components:
           - string
           - "null"
           description: |-
-            Required for `door`: the signature from the touch screen, as an SVG path in a 600 × 300 box.
-            It needs a stroke.
+            The touch screen signature, as an SVG path with at least one stroke in a 600 × 300 box.
+            Required for `door`.
           example: M20 150L580 160
           maxLength: 16000
           pattern: ^M[ML0-9 ]*$
@@ -39751,8 +39824,8 @@ components:
             type: string
             format: date-time
             description: |-
-              When the mandate expires. The envelope with the paper ballot has to arrive before this
-              time.
+              When the authorisation expires. The envelope with the paper ballot has to arrive before
+              this time.
       - type: object
         description: The guardian of an owner who lacks full legal capacity.
         required:
@@ -39804,7 +39877,7 @@ components:
         stored only as keyed digests.
     NewNamedList:
       type: object
-      description: The content of a new or changed named list.
+      description: The content of a new or changed consultation.
       required:
       - purpose
       - title
@@ -39854,7 +39927,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ExtentPart"
-          description: The buildings and stairs whose owners are asked. Empty for the whole estate.
+          description: The buildings and stairwells whose owners are asked. Empty for the whole community.
         head_count:
           $ref: "#/components/schemas/IgnoredField"
         phone_note:
@@ -39872,8 +39945,8 @@ components:
           items:
             $ref: "#/components/schemas/ListQuestion"
           description: |-
-            The questions of an opinion survey. A signed vote automatically gets one question, with the
-            options 同意 (for), 反对 (against) and 弃权 (abstain).
+            The questions of an opinion survey. A recorded vote automatically gets one question, with
+            the options 同意 (for), 反对 (against) and 弃权 (abstain).
           maxItems: 10
         relayed_by:
           $ref: "#/components/schemas/IgnoredField"
@@ -39883,7 +39956,7 @@ components:
           oneOf:
           - type: string
             description: |-
-              The legal category of a signed vote's proposal. The default is `rebuilding`, which covers
+              The legal category of a recorded vote's proposal. The default is `rebuilding`, which covers
               adding a lift.
             enum:
             - rules_of_procedure
@@ -39903,8 +39976,8 @@ components:
         text:
           type: string
           description: |-
-            The draft to comment on, or the proposal of a signed vote. May be empty only for an opinion
-            survey.
+            The draft to comment on, or the proposal of a recorded vote. May be empty only for an
+            opinion survey.
           maxLength: 30000
         title:
           type: string
@@ -39971,7 +40044,7 @@ components:
           type:
           - string
           - "null"
-          description: "For a `correction`: the digest of the frozen notice that it corrects."
+          description: The digest of the frozen notice to correct, if `kind` is `correction`.
         delivery:
           type:
           - boolean
@@ -39992,9 +40065,8 @@ components:
     NewObjection:
       type: object
       description: |-
-        An objection to be submitted. Without an owner's pass, `name`, `room` and `contact` are
-        required, and the objector is not looked up on the roll. With a pass they are taken from the
-        roll.
+        An objection to be submitted. Without an owner token, `name`, `room` and `contact` are required,
+        and the objector is not looked up on the roll. With a token, they are taken from the roll.
       required:
       - about
       - text
@@ -40013,7 +40085,7 @@ components:
         flat:
           oneOf:
           - $ref: "#/components/schemas/Unit"
-            description: The flat that the objection is about, if it is not named by `room`. Stored encrypted.
+            description: The flat that the objection is about, if different from `room`. Stored encrypted.
           - type: "null"
         name:
           type: string
@@ -40035,7 +40107,7 @@ components:
       additionalProperties: false
     NewOffer:
       type: object
-      description: An offer, as entered.
+      description: An offer to add to a question.
       required:
       - name
       properties:
@@ -40044,7 +40116,7 @@ components:
           - integer
           - "null"
           format: int64
-          description: What the offer costs the owners together, in fen.
+          description: The total cost of the offer to the owners, in fen.
           minimum: 1
         annexes:
           type: array
@@ -40064,7 +40136,7 @@ components:
       additionalProperties: false
     NewOfferedAnswer:
       type: object
-      description: The choice of an offered answer.
+      description: A request to apply a predefined answer.
       required:
       - cause
       - line
@@ -40072,7 +40144,7 @@ components:
       properties:
         alike:
           type: boolean
-          description: Whether to give the same answer to the cause's other questions that it fits.
+          description: Whether to also apply the answer to all similar questions with the same cause.
           default: false
         answer:
           type: string
@@ -40091,7 +40163,7 @@ components:
           minimum: 1
         reason:
           type: string
-          description: Replaces the reason that the answer records by itself.
+          description: A reason to record instead of the answer's default reason.
           maxLength: 500
         table:
           type: integer
@@ -40102,7 +40174,7 @@ components:
       additionalProperties: false
     NewOffice:
       type: object
-      description: A new street office or district.
+      description: A new subdistrict office or district.
       required:
       - kind
       - name
@@ -40111,12 +40183,14 @@ components:
           type:
           - string
           - "null"
-          description: Where it receives owners, in up to 200 characters. The initiators of petitions see it.
+          description: |-
+            The address where owners can visit the office, up to 200 characters. It is shown to petition
+            initiators.
         district:
           type:
           - string
           - "null"
-          description: The id of a street office's district.
+          description: The id of a subdistrict office's district.
         kind:
           type: string
           description: "`street` or `district`."
@@ -40129,7 +40203,7 @@ components:
       additionalProperties: false
     NewOfficeInvitation:
       type: object
-      description: An invitation to an office's staff.
+      description: An invitation to join an office's staff.
       properties:
         name:
           type:
@@ -40149,8 +40223,8 @@ components:
           items:
             $ref: "#/components/schemas/NewCosigner"
           description: |-
-            Independent parties that are to cosign the public log. The service collects no cosignatures,
-            so the audit of its record remarks on each party that is named here.
+            Independent parties that are expected to cosign the public log. The service does not collect
+            cosignatures, so verifying the record produces a note for each party listed here.
           maxItems: 8
         extend_until:
           type:
@@ -40182,8 +40256,8 @@ components:
               type: integer
               minimum: 0
           description: |-
-            In place of `answers`: for each question, the indexes of all chosen options. Several need a
-            question with `multiple`.
+            The indexes of all chosen options for each question, as an alternative to `answers`. Only
+            questions with `multiple` accept more than one option.
         comment:
           oneOf:
           - $ref: "#/components/schemas/ListRemark"
@@ -40198,7 +40272,7 @@ components:
       additionalProperties: false
     NewOwnRequest:
       type: object
-      description: A request. It names the home by either `unit` or `session`.
+      description: A request for a slip or a paper ballot. Identify the household with either `unit` or `session`.
       required:
       - way
       properties:
@@ -40207,14 +40281,14 @@ components:
           - string
           - "null"
           description: |-
-            The number on which the staff call back: a mobile, or a number abroad with `+`. Needed for
-            `sms`, `post` and `proxy`, and refused otherwise.
+            The number for staff to call back: a mobile number, or an international number starting with
+            `+`. Required for `sms`, `post` and `proxy`, and not allowed otherwise.
           example: "13900002468"
         session:
           type:
           - string
           - "null"
-          description: The voting session of somebody who has the slip.
+          description: The voting session, if the requester has the slip.
         unit:
           oneOf:
           - $ref: "#/components/schemas/Unit"
@@ -40331,7 +40405,7 @@ components:
       additionalProperties: false
     NewProgramToken:
       type: object
-      description: What a new token is for, and the proof that the account's owner asks for it.
+      description: A request to create a token, with the account holder's credentials.
       required:
       - name
       - password
@@ -40340,11 +40414,11 @@ components:
           type:
           - string
           - "null"
-          description: The code from `POST /api/v1/me/codes`, while the second factor is on.
+          description: The code from `POST /api/v1/me/codes`. Required if two-factor authentication is enabled.
           maxLength: 40
         name:
           type: string
-          description: Which program gets it.
+          description: The name of the API client that will use the token.
           maxLength: 40
           minLength: 1
         password:
@@ -40398,9 +40472,10 @@ components:
           - boolean
           - "null"
           description: |-
-            Whether only the owners can decide the matter (民法典 278). If it passes, it is then posted
-            as a motion to the assembly. If omitted, it is guessed from the text. If `false` although
-            the text suggests otherwise, the notice tells the owners.
+            Whether only the owners can decide the matter (Civil Code, Article 278). If such a
+            resolution passes, it is posted as a motion to the assembly. The default is inferred from
+            the text. If you send `false` although the text suggests otherwise, the notice points this
+            out to the owners.
         text:
           type: string
           maxLength: 500
@@ -40439,7 +40514,7 @@ components:
       additionalProperties: false
     NewSecondReview:
       type: object
-      description: The second person's decision.
+      description: The second reviewer's decision.
       required:
       - verdict
       properties:
@@ -40516,7 +40591,9 @@ components:
       additionalProperties: false
     NewStairReminder:
       type: object
-      description: The stair (单元) whose voters should be reminded. Write its name exactly as in the turnout list.
+      description: |-
+        The stairwell (单元) whose voters should be reminded. Write its name exactly as in the turnout
+        list.
       required:
       - building
       - stair
@@ -40536,7 +40613,7 @@ components:
         ground:
           oneOf:
           - type: string
-            description: The reason that everybody sees.
+            description: The publicly visible reason.
             enum:
             - personal_data
             - abuse
@@ -40557,14 +40634,15 @@ components:
           minimum: 0
         reason:
           type: string
-          description: The reason in words. Only supervisors read it.
+          description: A free-text explanation. Only supervisors can read it.
           maxLength: 500
         scope:
           oneOf:
           - type: string
             description: |-
-              `text` is the default, and includes the annexes. An entry and a list also take `files`, for
-              the annexes alone. A list also takes `everything`, for its title and questions too.
+              The parts to take down. The default is `text`, which includes the attachments. For an entry
+              or a list, `files` takes down only the attachments. For a list, `everything` also takes down
+              the title and questions.
             enum:
             - files
             - text
@@ -40585,7 +40663,7 @@ components:
       additionalProperties: false
     NewTeam:
       type: object
-      description: The team to name. The caller is its first member.
+      description: The team to appoint. The caller is its first member.
       required:
       - chair_side
       - colleagues
@@ -40593,7 +40671,7 @@ components:
       properties:
         anew:
           type: boolean
-          description: Whether keys that were already made may be discarded if the trustees change.
+          description: Whether existing trustee keys may be discarded if the trustees change.
         chair_side:
           type: string
           enum:
@@ -40975,7 +41053,7 @@ components:
         closes:
           type: string
           format: date-time
-          description: The earliest end of the voting if the meeting is announced at `earliest`.
+          description: The earliest end of voting if the meeting is announced at `earliest`.
         earliest:
           type: string
           format: date-time
@@ -40986,8 +41064,8 @@ components:
           type: string
           format: date-time
           description: |-
-            The earliest voting start if announced at `earliest`. Unlike `proposed_voting`, it allows no
-            day to post the notice.
+            The earliest start of voting if the meeting is announced at `earliest`. Unlike
+            `proposed_voting`, this does not allow an extra day for posting the notice.
         ready:
           type: boolean
           description: Whether the step is possible now.
@@ -41114,7 +41192,7 @@ components:
       properties:
         doubt:
           type: string
-          description: Why the latest roll does not support this nomination. Missing if it does.
+          description: How this nomination conflicts with the latest roll. Missing if there is no conflict.
           enum:
           - not_on_roll
           - duplicate
@@ -41160,9 +41238,9 @@ components:
         seat:
           type: string
           description: |-
-            What the committee's current term says of the nominee. `sitting`: has a seat, and so cannot
-            be accepted in this by-election. `recalled`, `sold_flat`: left the committee for that
-            reason. Missing otherwise.
+            The nominee's history on the current committee, if relevant. `sitting` means that they
+            already hold a seat and cannot stand in this by-election. `recalled` and `sold_flat` give
+            the reason why they left.
           enum:
           - sitting
           - recalled
@@ -41248,7 +41326,7 @@ components:
       properties:
         dismissal:
           type: string
-          description: Why a reviewer set the unchecked form aside. Missing unless it was dismissed.
+          description: The reviewer's reason for dismissing the form. Missing unless it was dismissed.
         form:
           $ref: "#/components/schemas/FormTold"
         identified_by:
@@ -41270,8 +41348,9 @@ components:
           type: string
           format: date-time
           description: |-
-            When the staff last changed or first gave that number, if it was in the 90 days before the
-            nomination or later. Somebody else may then have got the code.
+            When staff last added or changed the nominee's phone number on the roll. Present only if
+            that was after the nomination or up to 90 days before it, in which case someone else may
+            have received the code.
         removal:
           type: string
           description: Why the chair removed the nominee. Missing unless they were removed.
@@ -41285,7 +41364,9 @@ components:
             $ref: "#/components/schemas/ReviewMade"
         withdrawal_seen_by:
           type: string
-          description: The first of the two accounts that must record such a nominee's written withdrawal.
+          description: |-
+            The account that first recorded the nominee's written withdrawal. Two staff members must
+            record it if the form was sent without a code.
     NomineeMatch:
       type: object
       description: A nominee's entry on the latest roll.
@@ -41330,7 +41411,7 @@ components:
           format: date-time
         delivery:
           type: boolean
-          description: Whether posting it counts as delivering ballots to the flats that it lists (公告送达).
+          description: Whether posting this notice counts as delivering ballots to the flats that it lists (公告送达).
         digest:
           type: string
           description: SHA-256 of the frozen notice, hexadecimal; missing for a draft.
@@ -41339,7 +41420,7 @@ components:
           format: date-time
         hung:
           $ref: "#/components/schemas/Hung"
-          description: "For a frozen notice: where it has been posted so far."
+          description: Where the notice has been posted so far. Present only for frozen notices.
         id:
           type: string
         kind:
@@ -41386,7 +41467,7 @@ components:
           type: string
         relayed_by:
           type: string
-          description: Present if the signature names another body than the staff's own (代录).
+          description: Present if staff entered the notice on behalf of another organisation (代录).
           enum:
           - chair
           - member
@@ -41433,7 +41514,7 @@ components:
       additionalProperties: false
     ObjectedBallot:
       type: object
-      description: When and how a ballot came. Nobody knows its choices.
+      description: When and how a ballot was cast. The choices on it remain secret.
       required:
       - at
       - channel
@@ -41444,7 +41525,9 @@ components:
         at:
           type: string
           format: date-time
-          description: To the minute. For a paper, the time at which the tellers entered its envelope.
+          description: |-
+            When the ballot was cast, to the minute. For a paper ballot, this is when the tellers
+            recorded its envelope.
         channel:
           type: string
           enum:
@@ -41453,7 +41536,7 @@ components:
           - assisted
         level:
           type: string
-          description: How the voter was recognised.
+          description: How the voter was identified.
           enum:
           - sms
           - witness
@@ -41461,12 +41544,12 @@ components:
           - digits
         stands:
           type: boolean
-          description: False if the ballot is void, or another one took its place.
+          description: Whether the ballot counts. False if it was voided or replaced.
         witnesses:
           type: array
           items:
             type: string
-          description: The names of the witnesses. For a paper, the teller who entered it.
+          description: The names of the witnesses. For a paper ballot, the teller who entered it.
     ObjectedFlat:
       type: object
       description: The ballots of the flat that an objection is about.
@@ -41477,10 +41560,10 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ObjectedVoter"
-          description: The flat's voters. Empty if the poll's roll does not have the flat.
+          description: The flat's voters. Empty if the flat is not on the poll's roll.
     ObjectedVoter:
       type: object
-      description: A voter, and how the ballots in their name came.
+      description: A voter and the ballots cast in their name.
       required:
       - voter
       - ballots
@@ -41493,8 +41576,8 @@ components:
         extract:
           type: string
           description: |-
-            The signed extract (参加证明), if the result is published and a ballot of this voter was
-            counted.
+            The signed proof of participation (参加证明). Present if the result is published and a ballot
+            from this voter was counted.
         voter:
           $ref: "#/components/schemas/RollVoter"
     ObjectionListed:
@@ -41508,7 +41591,7 @@ components:
         properties:
           added_to:
             type: boolean
-            description: Whether it waits for its answer and the objector has added to the text.
+            description: Whether the objection is unanswered and the objector has added to its text.
           late:
             type: boolean
             description: |-
@@ -41533,7 +41616,7 @@ components:
           type: string
         flat:
           $ref: "#/components/schemas/Address"
-          description: The flat that the objection is about, if the objector named one apart from `room`.
+          description: The flat that the objection is about, if the objector gave one in addition to `room`.
         name:
           type: string
         room:
@@ -41541,11 +41624,11 @@ components:
         signed_in:
           type: boolean
           description: |-
-            Whether the objector was signed in as an owner. If not, name, room and contact are as
-            somebody typed them.
+            Whether the objector was signed in as an owner. If not, `name`, `room` and `contact` are
+            unverified.
         text:
           type: string
-          description: With the objector's additions.
+          description: The objection's text, including any later additions.
     ObjectionShown:
       type: object
       description: The public view of an objection.
@@ -41596,8 +41679,8 @@ components:
           type: string
           format: date-time
           description: |-
-            When the objector withdrew it. It then needs no answer. Missing again if it gets one all the
-            same.
+            When the objection was withdrawn. A withdrawn objection needs no answer. If staff answer it
+            anyway, this field is omitted.
     ObjectionTaken:
       type: object
       description: The reference number of a new objection. The answer will use this number.
@@ -41613,9 +41696,7 @@ components:
       properties:
         turnout:
           $ref: "#/components/schemas/Turnout"
-          description: |-
-            The turnout so far. It is missing during the voting if the rule set requires it to be
-            hidden.
+          description: The turnout so far. It is missing during voting if the rule set requires it to be hidden.
     OfStair:
       type: object
       description: The turnout of one stairwell (单元).
@@ -41652,7 +41733,7 @@ components:
         amount:
           type: integer
           format: int64
-          description: What the offer costs the owners together, in fen.
+          description: The total cost of the offer to the owners, in fen.
           minimum: 0
         annexes:
           type: array
@@ -41668,7 +41749,7 @@ components:
           description: The name as printed on the ballot.
     OfferedAnswer:
       type: object
-      description: An answer that needs no typing.
+      description: A predefined answer.
       required:
       - id
       - kind
@@ -41694,19 +41775,26 @@ components:
           - integer
           - "null"
           format: int64
-          description: The area that the flat gets, if its rows give different ones.
+          description: The area to use for the flat, if its rows disagree.
           minimum: 0
         id:
           type: string
         kind:
           type: string
           description: |-
-            `confirm`: the row is right. `no_number`: take its owners without ID numbers. `number_of`:
-            the number is that of `names`. `same_person`: all rows with the number are of `names`.
-            `names`: the cell means `names`. `owner_unknown`: keep the flat without its owner. `word`:
-            the cell means `word`. `keep_row`: the flat is that of `names`. `together`: the rows are
-            co-owners. `drop_row`: leave out a row whose flat has another. `leave_out`: leave out the
-            row.
+            The effect of the answer.
+
+            - `confirm`: accept the row as it is.
+            - `no_number`: import the owners without ID numbers.
+            - `number_of`: assign the ID number to `names`.
+            - `same_person`: assign all rows with this ID number to `names`.
+            - `names`: read the cell as `names`.
+            - `owner_unknown`: import the flat without an owner.
+            - `word`: read the cell as `word`.
+            - `keep_row`: assign the flat to `names`.
+            - `together`: treat the rows as co-owners.
+            - `drop_row`: exclude one of several rows for the same flat.
+            - `leave_out`: exclude the row.
           enum:
           - confirm
           - no_number
@@ -41728,7 +41816,7 @@ components:
           description: The lines that the answer leaves out.
         matches_remark:
           type: boolean
-          description: Whether a remark in the file says the same explicitly.
+          description: Whether a remark in the file explicitly supports this answer.
         names:
           type: array
           items:
@@ -41738,7 +41826,9 @@ components:
           type:
           - integer
           - "null"
-          description: Which of the row's owners, or of the question's rows, the answer is about, from 0.
+          description: |-
+            The zero-based index of the owner (within the row) or the row (within the question) that the
+            answer refers to.
           minimum: 0
         word:
           type:
@@ -41746,13 +41836,13 @@ components:
           - "null"
     OfficeAssignment:
       type: object
-      description: The street office that a community belongs to.
+      description: The subdistrict office that a community belongs to.
       required:
       - office
       properties:
         office:
           type: string
-          description: The street office's id.
+          description: The subdistrict office's id.
       additionalProperties: false
     OfficeUpdate:
       type: object
@@ -41764,12 +41854,16 @@ components:
           type:
           - string
           - "null"
-          description: Up to 200 characters. Without it, the address stays; an empty one removes it.
+          description: |-
+            The address, up to 200 characters. Omit it to keep the current address, or send an empty
+            string to remove it.
         district:
           type:
           - string
           - "null"
-          description: The id of a street office's district. Without it, the office belongs to none.
+          description: |-
+            The id of the district that a subdistrict office belongs to. If omitted, the office has no
+            district.
         name:
           type: string
           maxLength: 60
@@ -41785,7 +41879,9 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/SupervisingOffice"
-          description: Its street office, then the district of that. Empty if it belongs to none.
+          description: |-
+            The community's subdistrict office, followed by that office's district. Empty if the
+            community has no office.
     OfflinePage:
       type: object
       description: A page that can be saved as a local file and used offline.
@@ -41813,8 +41909,8 @@ components:
           type: string
           format: date-time
           description: |-
-            The deadline for entering envelopes. Present only between the end of the voting and the
-            opening of the boxes.
+            The deadline for entering envelopes. Present only between the end of voting and the opening
+            of the boxes.
         waiting:
           type: array
           items:
@@ -41837,7 +41933,7 @@ components:
           type: string
     OneReport:
       type: object
-      description: The report on one message.
+      description: The delivery report for one message.
       required:
       - id
       - state
@@ -41936,7 +42032,7 @@ components:
           $ref: "#/components/schemas/Words"
     OpeningShown:
       type: object
-      description: The data that is locked before the voting starts (`opening.json`). Its files are public.
+      description: The data that is locked before voting starts (`opening.json`). Its files are public.
       required:
       - digest
       - phi
@@ -41973,8 +42069,8 @@ components:
         name:
           type: string
           description: |-
-            The name of the answer: `favour`, `against` or `abstain`, or a candidate or an answer of a
-            choice as printed on the ballot.
+            Either `favour`, `against` or `abstain`, or the name of a candidate or option as printed on
+            the ballot.
         paper:
           $ref: "#/components/schemas/Votes"
     OrderRule:
@@ -42057,8 +42153,8 @@ components:
           - string
           - "null"
           description: |-
-            The reason for announcing a major matter while the committee is being renewed (换届), in
-            places whose law allows none.
+            The reason for putting a major proposal to a vote while a new committee is being elected
+            (换届), in jurisdictions that prohibit this.
           maxLength: 1000
         result_comment:
           type:
@@ -42133,7 +42229,7 @@ components:
           $ref: "#/components/schemas/Words"
     OverviewFigures:
       type: object
-      description: Totals for all estates of an office.
+      description: Totals for all communities of an office.
       required:
       - owners
       - polls
@@ -42145,8 +42241,8 @@ components:
         attention:
           type: integer
           description: |-
-            The number of estates that the overview lists for `state=attention`. The fields `overdue`,
-            `waiting` and `voting` count the other states in the same way.
+            The number of communities that the overview lists for `state=attention`. The fields
+            `overdue`, `waiting` and `voting` count the other states in the same way.
           minimum: 0
         overdue:
           type: integer
@@ -42185,7 +42281,7 @@ components:
           type: string
         stage:
           type: integer
-          description: How many of its `stages` it has reached, as in the estate's tasks.
+          description: The poll's current stage number, out of `stages`, as in the community's task list.
           minimum: 0
         stages:
           type: integer
@@ -42212,7 +42308,7 @@ components:
           description: The number and floor area of the owners who have voted. Missing until voting starts.
     OverviewSummary:
       type: object
-      description: Statistics of an office's estates.
+      description: Statistics of an office's communities.
       required:
       - estates
       properties:
@@ -42221,10 +42317,10 @@ components:
           format: int64
         figures:
           $ref: "#/components/schemas/OverviewFigures"
-          description: Missing for more than 200 estates, unless `complete=true` was sent.
+          description: Missing for more than 200 communities, unless `complete=true` was sent.
     OwnClaim:
       type: object
-      description: One of a person's own claims.
+      description: An owner registration that the caller submitted.
       required:
       - number
       - is_phone_change
@@ -42244,15 +42340,15 @@ components:
         due_on:
           type: string
           format: date
-          description: The day by which the staff answer. Only a waiting change of number has one.
+          description: The deadline for the staff's reply. Present only for a pending phone number change.
         is_phone_change:
           type: boolean
-          description: Whether it asks for nothing but another phone number.
+          description: Whether the request only changes the phone number.
         number:
           type: string
         signed_in:
           type: boolean
-          description: True if an owner was signed in when it was submitted. Otherwise, it is missing.
+          description: True if it was submitted by a signed-in owner, and missing otherwise.
         state:
           type: string
           enum:
@@ -42264,15 +42360,13 @@ components:
           $ref: "#/components/schemas/Unit"
     OwnCodeRequest:
       type: object
-      description: Where a code is to go.
+      description: A request for a verification code.
       properties:
         phone:
           type:
           - string
           - "null"
-          description: |-
-            The number that is to replace the account's. Leave it out for a code to the number that the
-            account has.
+          description: The new phone number to verify. Omit it to send the code to the account's current number.
           maxLength: 40
       additionalProperties: false
     OwnHandOver:
@@ -42306,7 +42400,7 @@ components:
             $ref: "#/components/schemas/OwnHandOver"
     OwnIssue:
       type: object
-      description: An issue, or an objection to a named list, as its raiser sees it.
+      description: An issue or an objection to a consultation, as shown to the owner who raised it.
       required:
       - number
       - at
@@ -42321,7 +42415,7 @@ components:
           format: date-time
         list:
           type: string
-          description: The id of the named list, if the issue is an objection to one.
+          description: The id of the consultation, if the issue is an objection to one.
         number:
           type: integer
           format: int64
@@ -42344,7 +42438,7 @@ components:
           description: The staff's summary. Missing until they accept the issue.
         text:
           type: string
-          description: The owner's own words, with their additions.
+          description: The owner's original text, including any follow-up comments.
         withdrawn:
           type: boolean
     OwnIssues:
@@ -42388,8 +42482,8 @@ components:
               type: integer
               minimum: 0
           description: |-
-            For each question, the indexes of all chosen options. Of several, `answers` has only the
-            first.
+            The indexes of all chosen options for each question. `answers` contains only the first
+            option.
         comment:
           $ref: "#/components/schemas/ListRemark"
         marks:
@@ -42441,20 +42535,20 @@ components:
             response then does not count.
         line:
           $ref: "#/components/schemas/OwnLine"
-          description: The latest response, even if a co-owner or the staff entered it.
+          description: The latest response, even if a co-owner or staff entered it.
         receipts:
           type: array
           items:
             $ref: "#/components/schemas/ListReceipt"
           description: |-
-            A receipt for each of the voter's lines, oldest first, also for those that the staff
-            entered. Empty if a program before 0.4.0 ended the list.
+            A receipt for each of the voter's responses, oldest first, including those entered by staff.
+            Empty if the list ended before version 0.4.0.
         share:
           type: integer
           format: int64
           description: |-
-            What these flats pay of a signed vote's cost, in fen (0.01 yuan). Only in a GET, with
-            shares.
+            These flats' share of the cost in a recorded vote, in fen (0.01 yuan). Returned only for GET
+            requests, and only if cost shares have been saved.
           minimum: 0
         units:
           type: array
@@ -42481,17 +42575,17 @@ components:
           description: When the form was received.
         dismissal:
           type: string
-          description: Why a reviewer set the unchecked form aside. Missing unless it was dismissed.
+          description: The reviewer's reason for dismissing the form. Missing unless it was dismissed.
         form:
           $ref: "#/components/schemas/FormTold"
           description: The submitted form. Missing after the personal data has been erased.
         id_checks_needed:
           type: integer
-          description: How many staff members still have to see the nominee and an identity document.
+          description: The number of staff members who still have to check the nominee's ID in person.
           minimum: 0
         is_unchecked_form:
           type: boolean
-          description: Whether this is a form whose sender no reviewer has seen yet.
+          description: Whether this is an online form whose sender has not yet shown ID to a reviewer.
         number:
           type: string
         poll:
@@ -42591,7 +42685,7 @@ components:
           format: date-time
         decision:
           type: string
-          description: Missing until the objection is answered, like `answer`.
+          description: The decision. This field and `answer` are missing until the objection is answered.
           enum:
           - upheld
           - partly
@@ -42609,12 +42703,12 @@ components:
           description: False if somebody typed the owner's name and number without signing in.
         text:
           type: string
-          description: The owner's own words, with their additions.
+          description: The owner's original text, including any follow-up comments.
         withdrawn:
           type: boolean
     OwnObjections:
       type: object
-      description: An owner's objections to the estate's polls.
+      description: An owner's objections to the community's polls.
       required:
       - items
       properties:
@@ -42637,7 +42731,7 @@ components:
     OwnRequest:
       type: object
       description: |-
-        What became of a request for a slip or a paper ballot. Nothing in it depends on whether the home
+        The status of a request for a slip or a paper ballot. It does not reveal whether the household
         has voted.
       required:
       - poll
@@ -42660,13 +42754,13 @@ components:
         due:
           type: string
           format: date-time
-          description: By when the staff are to come or to call. Only in the states `waiting` and `ready`.
+          description: The deadline for staff to visit or call. Present only in the states `waiting` and `ready`.
         issued_at:
           type: string
           format: date-time
           description: |-
-            When the newest paper ballot was handed over or posted. Only for the owner who is signed in,
-            in the state `delivered`.
+            When the latest paper ballot was handed over or posted. Shown only to a signed-in owner, in
+            the state `delivered`.
         poll:
           type: string
           description: The poll's id.
@@ -42684,7 +42778,7 @@ components:
           - expired
         voting_over:
           type: boolean
-          description: Whether the voting has ended or was cancelled.
+          description: Whether voting has ended or was cancelled.
         way:
           type: string
           enum:
@@ -42695,7 +42789,7 @@ components:
           - proxy
     OwnShare:
       type: object
-      description: A voter's estimated share of the amount of a matter or of an offer.
+      description: A voter's estimated share of the cost of a proposal or an offer.
       required:
       - item
       - amount
@@ -42704,7 +42798,7 @@ components:
         amount:
           type: integer
           format: int64
-          description: For all of the voter's units together, in fen.
+          description: The total for all of the voter's units, in fen.
           minimum: 0
         item:
           type: integer
@@ -42730,15 +42824,15 @@ components:
         receipt:
           $ref: "#/components/schemas/ListReceipt"
           description: |-
-            The receipt for `line`. Missing if the petition was abandoned, or handed in under a program
-            before 0.4.0.
+            The receipt for `line`. Missing if the petition was abandoned, or was submitted before
+            version 0.4.0.
         signed:
           type: boolean
         signed_for_other_flat:
           type: boolean
           description: |-
-            True if there is no roll and this phone has signed for another flat, which `line` then
-            names. A phone signs only once.
+            True if there is no roll and this phone number has already signed for the other flat shown
+            in `line`. Each number can sign only once.
     OwnSignatureLine:
       type: object
       description: An owner's latest signature or withdrawal.
@@ -42781,7 +42875,7 @@ components:
           amount:
             type: integer
             format: int64
-            description: In fen.
+            description: The unit's share, in fen.
             minimum: 0
       description: The share of one of a voter's units.
     OwnerCodeRequest:
@@ -42824,8 +42918,8 @@ components:
           type: string
           format: date-time
           description: |-
-            No code was sent, because the phone has had too many. Ask again at this time. It is present
-            only if the cookie `yepiao_owner` remembers this owner.
+            When to try again, if no code was sent because the phone number has reached its limit.
+            Present only if the `yepiao_owner` cookie remembers this owner.
     OwnerCorrection:
       type: object
       description: A right holder of a corrected unit.
@@ -42855,14 +42949,14 @@ components:
         replaces_phones:
           type: boolean
           description: |-
-            Set to true if `phone` takes the place of the known mobile numbers. Otherwise they are kept
-            behind it.
+            Set to true to replace the existing mobile numbers with `phone`. Otherwise they are kept as
+            secondary numbers.
       additionalProperties: false
     OwnerHome:
       type: object
       description: |-
-        What concerns one owner. It is the same whether or not they have cast a secret ballot, or signed
-        or opened a petition.
+        An owner's personal overview. It does not reveal whether they have cast a secret ballot, or
+        signed or opened a petition.
       required:
       - units
       - polls
@@ -42892,8 +42986,8 @@ components:
           items:
             $ref: "#/components/schemas/HomeList"
           description: |-
-            The lists that ask the owner now, and those with a response for their flats. Of the ended
-            lists, the newest 20 are searched.
+            The lists that the owner can respond to now, and those with a response for their flats. Only
+            the 20 newest ended lists are searched.
         nominations:
           type: array
           items:
@@ -42908,14 +43002,14 @@ components:
         phone_changed_at:
           type: string
           format: date-time
-          description: When the number was last changed, or given after the estate's first roll.
+          description: When the phone number was last changed or added after the community's first roll.
         polls:
           type: array
           items:
             type: string
           description: |-
             The ids of the polls that cover one of these units, from the publication of the roll until
-            the voting ends.
+            voting ends.
         requests:
           type: array
           items:
@@ -42926,11 +43020,11 @@ components:
           items:
             $ref: "#/components/schemas/HomeUnit"
           description: |-
-            The owner's units on the newest roll. Without an ID number on the roll, or with a co-owner's
-            phone, only the one that was named at the sign-in.
+            The owner's units on the newest roll. If the roll has no ID number for the owner, or they
+            used a co-owner's phone, only the unit that they signed in with is listed.
     OwnerPass:
       type: object
-      description: A pass with which an owner acts on the estate's page.
+      description: A short-lived token that authenticates an owner on the community page.
       required:
       - secret
       - expires_at
@@ -42946,16 +43040,16 @@ components:
           format: date-time
         id:
           type: string
-          description: Tells the owners in one browser apart.
+          description: An id that distinguishes owners who share a browser.
         name:
           type: string
-          description: The name as the roll has it.
+          description: The name as written on the roll.
         secret:
           type: string
           description: Send this value in the header `Yepiao-Secret`.
         unit:
           $ref: "#/components/schemas/Address"
-          description: The flat that the owner named, as the roll spells it.
+          description: The flat that the owner signed in with, as written on the roll.
     OwnerProof:
       type: object
       description: An owner's flat and name, with the code that they received.
@@ -42984,8 +43078,8 @@ components:
           - boolean
           - "null"
           description: |-
-            Whether this browser is to remember the owner for 180 days, in a cookie. A former owner is
-            not remembered.
+            Whether to set a cookie that keeps the owner signed in for 180 days. It is ignored for
+            former owners.
         unit:
           $ref: "#/components/schemas/Unit"
       additionalProperties: false
@@ -43123,20 +43217,23 @@ components:
       additionalProperties: false
     OwnerSignOut:
       type: object
-      description: Whom to sign out.
+      description: A request to sign out.
       properties:
         everywhere:
           type:
           - boolean
           - "null"
           description: |-
-            Also ends the passes and cookies of the owner whose pass is sent, in every browser. The pass
-            must be for a code. This includes access to petitions that were started with their number.
+            Whether to also revoke the authenticated owner's passes and cookies in every browser,
+            including access to petitions that were started with their number. This requires a pass
+            obtained with an SMS code.
         id:
           type:
           - string
           - "null"
-          description: The `id` of the owner whom this browser is to forget. Without it, the browser forgets all.
+          description: |-
+            The `id` of the owner to sign out of this browser. If omitted, all owners are signed out of
+            it.
       additionalProperties: false
     OwnerToCheck:
       type: object
@@ -43152,8 +43249,8 @@ components:
     OwnersMatterCue:
       type: object
       description: |-
-        A text suggests a matter of the owners (民法典 278) if it contains one of `acts` and one of
-        `objects`.
+        Keywords that suggest a matter reserved for the owners (Civil Code, Article 278). A text matches
+        if it contains one of `acts` and one of `objects`.
       required:
       - acts
       - objects
@@ -43234,7 +43331,9 @@ components:
                 minimum: 0
               is_owner_unknown:
                 type: boolean
-                description: Whether the owner is unknown and has to register before voting. `name` then says so too.
+                description: |-
+                  Whether the owner is unknown and has to register before voting. If so, `name` is a
+                  placeholder.
               name:
                 type: string
                 description: The masked name, such as `王**`. Multiple names are joined with `、`.
@@ -43274,7 +43373,7 @@ components:
                     type: integer
                     format: int64
                     minimum: 0
-                  description: In fen, one for each of the `costs`.
+                  description: The unit's share of each entry in `costs`, in fen.
                 area_centi_m2:
                   type: integer
                   format: int64
@@ -43293,7 +43392,7 @@ components:
           description: "`cursor` for the next page; missing on the last page."
     PaperAreas:
       type: object
-      description: The areas printed on the valid papers.
+      description: The areas printed on the valid paper ballots.
       required:
       - areas
       properties:
@@ -43303,7 +43402,7 @@ components:
             type: integer
             format: int64
             minimum: 0
-          description: The area on each paper in 0.01 m², in ascending order.
+          description: The area on each paper ballot in 0.01 m², in ascending order.
     PaperBack:
       type: object
       description: A returned envelope.
@@ -43316,7 +43415,7 @@ components:
           - string
           - "null"
           description: |-
-            The box, for an envelope recorded after the voting. Two tellers must have confirmed the box
+            The box, for an envelope recorded after voting ends. Two tellers must have confirmed the box
             (`…/papers/boxes/seals`).
           maxLength: 64
         envelope:
@@ -43329,8 +43428,8 @@ components:
     PaperBalance:
       type: object
       description: |-
-        The number of papers by state: printed = issued + unused, issued = returned + outstanding,
-        returned = valid + void + duplicate.
+        The number of paper ballots by state: printed = issued + unused, issued = returned +
+        outstanding, returned = valid + void + duplicate.
       required:
       - printed
       - issued
@@ -43384,10 +43483,10 @@ components:
       properties:
         blank:
           $ref: "#/components/schemas/PaperWeight"
-          description: Papers without an answer.
+          description: Paper ballots without an answer.
         invalid:
           $ref: "#/components/schemas/PaperWeight"
-          description: Papers with an invalid answer.
+          description: Paper ballots with an invalid answer.
         options:
           type: array
           items:
@@ -43396,11 +43495,11 @@ components:
           maxItems: 200
         valid:
           $ref: "#/components/schemas/PaperWeight"
-          description: Papers with a valid answer, including abstentions (弃权).
+          description: Paper ballots with a valid answer, including abstentions (弃权).
       additionalProperties: false
     PaperIssued:
       type: object
-      description: A paper issued to a voter.
+      description: A paper ballot issued to a voter.
       required:
       - number
       - room
@@ -43411,7 +43510,7 @@ components:
       properties:
         address:
           $ref: "#/components/schemas/Address"
-          description: The parts of `room`.
+          description: The same flat as `room`, as a structured address.
         area:
           type: integer
           format: int64
@@ -43437,7 +43536,7 @@ components:
       properties:
         address:
           $ref: "#/components/schemas/Address"
-          description: The parts of `room`.
+          description: The address in `room`, split into its components.
         because:
           type: string
           description: Why the paper ballot is invalid.
@@ -43486,7 +43585,7 @@ components:
         unused:
           type: integer
           format: int64
-          description: Papers that were printed but not issued.
+          description: Paper ballots that were printed but not issued.
           minimum: 0
         valid:
           type: integer
@@ -43511,10 +43610,10 @@ components:
       properties:
         address:
           $ref: "#/components/schemas/Address"
-          description: The parts of `room`.
+          description: The same flat as `room`, as a structured address.
         because:
           type: string
-          description: Why the paper is not valid.
+          description: Why the paper ballot is not valid.
           enum:
           - unsigned
           - not_the_voter
@@ -43528,8 +43627,8 @@ components:
         fate:
           type: string
           description: |-
-            `valid` (the paper is counted), `void` (it is not counted) or `duplicate` (the envelope
-            stays sealed).
+            `valid` (the paper ballot is counted), `void` (it is not counted) or `duplicate` (the
+            envelope stays sealed).
           enum:
           - valid
           - void
@@ -43540,7 +43639,7 @@ components:
           description: The voter's number on the roll.
         replaces_ballot:
           type: boolean
-          description: Whether the paper is counted instead of the voter's electronic ballot.
+          description: Whether the paper ballot is counted instead of the voter's electronic ballot.
         room:
           type: string
         said:
@@ -43564,7 +43663,7 @@ components:
           type: string
     PaperScan:
       type: object
-      description: Identifies the scan of the count sheet by its digest.
+      description: Identifies the scan of the tally sheet by its digest.
       required:
       - scan
       properties:
@@ -43575,7 +43674,7 @@ components:
       additionalProperties: false
     PaperSealed:
       type: object
-      description: A sealed sheet.
+      description: A sealed tally sheet.
       required:
       - sheet
       properties:
@@ -43685,7 +43784,7 @@ components:
             agree.
         reasons:
           type: object
-          description: The number of invalid returned papers for each reason.
+          description: The number of invalid returned paper ballots for each reason.
           additionalProperties:
             type: integer
             format: int64
@@ -43695,7 +43794,7 @@ components:
         round:
           type: integer
           format: int64
-          description: The current round of counting, from 1.
+          description: The current round of counting, starting at 1.
         scan:
           type: string
           description: SHA-256 of the scan of the signed sheet, hexadecimal.
@@ -43708,7 +43807,7 @@ components:
           description: Whether so few people voted on paper that the totals may reveal a choice.
     PapersIssued:
       type: object
-      description: Issued papers.
+      description: Issued paper ballots.
       required:
       - papers
       properties:
@@ -43835,7 +43934,9 @@ components:
       properties:
         answering_poll:
           type: string
-          description: The id of the newest public poll that answers it, unless that was cancelled.
+          description: |-
+            The id of the newest public poll held in response to the petition, unless that poll was
+            cancelled.
         area_is_rounded:
           type: boolean
           description: |-
@@ -43844,27 +43945,28 @@ components:
         area_is_withheld:
           type: boolean
           description: |-
-            Whether the area in `signed` leaves out the areas that only the roll knows. It does for
-            everybody but supervisors, until the petition is handed in with the support of a threshold.
-            Otherwise an initiator could look up any neighbour's area.
+            Whether the area in `signed` excludes areas that are known only from the roll. These are
+            hidden from everybody except supervisors until the petition reaches a threshold and is
+            submitted. Otherwise an initiator could look up any neighbour's area.
         cancelled_poll:
           type: string
           description: |-
-            The id of the newest poll that was to answer it and was cancelled, while there is no
+            The id of the newest cancelled poll for this petition. Present only if there is no
             `answering_poll`.
         closes_at:
           type: string
           format: date-time
-          description: When the petition expires, unless it is handed in earlier.
+          description: When the petition expires, unless it is submitted earlier.
         days_late:
           type: integer
           format: int64
           description: |-
-            How many days `voting_day`, or else today, lies after `due`. Missing if it does not, and if
-            there is no `voting_day` and a supervisor has marked the duty as done.
+            The number of days from `due` to `voting_day`, or to today if there is no `voting_day`.
+            Missing if the vote is not late, or if there is no `voting_day` and a supervisor has marked
+            the duty as done.
         digest:
           type: string
-          description: SHA-256 of the table that was handed in.
+          description: SHA-256 of the table that was submitted.
         due:
           $ref: "#/components/schemas/DueDay"
         entitled:
@@ -43876,8 +43978,8 @@ components:
         has_roll:
           type: boolean
           description: |-
-            False if the estate had no roll when the petition began. All figures are then self-declared
-            and unverified (未核对).
+            False if the community had no roll when the petition began. All figures are then
+            self-declared and unverified (未核对).
         id:
           type: string
         kind:
@@ -43893,15 +43995,17 @@ components:
           type: boolean
           description: |-
             Whether the threshold is reached. Present only together with `signed`. A threshold whose
-            `citation.basis` is not `L` does not keep the petition from being handed in.
+            `citation.basis` is not `L` does not keep the petition from being submitted.
         signed:
           $ref: "#/components/schemas/Counted"
           description: |-
-            The number and area of the signers. Until the petition is handed in, only the initiator and
+            The number and area of the signers. Until the petition is submitted, only the initiator and
             supervisors get it, because changes in the total area would reveal who signed.
         signed_end:
           $ref: "#/components/schemas/ListSignedEnd"
-          description: Present once it is handed in, unless that was under a program before 0.4.0.
+          description: |-
+            The signed tally. Present once the petition is submitted, unless that happened before
+            version 0.4.0.
         signers:
           type: integer
           format: int64
@@ -43932,8 +44036,8 @@ components:
           type: string
           format: date
           description: |-
-            The first day of the voting of `answering_poll`, once it is announced. Missing while its
-            start is delayed.
+            The first voting day of `answering_poll`, once it is announced. Missing while the start is
+            delayed.
     PetitionChallenge:
       type: object
       description: The reply to a request for a code. It does not reveal whether a code was sent.
@@ -43971,12 +44075,12 @@ components:
         check:
           $ref: "#/components/schemas/PetitionCheck"
           description: |-
-            The recount against the newest roll. The initiator gets it only after handing in the
+            The recount against the newest roll. The initiator gets it only after submitting the
             petition, because it could otherwise be used to find out who is on the roll.
         csv:
           type: string
           description: |-
-            The table that was handed in, as CSV. The petition's `digest` is the SHA-256 of its UTF-8
+            The table that was submitted, as CSV. The petition's `digest` is the SHA-256 of its UTF-8
             bytes. The initiator does not get it if a signature's area is withheld.
         doubtful_withdrawals:
           type: array
@@ -43988,7 +44092,7 @@ components:
           description: Whether the caller can download `evidence.zip`.
         has_supervisor:
           type: boolean
-          description: Whether the estate has a supervisor, who can see the petition in the staff pages.
+          description: Whether the community has a supervisor, who can see the petition in the staff console.
         petition:
           $ref: "#/components/schemas/Petition"
         readers:
@@ -44002,7 +44106,7 @@ components:
           description: The valid signatures, in order of arrival.
         street_office:
           $ref: "#/components/schemas/SupervisingOffice"
-          description: Where to take the table. Missing if the estate belongs to no street office.
+          description: The office to submit the signatures to. Missing if the community has no subdistrict office.
     PetitionPass:
       type: object
       description: The pass of a signer or of an initiator.
@@ -44054,12 +44158,14 @@ components:
           description: When the owner signed.
         entered_again:
           type: boolean
-          description: Whether such a number withdrew it, and the initiator entered it again.
+          description: |-
+            Whether the initiator re-entered the signature after it was withdrawn from a recently
+            changed phone number.
         from_changed_number:
           type: boolean
           description: |-
-            Whether it was made by phone, with a number that the staff changed in the 90 days before the
-            petition.
+            Whether it was made by phone, with a phone number that staff changed in the 90 days before
+            the petition.
         id:
           type: string
         may_strike:
@@ -44068,8 +44174,8 @@ components:
         name:
           type: string
           description: |-
-            The names of all right holders. While the petition's `area_is_withheld` is true, the name
-            that was typed.
+            The names of all right holders, or only the name that was entered if the petition's
+            `area_is_withheld` is true.
         on_roll:
           type: boolean
           description: |-
@@ -44080,8 +44186,8 @@ components:
           items:
             $ref: "#/components/schemas/Address"
           description: |-
-            All flats of the voter. While the petition's `area_is_withheld` is true, the flat that was
-            typed.
+            All of the voter's flats, or only the flat that was entered if the petition's
+            `area_is_withheld` is true.
         way:
           type: string
           enum:
@@ -44091,7 +44197,7 @@ components:
           - mandate
     PetitionTerms:
       type: object
-      description: The current threshold for one kind of petition in this estate.
+      description: The current threshold for one kind of petition in this community.
       required:
       - kind
       - threshold
@@ -44147,7 +44253,7 @@ components:
           - integer
           - "null"
           format: int64
-          description: "Only if the estate has no roll: the area that the person owns, in 0.01 m²."
+          description: "Only if the community has no roll: the area that the person owns, in 0.01 m²."
         name:
           type: string
           description: The name as written on the roll.
@@ -44159,7 +44265,7 @@ components:
           - string
           - "null"
           description: |-
-            Only if the estate has no roll: the mobile number that receives the code. Otherwise it is
+            Only if the community has no roll: the mobile number that receives the code. Otherwise it is
             ignored.
         unit:
           $ref: "#/components/schemas/Unit"
@@ -44241,9 +44347,9 @@ components:
           type: string
           format: date
           description: |-
-            The last day of the publication, nomination or voting period. For `filed`, the filing
-            deadline. Missing if it has passed. Owners can stand while the roll is on display, so for
-            `nominating` it can be before `from`.
+            The last day of the publication, nomination or voting period. For `filed`, this is the
+            filing deadline. Missing if the day has passed. For `nominating`, it can be before `from`,
+            because nominations are also accepted while the roll is on display.
     Poll:
       allOf:
       - $ref: "#/components/schemas/PollStands"
@@ -44407,7 +44513,7 @@ components:
           amount:
             type: integer
             format: int64
-            description: What the matter costs the owners together, in fen.
+            description: The total cost of the proposal to the owners, in fen.
             minimum: 0
           annexes:
             type: array
@@ -44415,18 +44521,18 @@ components:
               $ref: "#/components/schemas/Annex"
           effective_meaning:
             $ref: "#/components/schemas/ItemMeaning"
-            description: "What applies: `meaning`, with defaults for anything that was not stated."
+            description: The same as `meaning`, with defaults filled in for missing fields.
           majority:
             type: string
             description: |-
-              The majority required among participants, both by people and by area. `ordinary`: more
-              than half; `special`: at least three quarters.
+              The majority required among participants, both by number of voters and by area.
+              `ordinary`: more than half; `special`: at least three quarters.
             enum:
             - ordinary
             - special
           meaning:
             $ref: "#/components/schemas/ItemMeaning"
-            description: What was stated about the item.
+            description: The item's effect, as explicitly set by staff.
           subject:
             type: string
             description: "The subject: one of the nine listed in 民法典 article 278."
@@ -44471,16 +44577,18 @@ components:
             description: The headings under which the offers are compared.
           effective_meaning:
             $ref: "#/components/schemas/ItemMeaning"
-            description: "What applies: `meaning`, with defaults for anything that was not stated."
+            description: The same as `meaning`, with defaults filled in for missing fields.
           majority:
             type: string
-            description: The majority that an offer needs among participants, both by people and by area.
+            description: |-
+              The majority that an offer needs among participants, both by number of voters and by
+              area.
             enum:
             - ordinary
             - special
           meaning:
             $ref: "#/components/schemas/ItemMeaning"
-            description: What was stated about the item.
+            description: The item's effect, as explicitly set by staff.
           offers:
             type: array
             items:
@@ -44585,22 +44693,24 @@ components:
         can_repeat:
           type: boolean
           description: |-
-            Whether the published result leaves questions open that `begin-again` would ask, and no
-            later poll does.
+            Whether the published result has undecided questions that no later poll covers. Use
+            `begin-again` to put them to a new vote.
         counting:
           $ref: "#/components/schemas/CountingNow"
-          description: The progress of the count. Present only after the voting.
+          description: The progress of the count. Present only after voting ends.
         expected_start:
           type: string
           format: date
-          description: "After a late notice: the day after its period, on which the chair can begin the voting."
+          description: |-
+            If the meeting notice was posted late, the first day after the notice period. The chair can
+            open voting on that day.
         extension_ends:
           type: array
           items:
             type: string
           description: |-
-            What the opening can name as `extend_until`: the end after one more day, after two, and so
-            on. Present only while the poll is announced, and if its rules allow an extension.
+            Possible values for the opening's `extend_until`, in steps of one day. Present only while
+            the poll is announced, and only if its rules allow an extension.
         next:
           $ref: "#/components/schemas/NextStep"
           description: The next step. Missing if no further step needs a decision by the preparatory group.
@@ -44618,12 +44728,12 @@ components:
             the announcement.
         repeated_by:
           type: string
-          description: The id of the later poll that asks such a question.
+          description: The id of the later poll that repeats an undecided question from this one.
         start_delayed:
           type: boolean
           description: |-
-            Whether the voting has not begun at its announced time, or will not begin by itself because
-            its notice was late.
+            Whether voting failed to open at the announced time, or will not open automatically because
+            the meeting notice was posted late.
         state:
           type: string
           description: The poll's state.
@@ -44647,16 +44757,14 @@ components:
           description: All states that this poll passes through, in order.
         voting:
           $ref: "#/components/schemas/VotingNow"
-          description: |-
-            The current turnout and the turnout required for a valid vote. Present only during the
-            voting.
+          description: The current turnout and the turnout required for a valid vote. Present only during voting.
         warnings:
           type: array
           items:
             $ref: "#/components/schemas/StepWarning"
           description: |-
-            Warnings that block no step, including warnings about overdue duties. Only the chair,
-            members and supervisors get them.
+            Non-blocking warnings, including those about overdue duties. Only the chair, members and
+            supervisors can see them.
     PollRules:
       type: object
       description: The rule set of a poll.
@@ -44703,10 +44811,10 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Annex"
-          description: The annexes of the whole poll.
+          description: The attachments of the whole poll.
         began_from:
           type: string
-          description: The id of the poll whose arrangements this one took over.
+          description: The id of the poll from which this poll's settings were copied.
         cancelled:
           type: string
           description: The reason why the poll was cancelled.
@@ -44740,7 +44848,9 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ExtentPart"
-          description: The buildings and stairs that decide alone. Missing if the whole estate decides.
+          description: |-
+            The buildings and stairwells that the poll is limited to. Missing if the whole community
+            votes.
         follows:
           type: string
           description: If this is a run-off, the id of the first round.
@@ -44762,9 +44872,9 @@ components:
         offer_seed:
           type: string
           description: |-
-            The seed of the lot that ordered the offers: the poll's id and the millisecond of the
-            announcement. Offers are sorted by the SHA-256 of `yepiao/draw/v1|SEED|NAME`. Missing before
-            the announcement, or if there are no offers.
+            The seed used to shuffle the offers, which consists of the poll's id and the announcement
+            time in milliseconds. Offers are sorted by the SHA-256 of `yepiao/draw/v1|SEED|NAME`.
+            Missing before the announcement, or if there are no offers.
         overrides:
           type: array
           items:
@@ -44780,7 +44890,9 @@ components:
           description: Legal periods that have begun.
         relayed_by:
           type: string
-          description: The role that runs the poll in the name of a convener for whom it does not speak (代录).
+          description: |-
+            The role that runs the poll on the convener's behalf (代录), if it does not represent the
+            convener.
           enum:
           - chair
           - member
@@ -44836,7 +44948,7 @@ components:
           type: string
     PollTimeStamp:
       type: object
-      description: The statement of a time stamp. The service has not checked the authority's signature.
+      description: The contents of a time stamp. The service has not verified the authority's signature.
       required:
       - digest
       - time
@@ -44847,10 +44959,10 @@ components:
         time:
           type: string
           format: date-time
-          description: The authority's time.
+          description: The time certified by the time-stamping authority.
     PollTimeStamps:
       type: object
-      description: The time stamps that a poll has got so far.
+      description: The time stamps issued for a poll so far.
       properties:
         certificate:
           $ref: "#/components/schemas/PollTimeStamp"
@@ -44871,8 +44983,8 @@ components:
         decided_nothing:
           type: boolean
           description: |-
-            Whether the count has left every question undecided. Such a poll becomes final too, but has
-            nothing to file.
+            Whether the count has left every question undecided. Such a poll still becomes final, but
+            there is no result to file.
         opening_lacks:
           type: array
           items:
@@ -45014,8 +45126,8 @@ components:
         code:
           type: string
           description: |-
-            To change `phone` while the second factor is on: the code that `POST /api/v1/me/codes` sent
-            to the old number, if there is one. It is never in a reply.
+            The code that `POST /api/v1/me/codes` sent to the old number. It is required to replace an
+            existing `phone` while two-factor authentication is enabled, and is never returned.
           maxLength: 40
         name:
           type: string
@@ -45024,13 +45136,13 @@ components:
           minLength: 1
         new_phone_code:
           type: string
-          description: Likewise, the code that it sent to the new number.
+          description: Like `code`, but sent to the new number.
           maxLength: 40
         phone:
           type: string
           description: |-
-            A mobile number. Leave it out to have none stored, which is refused while the second factor
-            is on.
+            A mobile number. Omit it to remove the stored number, which is not allowed while two-factor
+            authentication is enabled.
           maxLength: 40
       additionalProperties: false
     Proof:
@@ -45061,7 +45173,7 @@ components:
           format: date-time
     ProxyAuthority:
       type: object
-      description: What a proxy may do, and until when.
+      description: The scope and expiry of a proxy's authority.
       required:
       - items
       - instructed
@@ -45074,7 +45186,7 @@ components:
           items:
             type: integer
             minimum: 0
-          description: The positions of the items on which the agent may vote, from 0.
+          description: The positions of the items on which the agent may vote, starting at 0.
         until:
           type: string
           format: date-time
@@ -45102,10 +45214,10 @@ components:
       properties:
         term:
           $ref: "#/components/schemas/PublicTerm"
-          description: Missing if no committee is recorded for the estate.
+          description: Missing if no committee is recorded for the community.
     PublicEstate:
       type: object
-      description: The overview at the top of an estate's public page.
+      description: The overview at the top of a community's public page.
       required:
       - id
       - name
@@ -45116,7 +45228,7 @@ components:
           type: string
         buildings:
           type: integer
-          description: The number of buildings on the newest roll. Missing without a roll.
+          description: The number of buildings on the newest roll. Missing if there is no roll.
           minimum: 0
         id:
           type: string
@@ -45126,23 +45238,25 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/LostPeriod"
-          description: The restores of the last year, oldest first. Missing if there was none.
+          description: |-
+            The periods lost to backup restores in the last year, oldest first. Missing if there were
+            none.
         name:
           type: string
         owners:
           type: integer
           format: int64
-          description: The number of owners on the newest roll. Missing without a roll.
+          description: The number of owners on the newest roll. Missing if there is no roll.
           minimum: 0
         phone_change_due:
           type: string
           format: date
-          description: The day by which the staff answer a change of number that is asked for now.
+          description: The deadline for staff to answer a phone number change that is requested now.
         polls:
           type: array
           items:
             $ref: "#/components/schemas/EstatePoll"
-          description: The estate's public polls, newest first.
+          description: The community's public polls, newest first.
     PublicIssue:
       type: object
       description: The public view of an issue.
@@ -45167,9 +45281,7 @@ components:
         first_due:
           type: string
           format: date
-          description: |-
-            The deadline that the issue had when it was raised. Present only if the staff have changed
-            it.
+          description: The deadline that the issue had when it was raised. Present only if staff have changed it.
         links:
           type: array
           items:
@@ -45177,7 +45289,7 @@ components:
           description: The meetings, named lists and polls that resulted from the issue.
         list:
           type: string
-          description: The id of the named list, if the issue is an objection to one.
+          description: The id of the consultation, if the issue is an objection to one.
         number:
           type: integer
           format: int64
@@ -45194,8 +45306,8 @@ components:
         past_first_due:
           type: boolean
           description: |-
-            Whether it still waits for its answer after `first_due`. Moving the deadline does not end
-            that.
+            Whether the issue is still unanswered after `first_due`. Extending the deadline does not
+            reset this flag.
         replies:
           type: array
           items:
@@ -45204,7 +45316,7 @@ components:
         state:
           type: string
           description: |-
-            `new` until the staff accept the issue. An objection to a list is unresolved until it is
+            `new` until staff accept the issue. An objection to a consultation is unresolved until it is
             `closed`.
           enum:
           - new
@@ -45212,15 +45324,15 @@ components:
           - closed
         summary:
           type: string
-          description: A summary written by the staff. Missing while the issue is `new`.
+          description: A summary written by staff. Missing while the issue is `new`.
         summary_replaced:
           $ref: "#/components/schemas/TakeDownMark"
-          description: Present if the staff have replaced the summary.
+          description: Present if staff have replaced the summary.
         withdrawn_at:
           type: string
           format: date-time
           description: |-
-            When the objector withdrew the objection. It is then `closed`, and lacks `summary` and
+            When the objection was withdrawn. A withdrawn objection is `closed`, and has no `summary` or
             `party` if it was never accepted.
     PublicIssues:
       allOf:
@@ -45255,9 +45367,7 @@ components:
                 first_due:
                   type: string
                   format: date
-                  description: |-
-                    The deadline that the issue had when it was raised. Present only if the staff have changed
-                    it.
+                  description: The deadline that the issue had when it was raised. Present only if staff have changed it.
                 links:
                   type: array
                   items:
@@ -45265,7 +45375,7 @@ components:
                   description: The meetings, named lists and polls that resulted from the issue.
                 list:
                   type: string
-                  description: The id of the named list, if the issue is an objection to one.
+                  description: The id of the consultation, if the issue is an objection to one.
                 number:
                   type: integer
                   format: int64
@@ -45282,8 +45392,8 @@ components:
                 past_first_due:
                   type: boolean
                   description: |-
-                    Whether it still waits for its answer after `first_due`. Moving the deadline does not end
-                    that.
+                    Whether the issue is still unanswered after `first_due`. Extending the deadline does not
+                    reset this flag.
                 replies:
                   type: array
                   items:
@@ -45292,7 +45402,7 @@ components:
                 state:
                   type: string
                   description: |-
-                    `new` until the staff accept the issue. An objection to a list is unresolved until it is
+                    `new` until staff accept the issue. An objection to a consultation is unresolved until it is
                     `closed`.
                   enum:
                   - new
@@ -45300,15 +45410,15 @@ components:
                   - closed
                 summary:
                   type: string
-                  description: A summary written by the staff. Missing while the issue is `new`.
+                  description: A summary written by staff. Missing while the issue is `new`.
                 summary_replaced:
                   $ref: "#/components/schemas/TakeDownMark"
-                  description: Present if the staff have replaced the summary.
+                  description: Present if staff have replaced the summary.
                 withdrawn_at:
                   type: string
                   format: date-time
                   description: |-
-                    When the objector withdrew the objection. It is then `closed`, and lacks `summary` and
+                    When the objection was withdrawn. A withdrawn objection is `closed`, and has no `summary` or
                     `party` if it was never accepted.
             description: The items, in a fixed order.
           next:
@@ -45431,7 +45541,9 @@ components:
           type: string
         relayed_by:
           type: string
-          description: Present if the estate's staff signed the notice as another body, or beside one (代录).
+          description: |-
+            Present if the community's staff signed the notice on behalf of another organisation, or
+            jointly with one (代录).
           enum:
           - chair
           - member
@@ -45444,7 +45556,7 @@ components:
           $ref: "#/components/schemas/Days"
     PublicPetitions:
       type: object
-      description: The public view of an estate's petitions.
+      description: The public view of a community's petitions.
       required:
       - items
       - kinds
@@ -45454,13 +45566,13 @@ components:
         has_roll:
           type: boolean
           description: |-
-            Whether the estate has a roll. If not, the initiator declares the estate's totals, and each
-            signer declares a phone number and an area.
+            Whether the community has a roll. If not, the initiator declares the community's totals, and
+            each signer declares a phone number and an area.
         items:
           type: array
           items:
             $ref: "#/components/schemas/Petition"
-          description: The petitions that were handed in, newest first. Petitions without a roll are not listed.
+          description: The petitions that were submitted, newest first. Petitions without a roll are not listed.
         kinds:
           type: array
           items:
@@ -45468,7 +45580,7 @@ components:
         open_days:
           type: integer
           format: int32
-          description: The number of days during which a petition can be signed and handed in.
+          description: The number of days during which a petition can be signed and submitted.
           minimum: 0
     PublicPoll:
       allOf:
@@ -45482,15 +45594,17 @@ components:
             type: integer
             format: int64
             description: |-
-              How many voters get their codes at a phone number that the staff changed or first gave in
-              the 90 days before the roll was frozen. Missing if there are none.
+              The number of voters whose verification codes go to a phone number that staff added or
+              changed in the 90 days before the roll was frozen. Missing if there are none.
           community_name:
             type: string
             description: The name by which the community is commonly known.
           expected_start:
             type: string
             format: date
-            description: "After a late notice: the day after its period, on which the chair can begin the voting."
+            description: |-
+              If the notice was posted late, the day after the notice period ends. The chair can open
+              voting on that day.
           identity_checks:
             type: integer
             format: int64
@@ -45520,8 +45634,8 @@ components:
           never_began:
             type: boolean
             description: |-
-              Whether the time for voting has passed without its opening. The state stays `announced`
-              until the poll is cancelled.
+              Whether the voting period ended before voting was opened. The state stays `announced` until
+              the poll is cancelled.
           nomination_ends:
             type: string
             format: date-time
@@ -45531,7 +45645,7 @@ components:
               the candidates are published.
           record_access:
             type: string
-            description: "Who can download a record: anybody, the estate's staff and owners, or nobody."
+            description: "Who can download a record: anybody, the community's staff and owners, or nobody."
             enum:
             - public
             - restricted
@@ -45545,7 +45659,7 @@ components:
             description: Whether the poll belongs to a rehearsal. Its community then has no public page.
           repeated_by:
             type: string
-            description: The id of the later public poll that asks again what this one left undecided.
+            description: The id of a later public poll that repeats this poll's undecided questions.
           restorations:
             type: array
             items:
@@ -45562,13 +45676,13 @@ components:
           start_delayed:
             type: boolean
             description: |-
-              Whether the voting has not begun at its announced time, or will not begin by itself because
-              its notice was late.
+              Whether voting did not open at the announced time, or will not open automatically because
+              the notice was posted late.
           takes_requests:
             type: boolean
             description: |-
-              Whether owners can ask for a new slip or a paper ballot: from the making of the slips until
-              the voting ends.
+              Whether owners can request a new slip or a paper ballot. This is possible from when the
+              slips are generated until voting ends.
       description: A poll as shown to visitors.
     PublicTerm:
       type: object
@@ -45592,7 +45706,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/PublicChange"
-          description: The membership changes that were posted on the estate's board, newest first.
+          description: The membership changes that were posted on the community's board, newest first.
         ends_on:
           type: string
           format: date
@@ -45606,7 +45720,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/PublicMember"
-          description: The current members. The director comes first, then the deputy directors.
+          description: The current members. The committee director comes first, then the deputy directors.
         poll:
           type: string
           description: |-
@@ -45622,8 +45736,8 @@ components:
         unconfirmed:
           type: boolean
           description: |-
-            Whether the committee gave itself this term, more time or a member, and no supervisor has
-            confirmed that (未经街道确认).
+            Whether the committee itself entered this term, extended it or added a member, without
+            confirmation from a supervisor (未经街道确认).
     Publication:
       type: object
       description: The roll to be published.
@@ -45648,7 +45762,7 @@ components:
       additionalProperties: false
     PutBack:
       type: object
-      description: When a text was put back (恢复), and in which role.
+      description: When a text was restored (恢复), and by which role.
       required:
       - at
       - by
@@ -45691,14 +45805,14 @@ components:
             description: The ID numbers, always masked.
           names:
             type: string
-            description: The owners, or what stands in their place.
+            description: The owners' names, or whatever text the name cell contains.
           remarks:
             type: string
             description: The file's own remarks about the row, from any column.
           unit:
             $ref: "#/components/schemas/Address"
-            description: Parts that are not known are empty.
-      description: A row beside a question.
+            description: The unit's address. Unknown parts are empty.
+      description: A row that is shown with a question.
     RaisedIssue:
       type: object
       description: The number and secret of an issue that was just raised.
@@ -45762,7 +45876,7 @@ components:
     RecordCodeSent:
       type: object
       description: |-
-        The reply to a request for a code. It does not reveal whether the roll has a phone number for
+        The response to a request for a code. It does not reveal whether the roll has a phone number for
         this person.
       required:
       - challenge
@@ -45776,7 +45890,7 @@ components:
           format: date-time
     RecordPass:
       type: object
-      description: A pass that lets an owner download one poll's record.
+      description: A token that lets an owner download one poll's record.
       required:
       - secret
       - expires_at
@@ -45865,7 +45979,9 @@ components:
       additionalProperties: false
     RelayedSigner:
       type: object
-      description: A signer whose entries are marked 代录, with the role that the mark names.
+      description: |-
+        A signer on whose behalf the caller would post (代录), and the caller's role as shown on the
+        entry.
       required:
       - signer
       - by
@@ -45938,14 +46054,14 @@ components:
             starting a session within ten minutes, no second code is needed.
     RememberedInitiator:
       type: object
-      description: What a browser's cookie gives.
+      description: The result of signing in with an initiator's cookie.
       properties:
         pass:
           $ref: "#/components/schemas/PetitionPass"
-          description: Missing if the browser has opened no petition.
+          description: The initiator's pass. Missing if no petition was opened in this browser.
     RememberedOwners:
       type: object
-      description: The owners in a browser's cookie, at most four, the newest first.
+      description: The owners stored in a browser's cookie (at most four), newest first.
       required:
       - owners
       - ended
@@ -45973,7 +46089,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/StairReminder"
-          description: The reminders sent to the voters of a stair, oldest first.
+          description: The reminders sent to the voters of a stairwell, oldest first.
     Renewal:
       type: object
       description: A new proof of possession for a session whose voter was identified.
@@ -46122,7 +46238,7 @@ components:
       properties:
         count:
           type: integer
-          description: How many checks this request ended.
+          description: The number of checks that were revoked.
           minimum: 0
     RoadStop:
       type: object
@@ -46202,21 +46318,21 @@ components:
           $ref: "#/components/schemas/Votes"
     RollEffects:
       type: object
-      description: What a change of the roll would do to the owners.
+      description: The effects that a roll change would have on owners.
       required:
       - lapsing_lines
       - changed_phones
       properties:
         changed_phones:
           type: integer
-          description: How many right holders' numbers for SMS would be given, changed or removed.
+          description: The number of right holders whose SMS number would be added, changed or removed.
           minimum: 0
         lapsing_lines:
           type: integer
           format: int64
           description: |-
-            How many answers in running surveys and signed votes would stop counting, because their
-            signer loses the flat.
+            The number of responses in open surveys and recorded votes that would stop counting, because
+            the signer would no longer own the flat.
           minimum: 0
     RollHanging:
       type: object
@@ -46313,7 +46429,7 @@ components:
           format: date-time
     RollStair:
       type: object
-      description: The units of one stair that give a vote.
+      description: A summary of the units with voting rights in one stairwell.
       required:
       - building
       - stair
@@ -46328,17 +46444,17 @@ components:
           type: string
         stair:
           type: string
-          description: Empty for the units of a building that belong to no stair.
+          description: The stairwell's name. Empty for units that are not in a stairwell.
         voters:
           type: array
           items:
             type: integer
             format: int32
             minimum: 0
-          description: The numbers of their voters. Count each number once to get the voters of several stairs.
+          description: The voter numbers for these units. Remove duplicates when you combine several stairwells.
     RollStairs:
       type: object
-      description: All stairs.
+      description: All stairwells.
       required:
       - items
       - few_voters
@@ -46346,7 +46462,9 @@ components:
         few_voters:
           type: integer
           format: int64
-          description: An extent with fewer voters than this gets a warning, because its totals can show choices.
+          description: |-
+            A poll with fewer voters than this gets a warning, because its totals can reveal individual
+            choices.
           minimum: 0
         items:
           type: array
@@ -46489,7 +46607,9 @@ components:
           minimum: 0
         is_owner_unknown:
           type: boolean
-          description: Whether the owner is unknown and has to register before voting. `name` then says so too.
+          description: |-
+            Whether the owner is unknown and has to register before voting. If so, `name` is a
+            placeholder.
         name:
           type: string
           description: The masked name, such as `王**`. Multiple names are joined with `、`.
@@ -46676,7 +46796,7 @@ components:
           type: string
     RunningList:
       type: object
-      description: A named list that is under way.
+      description: A consultation that is under way.
       required:
       - id
       - title
@@ -46695,12 +46815,12 @@ components:
           - signed_vote
         note:
           $ref: "#/components/schemas/Words"
-          description: How many answers have come and when it ends, in a line.
+          description: A one-line summary of the response count and the deadline.
         title:
           type: string
     RunningMeeting:
       type: object
-      description: A meeting of the committee that is still to be held.
+      description: An upcoming committee meeting.
       required:
       - id
       - title
@@ -46711,13 +46831,13 @@ components:
           type: string
         note:
           type: string
-          description: Its hour and place.
+          description: The time and place of the meeting.
         tag:
           $ref: "#/components/schemas/Words"
-          description: Whether its agenda is posted.
+          description: A label that says whether the agenda has been posted.
         title:
           type: string
-          description: The title, with its day.
+          description: The title, including the date.
     RunningPoll:
       type: object
       description: A poll that is under way.
@@ -46735,16 +46855,16 @@ components:
           type: string
         is_first:
           type: boolean
-          description: Whether the preparatory group convenes it.
+          description: Whether the poll is convened by the preparatory group.
         note:
           $ref: "#/components/schemas/Words"
-          description: What it waits for, in a line.
+          description: A one-line description of what the poll is waiting for.
         petition:
           type: string
-          description: The id of the petition that it answers.
+          description: The id of the petition that led to the poll.
         stage:
           type: integer
-          description: How many of its `stages` it has reached.
+          description: The poll's current stage number, out of `stages`.
           minimum: 0
         stages:
           type: integer
@@ -46766,13 +46886,13 @@ components:
           - cancelled
         tag:
           $ref: "#/components/schemas/Words"
-          description: Its state in a word or two.
+          description: A short status label.
         title:
           type: string
-          description: The title, with the buildings that vote if they are not the whole estate.
+          description: The title, followed by the participating buildings if only part of the community votes.
         turnout:
           $ref: "#/components/schemas/RunningTurnout"
-          description: Present only during the voting, and not for auditors.
+          description: Present only during voting, and not for auditors.
     RunningTurnout:
       type: object
       description: The turnout of a poll that is open.
@@ -46785,7 +46905,7 @@ components:
           $ref: "#/components/schemas/Counted"
         needed:
           $ref: "#/components/schemas/Counted"
-          description: The least that makes the vote valid.
+          description: The minimum turnout for a valid vote.
         took_part:
           $ref: "#/components/schemas/Counted"
     SaidToTeller:
@@ -46887,7 +47007,7 @@ components:
       additionalProperties: false
     SecondFactorState:
       type: object
-      description: The state of the second factor.
+      description: The status of two-factor authentication.
       required:
       - is_on
       - accounts_without_phone
@@ -46896,23 +47016,27 @@ components:
         accounts_without_phone:
           type: integer
           format: int64
-          description: How many accounts have no phone. While it is on, each names one at its next sign-in.
+          description: |-
+            The number of accounts without a phone number. If two-factor authentication is enabled, they
+            must provide one at their next sign-in.
         is_on:
           type: boolean
-          description: Whether staff need a code on a browser that is new to their account.
+          description: Whether staff need a code to sign in from a new browser.
         obstacle:
           $ref: "#/components/schemas/Words"
-          description: Why no code can be sent with the service's settings, and what to do. Missing if one can.
+          description: |-
+            The configuration problem that prevents sending codes, and how to fix it. Missing if codes
+            can be sent.
         programs:
           type: array
           items:
             type: string
           description: |-
-            The logins that a program has used with a password in the last 30 days, and that have no
-            token. At most 50.
+            The logins of up to 50 accounts that have no token, but that an API client has used with a
+            password in the last 30 days.
     SecondFactorSwitch:
       type: object
-      description: Turns the second factor on or off.
+      description: A request to enable or disable two-factor authentication.
       required:
       - is_on
       properties:
@@ -47097,7 +47221,7 @@ components:
           description: Whether anybody can set the service's clock.
     ServiceHolidays:
       type: object
-      description: Which years of holidays the service has.
+      description: The years for which the service has holiday data.
       required:
       - missing_year
       - is_due
@@ -47107,17 +47231,19 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/HolidayYear"
-          description: The years that an operator has entered and that are not over, earliest first.
+          description: The current and future years that an operator has entered, earliest first.
         is_due:
           type: boolean
-          description: "Whether it is time to enter that year: from the November before it on."
+          description: |-
+            Whether `missing_year` should be entered now. This is true from November of the previous
+            year.
         missing_year:
           type: integer
           format: int32
-          description: The first year, from the current one on, whose holidays the service lacks.
+          description: The first current or future year without holiday data.
     ServiceUsage:
       type: object
-      description: What the whole service uses.
+      description: Resource usage for the whole service.
       required:
       - month
       - sent_in_month
@@ -47131,16 +47257,16 @@ components:
         database_mib:
           type: integer
           format: int64
-          description: The size that the database may reach, in MiB, if one is set.
+          description: The maximum database size in MiB, if one is set.
         estate_mib:
           type: integer
           format: int64
-          description: The quota of files of an estate that has none of its own, in MiB.
+          description: The default storage quota per community, in MiB.
         free_bytes:
           type: integer
           format: int64
           description: |-
-            The room that the database has left. Missing if its disk cannot be measured and
+            The free space available to the database. Missing if its disk cannot be measured and
             `database_mib` is not set.
           minimum: 0
         month:
@@ -47155,18 +47281,20 @@ components:
             - sms_per_estate
             - estate_mib
             - database_mib
-          description: The limits that an operator has set. The others come from options.
+          description: |-
+            The limits that an operator has overridden. The others come from the service's
+            configuration.
         reserved_bytes:
           type: integer
           format: int64
-          description: The room that is kept for voting. Uploads are refused before they take it.
+          description: The space reserved for voting. Uploads that would use it are refused.
           minimum: 0
         sent_in_month:
           type: integer
           format: int64
           description: |-
-            All messages that the provider took in the month, with those of petitions and those of no
-            estate.
+            The number of messages that the provider accepted in the month, including petition messages
+            and messages not tied to a community.
         sms_per_day:
           type: integer
           format: int64
@@ -47174,12 +47302,12 @@ components:
         sms_per_estate:
           type: integer
           format: int64
-          description: The daily limit of an estate that has none of its own.
+          description: The default daily SMS limit per community.
         today:
           type: array
           items:
             $ref: "#/components/schemas/ShareUsage"
-          description: Today's messages, by part of the budget. More parts may be added later.
+          description: Today's message counts by quota category. More categories may be added later.
     Session:
       type: object
       description: A new or refreshed session. Its refresh token is in the `Set-Cookie` header.
@@ -47215,7 +47343,7 @@ components:
       additionalProperties: false
     ShareUsage:
       type: object
-      description: Today's messages from one part of the budget.
+      description: Today's message count for one quota category.
       required:
       - share
       - sent
@@ -47223,7 +47351,7 @@ components:
         limit:
           type: integer
           format: int64
-          description: Missing if this part has no limit.
+          description: The daily limit. Missing if this category is unlimited.
         sent:
           type: integer
           format: int64
@@ -47240,7 +47368,7 @@ components:
           - operator
     SharedCost:
       type: object
-      description: The amount of a matter or of an offer.
+      description: The cost of a proposal or an offer.
       required:
       - item
       - name
@@ -47249,7 +47377,7 @@ components:
         amount:
           type: integer
           format: int64
-          description: In fen.
+          description: The total cost, in fen.
           minimum: 0
         item:
           type: integer
@@ -47274,7 +47402,7 @@ components:
           area_centi_m2:
             type: integer
             format: int64
-            description: The area of all units of the extent, including parking spaces, in 0.01 m².
+            description: The total area of all units in scope, including parking spaces, in 0.01 m².
             minimum: 0
           costs:
             type: array
@@ -47282,7 +47410,7 @@ components:
               $ref: "#/components/schemas/SharedCost"
           unit_count:
             type: integer
-            description: The number of these units.
+            description: The number of units in scope.
             minimum: 0
       description: |-
         The costs of a poll, and a page of the units over which they are split by area. All shares are
@@ -47395,7 +47523,7 @@ components:
           type:
           - string
           - "null"
-          description: The code from `POST /api/v1/sessions/codes`, or one that the operator made.
+          description: The code from `POST /api/v1/sessions/codes`, or one issued by the operator.
           maxLength: 40
         login:
           type: string
@@ -47404,23 +47532,27 @@ components:
         password:
           type: string
           format: password
-          description: The password, or a program's token from `POST /api/v1/me/tokens`.
+          description: The password, or an API token from `POST /api/v1/me/tokens`.
           maxLength: 1024
         phone:
           type:
           - string
           - "null"
-          description: "For an account without a phone: the number that got the code. It becomes the account's."
+          description: |-
+            The number that received the code, if the account has no phone number yet. It is saved to
+            the account.
           maxLength: 40
         remember:
           type:
           - boolean
           - "null"
-          description: Whether a second cookie spares this browser the code for 30 days. By default it does.
+          description: |-
+            Whether to set a second cookie that lets this browser skip the code for 30 days. The default
+            is true.
       additionalProperties: false
     SignInCodeRequest:
       type: object
-      description: Who asks for a code to sign in with.
+      description: A request for a sign-in code.
       required:
       - login
       - password
@@ -47436,14 +47568,15 @@ components:
           type:
           - string
           - "null"
-          description: Where the code goes if the account has no phone. Otherwise it is ignored.
+          description: The number to send the code to. It is ignored if the account already has a phone number.
           maxLength: 40
       additionalProperties: false
     SignInEnd:
       type: string
       description: |-
-        Why an owner is no longer remembered: the staff changed their number, the newest roll no longer
-        has them for the flat, or they were signed out. After an in-person check, `check` has details.
+        The reason why a remembered sign-in ended: staff changed the owner's number, the newest roll no
+        longer lists them for the flat, or they were signed out. If they signed in through an in-person
+        check, see `check` for details.
       enum:
       - number_changed
       - roll_changed
@@ -47478,7 +47611,7 @@ components:
       properties:
         address:
           $ref: "#/components/schemas/Address"
-          description: The parts of `room`.
+          description: The address in `room`, split into its components.
         building:
           type: string
         deliveries:
@@ -47531,7 +47664,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Address"
-          description: The parts of each of `other_units`.
+          description: The same units as `other_units`, as structured addresses.
         other_units:
           type: array
           items:
@@ -47607,8 +47740,8 @@ components:
     SlipsOfStair:
       type: object
       description: |-
-        Counts the voters of a stairwell (单元) by the state of their slip. The latest valid delivery
-        record sets that state.
+        The number of voters in a stairwell (单元) by delivery status, according to each slip's latest
+        valid delivery record.
       required:
       - building
       - stair
@@ -47695,8 +47828,9 @@ components:
           type: integer
           format: int64
           description: |-
-            How many old numbers of an estate are told in a day that imports, or corrections, have
-            replaced them. 0 if the provider or the registered templates cannot carry that notice.
+            The daily limit per community on notifications to phone numbers that were replaced by
+            imports or by corrections. It is 0 if the provider or the registered templates do not
+            support these notifications.
         signature:
           type: string
           description: The sender's name, shown in 【】 at the start of each message.
@@ -47705,15 +47839,15 @@ components:
           description: Whether the message with a slip's serial number includes a link to the page for entering it.
         tells_decisions:
           type: boolean
-          description: Whether owners are told of the decision on a claim, a nomination or an objection to a poll.
+          description: Whether owners are notified of decisions on claims, nominations and objections to a poll.
         tells_replies:
           type: boolean
-          description: Whether owners are told of a reply to an issue or a request.
+          description: Whether owners are notified of replies to issues and requests.
     SmsState:
       type: object
       description: |-
-        Which one-time codes may not arrive now. They can still be asked for, and are sent if the fault
-        ends within their ten minutes.
+        The kinds of one-time codes that are affected by an outage. Codes can still be requested, and
+        are sent if the outage ends within ten minutes.
       required:
       - voting_codes_out
       - nomination_codes_out
@@ -47722,19 +47856,21 @@ components:
       properties:
         estate_codes_out:
           type: boolean
-          description: The codes for lists, petitions and issues.
+          description: Whether codes for lists, petitions and issues are affected.
         nomination_codes_out:
           type: boolean
-          description: The codes for a nomination and for the download of a record.
+          description: Whether codes for nominations and record downloads are affected.
         signature_unfiled:
           type: boolean
-          description: Whether the signature is not filed with some carrier, whose phones may then get no messages.
+          description: |-
+            Whether the sender signature is unregistered with a carrier. That carrier's customers may
+            not receive messages.
         voting_codes_out:
           type: boolean
-          description: The codes with which owners vote.
+          description: Whether voting codes are affected.
     StaffCodeSent:
       type: object
-      description: A code that is on its way by SMS.
+      description: Confirms that a verification code was sent by SMS.
       required:
       - phone_end
       - expires_at
@@ -47745,11 +47881,11 @@ components:
           format: date-time
         phone_end:
           type: string
-          description: The last four digits of the number that gets it.
+          description: The last four digits of the recipient's phone number.
         resend_at:
           type: string
           format: date-time
-          description: When another one can be asked for.
+          description: The earliest time at which you can request another code.
     StaffPetitions:
       type: object
       description: The petitions that the caller may see.
@@ -47785,7 +47921,7 @@ components:
           type: string
     Stairs:
       type: object
-      description: Turnout of all stairs that the caller may see.
+      description: Turnout of all stairwells that the caller may see.
       required:
       - stairs
       properties:
@@ -47796,8 +47932,8 @@ components:
     Standings:
       type: object
       description: |-
-        Whether the votes are `below`, `exactly` at or `above` the required majority, by people and by
-        area.
+        Whether the votes are `below`, `exactly` at or `above` the required majority, by number of
+        voters and by area.
       required:
       - people
       - area
@@ -47809,7 +47945,7 @@ components:
     StatedOwners:
       type: object
       description: |-
-        The number and total area of all owners, as declared by the initiator. Only for an estate
+        The number and total area of all owners, as declared by the initiator. Only for a community
         without a roll.
       required:
       - people
@@ -47900,7 +48036,7 @@ components:
           description: The poll's schedule after the step.
         relayed_by:
           type: string
-          description: Present if the notice's signature gets the mark 代录.
+          description: Present if the notice would be marked as entered on behalf of another organisation (代录).
           enum:
           - chair
           - member
@@ -48088,7 +48224,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/ToBePublished"
-          description: "In the proposed order: by strokes as far as they are known, and names without strokes last."
+          description: The candidates in the proposed order. Names whose stroke count is unknown come last.
     StruckShown:
       type: object
       description: A candidate who was removed from the election after the announcement.
@@ -48115,9 +48251,7 @@ components:
         index:
           type: integer
           format: int64
-          description: |-
-            The index of the log entry that records the removal's digest. Missing until the voting
-            begins.
+          description: The index of the log entry that records the removal's digest. Missing until voting begins.
         name:
           type: string
           description: The name as on the ballot.
@@ -48125,7 +48259,7 @@ components:
           type: string
     SupervisingOffice:
       type: object
-      description: A street office 街道 or a district 区.
+      description: A subdistrict office 街道 or a district 区.
       required:
       - id
       - kind
@@ -48133,10 +48267,10 @@ components:
       properties:
         address:
           type: string
-          description: Where it receives owners.
+          description: The address at which owners can visit the office.
         district:
           type: string
-          description: The id of a street office's district.
+          description: The id of a subdistrict office's district.
         id:
           type: string
         kind:
@@ -48246,10 +48380,12 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/Annex"
-          description: The annexes that another entry, list or poll names too. They can still be opened there.
+          description: |-
+            The attachments that are still accessible because another entry, list or poll also uses
+            them.
     TakeDownMark:
       type: object
-      description: Says that a text was taken down (撤下) or replaced. Supervisors can read the original.
+      description: A notice that a text was taken down (撤下) or replaced. Supervisors can read the original.
       required:
       - id
       - at
@@ -48263,7 +48399,7 @@ components:
           format: date-time
         by:
           type: string
-          description: The role that did it. `staff` if that was not recorded.
+          description: The role that took the text down, or `staff` if the role was not recorded.
           enum:
           - chair
           - member
@@ -48274,7 +48410,7 @@ components:
           - committee_member
         ground:
           type: string
-          description: Missing if none was given.
+          description: The reason for the take-down, if one was given.
           enum:
           - personal_data
           - abuse
@@ -48288,8 +48424,8 @@ components:
         scope:
           type: string
           description: |-
-            `files`: only the annexes. `text`: the text and the annexes. `everything`: a list's title
-            and questions too. `replaced`: a new text stands in its place.
+            `files`: only the attachments. `text`: the text and the attachments. `everything`: also a
+            consultation's title and questions. `replaced`: the text was replaced with a new one.
           enum:
           - files
           - text
@@ -48298,7 +48434,9 @@ components:
         staff_undo_until:
           type: string
           format: date-time
-          description: When `chair` and `member` leave `undoable_by`. Missing if they are not in it.
+          description: |-
+            When `chair` and `member` lose the right to undo the take-down. Missing if they are not in
+            `undoable_by`.
         undoable_by:
           type: array
           items:
@@ -48312,8 +48450,8 @@ components:
             - director
             - committee_member
           description: |-
-            The roles that can undo it now. A supervisor or operator who is also chair or member counts
-            as that.
+            The roles that can currently undo the take-down. A supervisor or operator who is also the
+            chair or a member is treated as the chair or a member.
         undone:
           type: boolean
           description: Whether it was undone, so that the text is public again.
@@ -48355,7 +48493,7 @@ components:
           description: Everybody who has read this copy, including the caller.
         reason:
           type: string
-          description: Empty if none was given.
+          description: The reason for the take-down. Empty if none was given.
         taken_by:
           type: string
           description: The name of the person who took it down.
@@ -48383,7 +48521,7 @@ components:
           type: boolean
           description: |-
             Whether units that are not in the file stay on the roll unchanged. Use it if the file covers
-            only part of the estate.
+            only part of the community.
           default: false
         most_removed:
           type:
@@ -48482,7 +48620,7 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/TeamMember"
-          description: The chair and the two colleagues, or an empty list if no team has been named.
+          description: The chair and the two colleagues, or an empty list if no team has been appointed.
     TeamInvitation:
       type: object
       description: A one-time link that gives a colleague all their roles. It is shown only once.
@@ -48578,7 +48716,7 @@ components:
             vacancies.
         notice:
           type: string
-          description: The id of the newest notice on the estate's board that lists the members.
+          description: The id of the newest notice on the community's board that lists the members.
         number:
           type: integer
           format: int64
@@ -48603,8 +48741,8 @@ components:
         unconfirmed:
           type: boolean
           description: |-
-            Whether the committee gave itself this term, more time or a member, and no supervisor has
-            confirmed that (未经街道确认).
+            Whether the committee itself entered this term, extended it or added a member, without
+            confirmation from a supervisor (未经街道确认).
         version:
           type: integer
           format: int64
@@ -48742,7 +48880,7 @@ components:
         seated_on:
           type: string
           format: date
-          description: The day on which the member took the seat. Missing for an alternate, also after leaving.
+          description: The day on which the member took the seat. Missing for current and former alternates.
         standing:
           type: string
           enum:
@@ -48800,7 +48938,7 @@ components:
           description: The legal source for the rule that a committee cannot decide anything after its term.
         caller_leaves:
           type: boolean
-          description: Whether the caller is one of them.
+          description: Whether the caller would lose their role in a hand-over.
         duties:
           type: array
           items:
@@ -48818,8 +48956,8 @@ components:
         may_correct:
           type: boolean
           description: |-
-            Whether the caller typed the term's dates today, and so can correct them even if the term
-            has ended.
+            Whether the caller entered the term's dates today, and can therefore correct them even if
+            the term has ended.
         needs_caretaker:
           type: boolean
           description: Whether the supervisor may invite somebody from outside the committee as chair.
@@ -48860,7 +48998,9 @@ components:
           type: array
           items:
             type: string
-          description: Those of them whom it binds today. A draft binds only for 30 days.
+          description: |-
+            The members in `recalled` who are currently restricted by the pending recall. A draft
+            restricts them for only 30 days.
         id:
           type: string
         purpose:
@@ -48878,14 +49018,14 @@ components:
           type: integer
           format: int32
           description: |-
-            The number of seats that it elects. A by-election does not cover a seat that became vacant
-            later.
+            The number of seats that the poll fills. A by-election does not cover seats that became
+            vacant later.
           minimum: 0
         title:
           type: string
     TermProposal:
       type: object
-      description: A change of the committee that waits for a second party.
+      description: A committee change that is awaiting approval.
       required:
       - id
       - text
@@ -48906,7 +49046,7 @@ components:
           description: Whether the caller can confirm it.
         may_reject:
           type: boolean
-          description: Whether the caller can turn it down, or withdraw it as its author.
+          description: Whether the caller can reject the proposal, or withdraw it as its author.
         proposed_by:
           type: string
           description: The name of the person who entered it.
@@ -48918,18 +49058,20 @@ components:
           description: Whether it is a new committee that would replace the current one.
         text:
           type: string
-          description: What would change, in Chinese, with one paragraph on each line.
+          description: A description of the change in Chinese, with one paragraph per line.
         until:
           type: string
           format: date
           description: |-
-            The last day on which it can be confirmed. Missing if it is in force already, because the
-            estate had no supervisor. To confirm it then removes the term's mark `unconfirmed`.
+            The last day on which the proposal can be confirmed. Missing if the change has already taken
+            effect because the community had no supervisor. In that case, confirming it clears the
+            term's `unconfirmed` flag.
         waits_for:
           type: string
           description: |-
-            `chair`: a chair who is no caretaker, or the operator. `supervisor`: a supervisor; the
-            operator only if there is no other than the author.
+            The role that must approve the change. `chair` means the operator or a chair who is not a
+            caretaker. `supervisor` means a supervisor, or the operator if there is no supervisor other
+            than the author.
           enum:
           - chair
           - member
@@ -48939,7 +49081,7 @@ components:
           - auditor
     TermProposals:
       type: object
-      description: The changes of the current committee that wait for a second party.
+      description: The changes to the current committee that are awaiting approval.
       required:
       - proposals
       properties:
@@ -48964,7 +49106,7 @@ components:
           type:
           - string
           - "null"
-          description: The id of the member who is the director (主任).
+          description: The id of the member who is the committee director (主任).
         ends_on:
           type: string
           format: date
@@ -49016,7 +49158,7 @@ components:
           maxLength: 20000
     TextToPutBack:
       type: object
-      description: The text that is public again if a take-down is undone.
+      description: The text that undoing a take-down would restore.
       required:
       - title
       - text
@@ -49032,7 +49174,7 @@ components:
           type: string
     ThePaper:
       type: object
-      description: Identifies a paper.
+      description: Identifies a paper ballot.
       required:
       - serial
       properties:
@@ -49199,7 +49341,7 @@ components:
         place:
           type: integer
           format: int64
-          description: The trustee's number, from 1.
+          description: The trustee's number, starting at 1.
     TrusteeLinks:
       type: object
       description: The trustees' new links. They are shown only once.
@@ -49212,7 +49354,7 @@ components:
             $ref: "#/components/schemas/TrusteeLink"
     TrusteeMessage:
       type: object
-      description: A message from a trustee's program.
+      description: A key ceremony message from a trustee.
       required:
       - step
       - place
@@ -49242,7 +49384,7 @@ components:
         place:
           type: integer
           format: int64
-          description: The trustee's number, from 1.
+          description: The trustee's number, starting at 1.
         shared_at:
           type: string
           format: date-time
@@ -49267,14 +49409,14 @@ components:
           type: integer
           format: int64
           description: |-
-            The trustee's number among the joint key's holders, from 1. Missing for a trustee with an
-            individual key.
+            The trustee's number among the joint key's holders, starting at 1. Missing for a trustee
+            with an individual key.
         name:
           type: string
         place:
           type: integer
           format: int64
-          description: The trustee's number, from 1.
+          description: The trustee's number, starting at 1.
     TrusteeTable:
       type: object
       description: The trustees of a poll and the state of their key ceremony. This data is public.
@@ -49312,7 +49454,7 @@ components:
         place:
           type: integer
           format: int64
-          description: The trustee's number, from 1.
+          description: The trustee's number, starting at 1.
         poll:
           type: string
           description: The poll's id.
@@ -49457,8 +49599,8 @@ components:
           type: string
           format: date-time
           description: |-
-            When the staff last changed or first gave the number for SMS. Missing if it came with the
-            first roll, or if the caller is a canvasser.
+            When staff last added or changed the SMS number. Missing if the number came from the first
+            roll, or if the caller is a canvasser.
         phones:
           type: array
           items:
@@ -49614,7 +49756,9 @@ components:
             or a later refusal.
         got_paper:
           type: boolean
-          description: Present and true if it asks for a paper ballot, and one was handed to the voter since.
+          description: |-
+            Present and true if the voter asked for a paper ballot during this visit and has since
+            received one.
         has_photo:
           type: boolean
         id:
@@ -49767,8 +49911,8 @@ components:
           type: integer
           format: int64
           description: |-
-            Number of voters whose phone number the staff changed or first gave in the 90 days before
-            the freeze. It is public.
+            The number of voters whose phone number was added or changed by staff in the 90 days before
+            the list was frozen. This figure is public.
         frozen_at:
           type: string
           format: date-time
@@ -49804,7 +49948,7 @@ components:
           minimum: 0
     VotingNow:
       type: object
-      description: The turnout during the voting.
+      description: The turnout during voting.
       required:
       - took_part
       - entitled
@@ -49816,8 +49960,8 @@ components:
           type: string
           format: date-time
           description: |-
-            The latest end to which the voting can be extended. Missing if no extension is allowed, or
-            the only one was made.
+            The latest time to which voting can be extended. Missing if extensions are not allowed or
+            voting has already been extended.
         needed:
           $ref: "#/components/schemas/Counted"
           description: "The minimum turnout for a valid vote: two thirds of the people and two thirds of the area."
@@ -49825,7 +49969,9 @@ components:
           $ref: "#/components/schemas/Counted"
     VotingYears:
       type: object
-      description: The year in which the owners would vote on a poll that is begun today, for its title.
+      description: |-
+        The year in which voting would take place for a poll created today. It is used in the poll's
+        title.
       required:
       - election
       - other
@@ -49838,7 +49984,7 @@ components:
           format: int32
     WantedPaper:
       type: object
-      description: A voter who gets a paper.
+      description: A voter who gets a paper ballot.
       required:
       - number
       properties:
@@ -50045,7 +50191,7 @@ components:
             code: too_large
             instance: urn:uuid:019f6871-73d2-74cb-a047-98c5c5199362
             status: 413
-            title: The content is too large; send it in parts, or a smaller file
+            title: The upload is too large. Split it up, or choose a smaller file
             type: /problems/too_large
     Forbidden:
       description: Your account may not do this, usually because of its role (`forbidden`).
@@ -50062,7 +50208,7 @@ components:
             code: forbidden
             instance: urn:uuid:019f6871-739f-7dad-b19a-92b37661c97f
             status: 403
-            title: Your role may not do this; ask the chair
+            title: You do not have permission to do this. Ask the chair
             type: /problems/forbidden
     NotFound:
       description: The resource does not exist, or you may not know about it (`not_found`).
@@ -50079,7 +50225,7 @@ components:
             code: not_found
             instance: urn:uuid:019f6871-73aa-7d00-b3f8-e81e45c34127
             status: 404
-            title: It is not there, or not for you to see; check the address, or sign in with another account
+            title: This was not found, or you do not have access to it. Check the address, or sign in with another account
             type: /problems/not_found
     OtherError:
       description: Another error, such as 409 if the resource's state does not allow the request, or 503 if the service is busy. See [all error codes](/problems).
@@ -50107,7 +50253,7 @@ components:
             code: stale
             instance: urn:uuid:019f6871-73bc-77f2-9e32-e18ec990b3e1
             status: 412
-            title: Somebody else has just changed it; read it again
+            title: Someone else has just changed this. Reload and try again
             type: /problems/stale
     PreconditionRequired:
       description: "`If-Match` is missing (`version_required`)."
@@ -50124,7 +50270,7 @@ components:
             code: version_required
             instance: urn:uuid:019f6871-740c-757a-98d8-6ed94a6537e1
             status: 428
-            title: Read it first, then send If-Match with its ETag
+            title: Fetch the resource first, then send its ETag in If-Match
             type: /problems/version_required
     TooManyRequests:
       description: You reached a rate limit (`too_many_requests`). Wait for `Retry-After`.
@@ -50169,11 +50315,11 @@ components:
             code: field_invalid
             errors:
             - code: empty
-              detail: This is empty; fill it in
+              detail: Please fill this in
               pointer: /name
             instance: urn:uuid:019f6871-73f3-7d15-8486-ac35b7902f18
             status: 422
-            title: Not every field is right
+            title: Some fields need correcting
             type: /problems/field_invalid
     UnsupportedMediaType:
       description: The body is not of a type that this operation accepts. If it should be JSON, the code is `not_json`.
@@ -50190,7 +50336,7 @@ components:
             code: not_json
             instance: urn:uuid:019f6871-73e1-7ba0-82a8-4596068c25e9
             status: 415
-            title: The content has to be JSON (application/json)
+            title: The request body must be JSON (application/json)
             type: /problems/not_json
   securitySchemes:
     refresh_cookie:
@@ -50228,19 +50374,19 @@ tags:
   description: Sign in to get an access token, refresh it, and sign out.
   x-displayName: Sessions
 - name: me
-  description: Read and change your own account, and list the tasks that wait for you.
+  description: Read and change your own account, and list your pending tasks.
   x-displayName: My account
 - name: communities
-  description: Create an estate 小区 (a community, in paths), start a rehearsal, and see how long its data are kept.
-  x-displayName: Estates
+  description: Create a community (小区), start a rehearsal, and see how long its data is kept.
+  x-displayName: Communities
 - name: staff
-  description: Invite the staff of an estate and give them roles.
+  description: Invite the staff of a community and give them roles.
   x-displayName: Staff
 - name: imports
   description: Upload a spreadsheet, resolve its flagged rows, and make it the owner roll 业主名册.
   x-displayName: Roll imports
 - name: claims
-  description: Owners who are missing from the roll or recorded wrongly register 业主登记; staff confirm or reject each claim.
+  description: Owners can register (业主登记) if their entry in the roll is missing or wrong. Staff confirm or reject each registration.
   x-displayName: Self-registration
 - name: units
   description: Look up and correct the flats and other units of the newest roll.
@@ -50252,10 +50398,10 @@ tags:
   description: Draft a poll 表决, choose its rules, and take it through its states, from publishing the roll to filing.
   x-displayName: Polls
 - name: nominations
-  description: Owners nominate themselves or others 自荐、推荐; staff review them and publish the candidates.
+  description: Owners nominate themselves or others 自荐、推荐. Staff review them and publish the candidates.
   x-displayName: Nominations
 - name: notices
-  description: Write notices 公告, record where they were posted, and keep the estate's notice board.
+  description: Write notices 公告, record where they were posted, and manage the community's notice board.
   x-displayName: Notices
 - name: voters
   description: Freeze the voter list of a poll, and have its credentials generated.
@@ -50264,19 +50410,19 @@ tags:
   description: Appoint the trustees 钥匙保管人, who generate the poll's key together.
   x-displayName: Trustees
 - name: opening
-  description: Sign the opening, which fixes everything decided before the voting, or extend the voting.
+  description: Sign the opening record, which locks the poll's settings before voting starts, or extend the voting period.
   x-displayName: Opening
 - name: slips
   description: Print, deliver and replace the slips 投票通知单 that carry each voter's QR link.
   x-displayName: Slips and QR links
 - name: voting
-  description: Prove a slip, confirm the voter, cast an encrypted ballot and get its receipt; follow the turnout.
+  description: Authenticate with a slip, confirm the voter's identity, cast an encrypted ballot and get its receipt. Follow the turnout.
   x-displayName: Online voting
 - name: papers
-  description: Issue, take back and count paper ballots 纸质选票, and record proxies.
+  description: Issue, collect and count paper ballots 纸质选票, and record proxies.
   x-displayName: Paper ballots and proxies
 - name: counting
-  description: Trustees sign and decrypt the totals 计票; anybody downloads the signed result and the record that proves it.
+  description: Trustees sign and decrypt the totals (计票). Anyone can download the signed result and the record that proves it.
   x-displayName: Count and result
 - name: log
   description: Read the log of a poll, and get proofs that a ballot is in it.
@@ -50285,40 +50431,40 @@ tags:
   description: Read and answer objections 异议 to what a poll has published.
   x-displayName: Objections
 - name: filing
-  description: Prepare the filing 备案 with the street office, and record its answer.
+  description: Prepare the filing 备案 with the subdistrict office, and record its answer.
   x-displayName: Filing
 - name: public
-  description: Read what estates and polls publish, raise an objection, or get an owner's pass. No account is needed.
+  description: Read what communities and polls publish, raise an objection, or get an owner token. No account is needed.
   x-displayName: Public pages
 - name: terms
-  description: "Record the terms 任期 of the owners' committee: members, changes and the hand-over."
+  description: "Record the terms 任期 of the owners' committee: members, changes and the handover."
   x-displayName: Committee terms
 - name: meetings
   description: Hold meetings of the committee 业委会会议, and track its legal duties.
   x-displayName: Meetings and duties
 - name: lists
-  description: "Collect named lists 签名册: surveys of opinions, comments on drafts, and signed votes."
-  x-displayName: Surveys and signed votes
+  description: "Run consultations 签名册: opinion surveys, comments on drafts, and recorded votes."
+  x-displayName: Surveys and recorded votes
 - name: petitions
   description: Owners open, sign and hand in petitions 联名 without the committee.
   x-displayName: Petitions
 - name: issues
-  description: Owners raise issues 议事厅 or object to a named list; staff reply.
+  description: Owners raise issues 议事厅 or object to a consultation. Staff reply.
   x-displayName: Issues
 - name: offices
-  description: Manage street offices 街道 and districts 区, whose staff supervise many estates.
-  x-displayName: Street offices
+  description: Manage subdistrict offices 街道 and districts 区, whose staff supervise many communities.
+  x-displayName: Subdistrict offices
 - name: audit
-  description: Read what the staff of an estate did.
+  description: Read what the staff of a community did.
   x-displayName: Audit log
 - name: health
-  description: Check that the service runs, and read its metrics.
+  description: Check that the service is running, and read its metrics.
   x-displayName: Health
 - name: system
   description: Operators check the installation and send a test message.
   x-displayName: System checks
 - name: messages
-  description: Follow the delivery of SMS, and receive the reports of gateways.
+  description: Track SMS delivery, and receive delivery reports from gateways.
   x-displayName: Text messages
 x-tagGroups:
 - name: Sign in
@@ -50326,7 +50472,7 @@ x-tagGroups:
   - invitations
   - sessions
   - me
-- name: Set up an estate
+- name: Set up a community
   tags:
   - communities
   - staff
@@ -50341,7 +50487,7 @@ x-tagGroups:
   - polls
   - nominations
   - notices
-- name: Prepare the voting
+- name: Prepare for voting
   tags:
   - voters
   - trustees

@@ -57,7 +57,7 @@ export interface paths {
         get: operations["communities_show"];
         /**
          * Change a community's data.
-         * @description Only operators, the chair, and the staff of its street office or district may do this.
+         * @description Only operators, the chair, and the staff of its subdistrict office or district may do this.
          */
         put: operations["communities_change"];
         post?: never;
@@ -75,7 +75,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get the accounts that looked at many people's data, or that outlived their term.
+         * List accounts with frequent access to personal data or an expired term.
          * @description Only supervisors may do this.
          */
         get: operations["staff_show_account_warnings"];
@@ -97,10 +97,11 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Upload the file of an annex.
-         * @description Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. A PDF is stored unchanged, a picture as a JPEG
-         *     without metadata. Any poll, list or board entry of the community can then name the file by
-         *     `sha256` and `bytes`. A file that nothing names is deleted after 7 days.
+         * Upload an attachment.
+         * @description Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. PDFs are stored unchanged, and images are
+         *     converted to JPEG without metadata. Any poll, consultation or notice board entry in the
+         *     community can then refer to the file by `sha256` and `bytes`. Unreferenced files are deleted
+         *     after 7 days.
          */
         post: operations["polls_upload_annex"];
         delete?: never;
@@ -117,8 +118,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Download an annex as staff, also before the announcement.
-         * @description A file that was taken down is not found.
+         * Download an attachment as a staff member.
+         * @description This also works before the announcement. Returns `404` if the file was taken down.
          */
         get: operations["polls_download_annex"];
         put?: never;
@@ -156,12 +157,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the entries of the notice board, including the notices of the estate's polls. */
+        /** List the entries of the notice board, including the notices of the community's polls. */
         get: operations["notices_list_board"];
         put?: never;
         /**
          * Post an entry on the board.
-         * @description The entry is public at once and cannot be edited. To correct it, post a new entry with
+         * @description The entry is public immediately and cannot be edited. To correct it, post a new entry with
          *     `corrects`.
          */
         post: operations["notices_post_entry"];
@@ -195,7 +196,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a poster for the stairwells, with the QR code of the estate's page and the fingerprint of its key. */
+        /** Get a poster for the stairwells, with the QR code of the community's page and the fingerprint of its key. */
         get: operations["notices_print_stair_poster"];
         put?: never;
         post?: never;
@@ -216,8 +217,8 @@ export interface paths {
         put?: never;
         /**
          * Find the phone, ID and bank card numbers in a text before it is posted.
-         * @description Nothing is stored. Posting is never refused for them, because a notice may give an office's
-         *     phone.
+         * @description Nothing is stored. These numbers never prevent posting, because a notice may legitimately
+         *     include an office's phone number.
          */
         post: operations["notices_preview_entry"];
         delete?: never;
@@ -271,9 +272,9 @@ export interface paths {
         put?: never;
         /**
          * Take down an entry or its files.
-         * @description This is `POST …/take-downs` for an entry. The board still shows the entry's number, kind, date
-         *     and figures, and says that it was taken down. Supervisors can read it for three years. The
-         *     result of a named list cannot be taken down.
+         * @description This is equivalent to `POST …/take-downs` for an entry. The board still shows the entry's
+         *     number, kind, date and figures, and says that it was taken down. Supervisors can read it for
+         *     three years. The result of a consultation cannot be taken down.
          */
         post: operations["notices_take_entry_down"];
         delete?: never;
@@ -497,8 +498,8 @@ export interface paths {
         put?: never;
         /**
          * Revoke an in-person check, or all checks by one witness.
-         * @description Only the chair may do this. The owners are signed out and their voting sessions end. Ballots that
-         *     have been cast stay counted unless you void them.
+         * @description Only the chair may do this. The owners are signed out and their voting sessions end. Ballots
+         *     that have been cast stay counted unless you void them.
          */
         post: operations["voting_revoke_checks"];
         delete?: never;
@@ -614,7 +615,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Link an issue to a meeting, named list or poll that resulted from it.
+         * Link an issue to a meeting, consultation or poll that resulted from it.
          * @description Only the chair, members and supervisors may do this.
          */
         post: operations["issues_link_issue"];
@@ -676,8 +677,8 @@ export interface paths {
         put?: never;
         /**
          * Publish a progress report or the answer to an issue.
-         * @description If the staff reply to a closed issue without `closes`, the issue is reopened, unless it was
-         *     withdrawn. The reporter is told by SMS, where the registered templates allow it.
+         * @description If staff reply to a closed issue without `closes`, the issue is reopened, unless it was
+         *     withdrawn. The reporter is notified by SMS if a suitable template is registered.
          */
         post: operations["issues_reply_to_issue"];
         delete?: never;
@@ -698,8 +699,8 @@ export interface paths {
         post?: never;
         /**
          * Take down a reply's text.
-         * @description This is `POST …/take-downs` for a reply, without a reason. The reply stays in the public list
-         *     without its text. Only the chair, members and supervisors may do this.
+         * @description This is equivalent to `POST …/take-downs` for a reply, without a reason. The reply stays in the
+         *     public list without its text. Only the chair, members and supervisors may do this.
          */
         delete: operations["issues_take_down_issue_reply"];
         options?: never;
@@ -718,9 +719,9 @@ export interface paths {
         get: operations["lists_list_lists"];
         put?: never;
         /**
-         * Create the draft of a named list.
-         * @description A list is independent of any poll. A community can have at most 30 lists that are drafts or
-         *     running.
+         * Create the draft of a consultation.
+         * @description A consultation is independent of any poll. A community can have at most 30 consultations that
+         *     are drafts or running.
          */
         post: operations["lists_create_list"];
         delete?: never;
@@ -736,12 +737,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a named list. */
+        /** Get a consultation. */
         get: operations["lists_show_list"];
-        /** Change the draft of a named list. */
+        /** Change the draft of a consultation. */
         put: operations["lists_update_list"];
         post?: never;
-        /** Delete the draft of a named list. */
+        /** Delete the draft of a consultation. */
         delete: operations["lists_delete_list"];
         options?: never;
         head?: never;
@@ -759,8 +760,9 @@ export interface paths {
         put?: never;
         /**
          * Cancel a published list.
-         * @description The list stays public with the reason, and gets no `totals`. A signed vote in which owners have
-         *     voted publishes its `head_count`, also on the board. It cannot be cancelled after `closes_at`.
+         * @description The list stays public with the reason, and gets no `totals`. A recorded vote in which owners
+         *     have voted publishes its `head_count`, also on the board. It cannot be cancelled after
+         *     `closes_at`.
          */
         post: operations["lists_cancel_list"];
         delete?: never;
@@ -782,8 +784,9 @@ export interface paths {
          * Close a named list and publish its totals.
          * @description The responses are checked against the roll as it was at `closes_at`, and the totals and the
          *     table become final. A list can be closed before `closes_at` only if it is an opinion survey or
-         *     if every voter has responded; taking silent owners off the roll does not help. At
-         *     `entry_ends_at` a list closes by itself, and this request then returns it with its totals.
+         *     if every voter has responded. Removing non-responding owners from the roll does not satisfy this
+         *     condition. A list closes automatically at `entry_ends_at`, after which this request simply
+         *     returns it with its totals.
          */
         post: operations["lists_close_list"];
         delete?: never;
@@ -841,8 +844,9 @@ export interface paths {
         };
         /**
          * Download the full `evidence.zip` of a list that has ended.
-         * @description It also has the lines with names and answers, the voters and the table, so the verifiers count
-         *     it again. The download is recorded in the audit log.
+         * @description In addition to the public data, the file contains the responses with names and answers, the
+         *     voters and the table, so that verifiers can recount the result. The download is recorded in the
+         *     audit log.
          */
         get: operations["lists_download_full_evidence"];
         put?: never;
@@ -861,7 +865,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * List the voters of a named list.
+         * List the voters of a consultation.
          * @description The result is not paged, so that a phone can store it for visits without a network. Canvassers
          *     get only their own buildings.
          */
@@ -931,9 +935,9 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Publish a named list.
-         * @description After this, the content cannot be changed. A signed vote opens automatically after the notice
-         *     period in the estate's rules. Other lists open at once.
+         * Publish a consultation.
+         * @description After this, the content cannot be changed. A recorded vote opens automatically after the notice
+         *     period in the community's rules. Other consultations open immediately.
          */
         post: operations["lists_publish_list"];
         delete?: never;
@@ -953,9 +957,9 @@ export interface paths {
         get: operations["lists_list_scans"];
         put?: never;
         /**
-         * Upload a scan of a signed sheet or of a proxy's mandate.
-         * @description Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Lines refer to the scan by its id. A list can
-         *     have up to 500 scans.
+         * Upload a scan of a signed form or a proxy authorisation.
+         * @description Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Responses refer to the scan by its id. A list
+         *     can have up to 500 scans.
          */
         post: operations["lists_upload_scan"];
         delete?: never;
@@ -992,13 +996,13 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get the flats of a signed vote, with their weights for sharing the cost.
+         * Get the flats of a recorded vote, with their weights for sharing the cost.
          * @description The access is recorded in the audit log.
          */
         get: operations["lists_show_list_shares"];
         put?: never;
         /**
-         * Split the cost of a signed vote by weights.
+         * Split the cost of a recorded vote by weights.
          * @description This replaces any earlier shares. Each share is rounded down to a whole fen; the remaining fen
          *     go to the shares with the largest remainders.
          */
@@ -1105,8 +1109,8 @@ export interface paths {
         put?: never;
         /**
          * Draft a meeting of the committee.
-         * @description The estate must have a committee whose term has not ended. Use a past date to record a meeting
-         *     that has already taken place.
+         * @description The community must have a committee whose term has not ended. Use a past date to record a
+         *     meeting that has already taken place.
          */
         post: operations["meetings_create_meeting"];
         delete?: never;
@@ -1161,7 +1165,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Post the agenda of a meeting on the estate's board.
+         * Post the agenda of a meeting on the community's board.
          * @description The meeting's date, time, place and agenda cannot be changed afterwards.
          */
         post: operations["meetings_post_meeting_agenda"];
@@ -1197,8 +1201,8 @@ export interface paths {
         };
         /**
          * Download the full `evidence.zip` of a meeting whose resolutions are posted.
-         * @description It has their notice, the board's signed log, and the minutes and scans that the notice names.
-         *     The access is recorded in the audit log.
+         * @description The file contains the notice of the resolutions, the board's signed log, and the minutes and
+         *     scans that the notice refers to. The access is recorded in the audit log.
          */
         get: operations["meetings_download_meeting_evidence"];
         put?: never;
@@ -1241,8 +1245,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Post the resolutions of a meeting on the estate's board.
-         * @description If any resolution has passed, a scan of the signed minutes is required. The entry names the
+         * Post the resolutions of a meeting on the community's board.
+         * @description If any resolution has passed, a scan of the signed minutes is required. The entry lists the
          *     digests of the minutes and the scans. The minutes cannot be changed afterwards.
          */
         post: operations["meetings_post_meeting_resolutions"];
@@ -1329,7 +1333,7 @@ export interface paths {
         put?: never;
         /**
          * Send a test message to the caller's own phone.
-         * @description Between 21:00 and 08:00, sending is delayed until the morning. An estate can send five in an
+         * @description Between 21:00 and 08:00, sending is delayed until the morning. A community can send five in an
          *     hour. Only the chair and operators may do this.
          */
         post: operations["messages_try_out"];
@@ -1349,13 +1353,13 @@ export interface paths {
         /** Get the offices whose staff supervise a community. */
         get: operations["offices_list_offices_above"];
         /**
-         * Put a community into a street office.
+         * Assign a community to a subdistrict office.
          * @description The staff of its earlier office lose their access immediately. Only operators may do this.
          */
         put: operations["offices_assign_office"];
         post?: never;
         /**
-         * Take a community out of its street office.
+         * Remove a community from its subdistrict office.
          * @description Only operators may do this.
          */
         delete: operations["offices_leave_office"];
@@ -1373,7 +1377,7 @@ export interface paths {
         };
         /**
          * List petitions.
-         * @description Supervisors get all petitions. The chair and the members get only those that were handed in.
+         * @description Supervisors get all petitions. The chair and the members get only those that were submitted.
          */
         get: operations["petitions_list_petitions"];
         put?: never;
@@ -1413,7 +1417,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Download the `evidence.zip` of a petition that was handed in, as a supervisor.
+         * Download the `evidence.zip` of a petition that was submitted, as a supervisor.
          * @description It has the signers' names, so the initiator can see who has downloaded it.
          */
         get: operations["petitions_download_petition_evidence"];
@@ -1453,8 +1457,9 @@ export interface paths {
         get: operations["polls_list"];
         put?: never;
         /**
-         * Create a poll under the community's rule set, with the rules that the estate has saved.
-         * @description Only the chair and members may do this.
+         * Create a poll.
+         * @description The poll uses the community's rule set and saved overrides. Only the chair and members may do
+         *     this.
          */
         post: operations["polls_begin"];
         delete?: never;
@@ -1536,7 +1541,8 @@ export interface paths {
         put?: never;
         /**
          * Get a voter's flat and full name before confirming their identity.
-         * @description Only somebody who could confirm this voter may do this. The access is recorded in the audit log.
+         * @description The caller must be allowed to confirm this voter's identity. The access is recorded in the audit
+         *     log.
          */
         post: operations["voting_look_up_voter"];
         delete?: never;
@@ -1555,14 +1561,14 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Restart a cancelled poll, or ask again what a poll left undecided.
+         * Restart a cancelled poll, or hold a new vote on undecided questions.
          * @description Creates a draft with the same texts, questions, rules and contact, and all nominations that were
          *     neither rejected nor withdrawn. The community's roll is published again, and all periods
          *     restart. Only the chair may do this.
          *
-         *     After a published result, the draft has only the undecided questions, always a title of its own,
-         *     and the arrangements that any next vote takes over. The road's `can_repeat` says whether there
-         *     are such questions, and no later poll asks them.
+         *     If the result has been published, the draft contains only the undecided questions. It always
+         *     gets a new title, and inherits the same settings as a poll created with `…/next`. The timeline's
+         *     `can_repeat` field tells you whether there are undecided questions that no later poll covers.
          */
         post: operations["polls_begin_again"];
         delete?: never;
@@ -1688,8 +1694,8 @@ export interface paths {
         put?: never;
         /**
          * Confirm an owner's identity in advance.
-         * @description Compare the owner's document with the roll first. For 180 days, their browser can then sign in,
-         *     and vote with their slip. This replaces the owner's previous check.
+         * @description Compare the owner's identity document with the roll first. For the next 180 days, the owner can
+         *     use the same browser to sign in and to vote with their slip. This replaces their previous check.
          */
         post: operations["voting_confirm_check"];
         delete?: never;
@@ -1726,8 +1732,8 @@ export interface paths {
         put?: never;
         /**
          * See which owner is asking to be checked.
-         * @description Only a teller or canvasser who could confirm this owner may do this. The access is recorded in
-         *     the audit log.
+         * @description The caller must be a teller or canvasser who is allowed to confirm this owner's identity. The
+         *     access is recorded in the audit log.
          */
         post: operations["voting_look_up_check"];
         delete?: never;
@@ -1835,7 +1841,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get printable lists of households by stair (上门名单).
+         * Get printable lists of households by stairwell (上门名单).
          * @description Canvassers get only their assigned buildings.
          */
         get: operations["slips_print_lists"];
@@ -1920,8 +1926,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Extend the voting (延期).
-         * @description The chair may do this once, before the voting ends, up to the limit set in the opening. It is
+         * Extend voting (延期).
+         * @description The chair may do this once, before voting ends, up to the limit set in the opening. It is
          *     recorded in the public log.
          */
         post: operations["opening_extend"];
@@ -2106,16 +2112,16 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * List mandates: proxies, guardians and help at home.
+         * List the authorisations for proxies, guardians and assisted voting.
          * @description Canvassers see only their own buildings. Auditors have no access.
          */
         get: operations["papers_list_mandates"];
         put?: never;
         /**
-         * Record a proxy, a guardian or help at home.
-         * @description The poll's tellers and canvassers may do this until the voting ends. The rule set limits proxies
-         *     and can forbid some people to act as a proxy. An envelope returned under the mandate is accepted
-         *     once a scan of the mandate is uploaded.
+         * Record a proxy, a guardian or assisted voting at home.
+         * @description The poll's tellers and canvassers may do this until voting ends. The rule set limits proxies and
+         *     can forbid some people to act as a proxy. An envelope returned under the authorisation is
+         *     accepted once a scan of the authorisation is uploaded.
          */
         post: operations["papers_record_mandate"];
         delete?: never;
@@ -2135,9 +2141,9 @@ export interface paths {
         put?: never;
         post?: never;
         /**
-         * Withdraw a mandate.
-         * @description The poll's tellers and canvassers may do this until the mandate has been used to vote. The
-         *     mandate stays in the list.
+         * Withdraw the authorisation for a proxy, a guardian or assisted voting.
+         * @description The poll's tellers and canvassers may do this until the authorisation has been used to vote. The
+         *     authorisation stays in the list.
          */
         delete: operations["papers_withdraw_mandate"];
         options?: never;
@@ -2153,13 +2159,13 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get what a vote that begins from this poll would take over.
+         * Get the settings that a new poll would inherit from this one.
          * @description Only the chair and members may do this.
          */
         get: operations["polls_show_handover"];
         put?: never;
         /**
-         * Create a poll with the arrangements of this one.
+         * Create a poll with the same settings as this one.
          * @description The earlier poll may be in any state and does not change. Only the chair and members may do
          *     this.
          */
@@ -2228,8 +2234,8 @@ export interface paths {
         put?: never;
         /**
          * Dismiss an unchecked form.
-         * @description The sender sees the reason, and the published list counts the form. Any reviewer can still
-         *     review it.
+         * @description The sender can see the reason, and the published candidate list shows how many forms were
+         *     dismissed. Any reviewer can still review the form later.
          */
         post: operations["nominations_dismiss_form"];
         delete?: never;
@@ -2416,8 +2422,8 @@ export interface paths {
         put?: never;
         /**
          * Record a withdrawal that was submitted on paper.
-         * @description This is not possible if the nominee was identified by a code. If they sent the form online
-         *     without one, the withdrawal takes effect when a second staff member records it.
+         * @description This is not possible if the nominee was verified by an SMS code. If they submitted the form
+         *     online without a code, the withdrawal takes effect when a second staff member records it.
          */
         post: operations["nominations_record_withdrawal"];
         delete?: never;
@@ -2457,7 +2463,7 @@ export interface paths {
         };
         /**
          * Get a notice.
-         * @description For a draft, the reply lists what is still missing. For a frozen notice, it lists where the
+         * @description For a draft, the response lists what is still missing. For a frozen notice, it lists where the
          *     notice was posted.
          */
         get: operations["notices_show"];
@@ -2549,7 +2555,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get a notice as A4 pages to print, with its annexes.
+         * Get a notice as A4 pages to print, with its attachments.
          * @description A draft is marked as a draft. Unlike the public page, this includes the published roll even
          *     after its publication period has ended. Canvassers have no access.
          */
@@ -2632,10 +2638,10 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Get when and how the ballots came that an objection denies.
-         * @description They are those of the objection's `flat`, or else of its `room`. Only supervisors may do this,
-         *     and the access is recorded in the audit log. For an objection that is not about a ballot, the
-         *     response is `404`.
+         * Find out when and how the disputed ballots were cast.
+         * @description Returns the ballots for the objection's `flat`, or for its `room` if no flat was given. Only
+         *     supervisors may do this, and the access is recorded in the audit log. Returns `404` if the
+         *     objection is not about a ballot.
          */
         post: operations["objections_look_at_ballots"];
         delete?: never;
@@ -2674,12 +2680,12 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Open the voting manually (投票开始).
-         * @description The voting begins automatically at the announced time if the meeting notice was posted at all
-         *     its places for the whole period. If not, the chair (and nobody else) can open it with a reason
-         *     in `override_reasons.notice`. Before the announced time, the poll then stays `announced` and the
-         *     voting runs as scheduled. After that time, the voting begins immediately. If fewer days remain
-         *     than the rules require, a reason in `override_reasons.vote_window` is needed too.
+         * Open voting manually (投票开始).
+         * @description Voting begins automatically at the announced time if the meeting notice was posted at all its
+         *     places for the whole period. If not, the chair (and nobody else) can open it with a reason in
+         *     `override_reasons.notice`. Before the announced time, the poll then stays `announced` and voting
+         *     runs as scheduled. After that time, voting begins immediately. If fewer days remain than the
+         *     rules require, a reason in `override_reasons.vote_window` is needed too.
          */
         post: operations["polls_open_voting"];
         delete?: never;
@@ -2740,8 +2746,8 @@ export interface paths {
         };
         /**
          * Get the state of a poll's paper ballots.
-         * @description Shows the number of papers in each state and the progress of the count, but never the totals.
-         *     Canvassers have no access.
+         * @description Shows the number of paper ballots in each state and the progress of the count, but never the
+         *     totals. Canvassers have no access.
          */
         get: operations["papers_show"];
         put?: never;
@@ -2764,7 +2770,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * List the areas of the valid papers.
+         * List the areas of the valid paper ballots.
          * @description A client can use the list to check each area that is typed in. Only the poll's tellers may get
          *     it, during the paper count.
          */
@@ -2787,7 +2793,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Restart the count of the papers.
+         * Restart the paper count.
          * @description Use this if two tellers agreed on the totals but one of them cannot confirm the sheet. Any two
          *     tellers then count again. The poll's tellers may do this until the sheet is sealed. The reason
          *     is stored with the count.
@@ -2814,7 +2820,7 @@ export interface paths {
         put?: never;
         /**
          * Record the opening of ballot boxes.
-         * @description The poll's tellers may do this after the voting. It cannot be changed, and no envelope can be
+         * @description The poll's tellers may do this after voting ends. It cannot be changed, and no envelope can be
          *     recorded afterwards.
          */
         post: operations["papers_record_box_opening"];
@@ -2835,7 +2841,7 @@ export interface paths {
         put?: never;
         /**
          * Confirm when a box was sealed.
-         * @description The poll's tellers may do this after the voting, while the count is waiting for envelopes. Once
+         * @description The poll's tellers may do this after voting ends, while the count is waiting for envelopes. Once
          *     two tellers have entered the same details, the box's envelopes can be recorded with
          *     `…/papers/return`. Until then, entering different details replaces the earlier ones.
          */
@@ -2878,7 +2884,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Record that a voter received the paper (已送达).
+         * Record that a voter received the paper ballot (已送达).
          * @description Only tellers and canvassers of the poll may do this. Canvassers are limited to their assigned
          *     buildings.
          */
@@ -2899,9 +2905,9 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Issue papers to voters.
-         * @description Issues papers to the listed voters or to everybody in a building. If no serials are given, the
-         *     next unused ones are taken. Only tellers of the poll may do this.
+         * Issue paper ballots to voters.
+         * @description Issues paper ballots to the listed voters or to everybody in a building. If no serials are
+         *     given, the next unused ones are taken. Only tellers of the poll may do this.
          */
         post: operations["papers_issue"];
         delete?: never;
@@ -2918,9 +2924,9 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * List all papers with their state.
-         * @description The papers are listed in the order in which they were printed. Only tellers of the poll may do
-         *     this.
+         * List all paper ballots with their state.
+         * @description The paper ballots are listed in the order in which they were printed. Only tellers of the poll
+         *     may do this.
          */
         get: operations["papers_list"];
         put?: never;
@@ -2945,8 +2951,8 @@ export interface paths {
         get: operations["papers_show_offline"];
         /**
          * Prepare for a network outage.
-         * @description Only tellers of the poll may do this, and only before the voting ends. The paper form is at
-         *     `…/sheets/offline_form`. After this request, envelopes can still be entered after the voting,
+         * @description Only tellers of the poll may do this, and only before voting ends. The paper form is at
+         *     `…/sheets/offline_form`. After this request, envelopes can still be entered after voting ends,
          *     until the boxes are opened or 48 hours have passed. During that time the count does not start,
          *     and the log shows only hashes.
          */
@@ -3012,8 +3018,8 @@ export interface paths {
         /**
          * Record a returned envelope.
          * @description A valid envelope that arrived in time is recorded in the public log. If the voter also voted
-         *     electronically, the reply says which vote counts. Only tellers of the poll may do this, but not
-         *     the teller who handed out the paper.
+         *     electronically, the response says which vote counts. Only tellers of the poll may do this, but
+         *     not the teller who handed out the paper ballot.
          */
         post: operations["papers_receive"];
         delete?: never;
@@ -3030,12 +3036,12 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Download the scan of the count sheet.
+         * Download the scan of the tally sheet.
          * @description The download is recorded in the audit log. Canvassers have no access.
          */
         get: operations["papers_show_scan"];
         /**
-         * Upload the scan of the signed count sheet.
+         * Upload the scan of the signed tally sheet.
          * @description Send a JPEG, PNG, WebP or PDF of up to 10 MiB. It replaces an earlier scan. Only the two tellers
          *     who counted may do this.
          */
@@ -3057,7 +3063,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Seal the count sheet.
+         * Seal the tally sheet.
          * @description The service signs the sheet with the poll's key and records it in the public log. One teller
          *     uploads the scan of the sheet. The other teller checks the scan and then calls this route.
          */
@@ -3076,7 +3082,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get the count sheet as a printable page.
+         * Get the tally sheet as a printable page.
          * @description The page has spaces for both tellers' signatures. Canvassers have no access.
          */
         get: operations["papers_print_sheet"];
@@ -3099,8 +3105,9 @@ export interface paths {
         put?: never;
         /**
          * Enter a teller's totals.
-         * @description Totals are entered after the voting, by people and by area. If the two tellers' totals differ,
-         *     the tellers see which entries differ and count again. Only the poll's tellers may do this.
+         * @description Totals are entered after voting ends, by number of voters and by area. If the two tellers'
+         *     totals differ, the tellers see which entries differ and count again. Only the poll's tellers may
+         *     do this.
          */
         post: operations["papers_tally"];
         delete?: never;
@@ -3118,7 +3125,7 @@ export interface paths {
         };
         /**
          * Get the totals on which both tellers agree.
-         * @description The totals are printed on the count sheet, which the tellers sign by hand. Canvassers have no
+         * @description The totals are printed on the tally sheet, which the tellers sign by hand. Canvassers have no
          *     access.
          */
         get: operations["papers_totals"];
@@ -3242,13 +3249,13 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the reminders sent to whole stairs, and count the reminders that voters requested. */
+        /** List the reminders sent to whole stairwells, and count the reminders that voters requested. */
         get: operations["voting_list_reminders"];
         put?: never;
         /**
-         * Remind those voters of a stair who have not voted yet.
-         * @description The chair can do this at most once every three days per stair. Messages are not sent between
-         *     21:00 and 08:00, but delayed. The reply does not reveal the recipients.
+         * Remind the voters in a stairwell who have not voted yet.
+         * @description The chair can do this at most once every three days per stairwell. Messages are held back
+         *     between 21:00 and 08:00. The response does not reveal the recipients.
          */
         post: operations["voting_remind_stair"];
         delete?: never;
@@ -3329,11 +3336,11 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Create a run-off between the leading offers.
-         * @description This is possible once a result is published in which a choice ended with `no_decision`. The
-         *     run-off starts as a draft with the offers that the certificate lists in `run_off`; they cannot
-         *     be changed. It follows the usual steps and has no run-off of its own. Only the chair may do
-         *     this.
+         * Create a run-off between the leading options.
+         * @description This is possible once a published result includes a choice that ended with `no_decision`. The
+         *     run-off starts as a draft with the options listed in the certificate's `run_off` field, which
+         *     cannot be changed. It follows the usual steps, but cannot lead to another run-off. Only the
+         *     chair may do this.
          */
         post: operations["polls_create_run_off"];
         delete?: never;
@@ -3351,7 +3358,7 @@ export interface paths {
         };
         /**
          * Estimate how much the totals reveal about individual choices.
-         * @description The reply contains only counts of voters, never an area or an address. The figures for paper
+         * @description The response contains only counts of voters, never an area or an address. The figures for paper
          *     ballots are available once two tellers agree, and those for electronic ballots once the poll is
          *     counted. Canvassers have no access.
          */
@@ -3373,7 +3380,7 @@ export interface paths {
         };
         /**
          * List each unit's estimated share of a poll's costs, for staff.
-         * @description The shares of a draft follow the newest version of the roll.
+         * @description For a draft poll, the shares are calculated from the latest version of the roll.
          */
         get: operations["polls_list_shares"];
         put?: never;
@@ -3448,7 +3455,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Count delivered and undelivered slips by building and stair.
+         * Count delivered and undelivered slips by building and stairwell.
          * @description Canvassers get only their assigned buildings.
          */
         get: operations["slips_by_stair"];
@@ -3476,8 +3483,8 @@ export interface paths {
         /**
          * List each voter's slip with its delivery records.
          * @description The list shows which slips are still to be delivered, and serves as proof of delivery for the
-         *     others. Canvassers get only their assigned buildings. The filter `open` leaves out the homes in
-         *     `served`, which got a paper ballot or a public notice.
+         *     others. Canvassers get only their assigned buildings. The `open` filter excludes households that
+         *     were `served` with a paper ballot or a public notice instead.
          */
         get: operations["slips_list"];
         put?: never;
@@ -3626,7 +3633,7 @@ export interface paths {
         get: operations["polls_show_team"];
         put?: never;
         /**
-         * Name or change the team of three.
+         * Appoint or change the three-person team.
          * @description The two colleagues become members of the community's staff and tellers of this poll. A `side` is
          *     `office` for the subdistrict office or residents' committee, or `owners`.
          *
@@ -3772,7 +3779,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get turnout and delivered slips by building and stair.
+         * Get turnout and delivered slips by building and stairwell.
          * @description Canvassers get only their assigned buildings. Like the list endpoints, it returns `.xlsx` if the
          *     `Accept` header asks for it.
          */
@@ -3860,7 +3867,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Mark a visit as wrong.
+         * Withdraw a visit that was recorded by mistake.
          * @description This also withdraws the delivery that the visit recorded. If a conflicting visit reported the
          *     same slip, that visit's delivery counts instead. The request is idempotent. Only the person who
          *     made the visit and the chair may do this.
@@ -3924,7 +3931,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Get the phone numbers that owners who are away have left with a request.
+         * Get the callback numbers that absent owners left with a request.
          * @description The access is recorded in the audit log.
          */
         post: operations["voting_show_callbacks"];
@@ -4053,7 +4060,7 @@ export interface paths {
          * Send a slip by SMS to an owner who lives elsewhere.
          * @description Sends a new serial to the phone number on the frozen voter list and voids the previous slip. The
          *     new slip cannot be printed. Only the chair may do this, and only if the service generates the
-         *     credentials. Between 21:00 and 08:00, sending is delayed until the morning. If the voting ends
+         *     credentials. Between 21:00 and 08:00, sending is delayed until the morning. If voting ends
          *     before then, the request is refused.
          */
         post: operations["slips_send"];
@@ -4095,8 +4102,8 @@ export interface paths {
         put?: never;
         /**
          * Void (作废) a ballot that somebody else cast in the voter's name.
-         * @description The decision is recorded in the public log. The voter can vote again until the voting ends. Only
-         *     the chair may do this.
+         * @description The decision is recorded in the public log. The voter can vote again until voting ends. Only the
+         *     chair may do this.
          */
         post: operations["voting_take_out"];
         delete?: never;
@@ -4337,7 +4344,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Answer a question about an import with one of its offered answers.
+         * Answer a question about an import with a predefined answer.
          * @description The answer is stored as a batch of decisions, and undone like one. Only the chair and members
          *     may do this.
          */
@@ -4376,7 +4383,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get one question about an import, with the answers that settle it. */
+        /** Get one question about an import, with its predefined answers. */
         get: operations["imports_show_import_question"];
         put?: never;
         post?: never;
@@ -4586,7 +4593,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Say whether owners with the same name are one person.
+         * Record whether owners with the same name are one person.
          * @description A merge corrects the roll and is kept by later imports. It does not affect polls that are
          *     already announced. Only the chair and members may do this.
          */
@@ -4625,7 +4632,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the stairs of the newest version of the roll, with their voters and area. */
+        /** List the stairwells of the newest version of the roll, with their voters and area. */
         get: operations["units_roll_stairs"];
         put?: never;
         post?: never;
@@ -4666,9 +4673,10 @@ export interface paths {
         put?: never;
         /**
          * Correct a unit of the roll without uploading a file.
-         * @description Creates a new roll version. Polls whose meeting is already announced keep their roll; other
-         *     polls get the correction when they are announced. A changed phone number is logged, told to the
-         *     old number, and ends that owner's passes. Only the chair and members may do this.
+         * @description Creates a new roll version. Polls whose meeting is already announced keep their roll, and other
+         *     polls get the correction when they are announced. If a phone number changes, the service logs
+         *     the change, notifies the old number and revokes that owner's passes. Only the chair and members
+         *     may do this.
          */
         post: operations["units_correct"];
         delete?: never;
@@ -4707,7 +4715,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Preview what the correction of a unit would do to the owners.
+         * Preview how correcting a unit would affect owners.
          * @description It changes nothing. Only the chair and members may do this.
          */
         post: operations["units_effects"];
@@ -4817,7 +4825,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Preview what restoring an older version of the roll would do to the owners.
+         * Preview how restoring an older version of the roll would affect owners.
          * @description Only the chair and members may do this.
          */
         get: operations["rolls_effects"];
@@ -4916,12 +4924,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the rules that the estate has adopted. */
+        /** Get the rules that the community has adopted. */
         get: operations["polls_show_estate_rules"];
         /**
-         * Save the rules that the estate has adopted.
-         * @description Every new poll starts from them; existing polls do not change. The limits are those of a poll's
-         *     overrides. `calendar`, and whatever repeats the rules of the place, is not saved. Only the chair
+         * Save the rules that the community has adopted.
+         * @description The rules apply to new polls only, and have the same limits as a single poll's overrides. The
+         *     `calendar` rule and any values that match the regional rule set are not saved. Only the chair
          *     may do this.
          */
         put: operations["polls_save_estate_rules"];
@@ -4983,8 +4991,8 @@ export interface paths {
         put?: never;
         /**
          * Create a password reset link for a staff member.
-         * @description The caller must be allowed to grant every role that the account has. With the fourth set of
-         *     templates, its phone is told.
+         * @description The caller must be allowed to grant every role that the account has. If the service uses SMS
+         *     template set 4, the account holder is notified by SMS.
          */
         post: operations["staff_reset"];
         delete?: never;
@@ -5040,13 +5048,14 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List what was taken down, as a supervisor. */
+        /** List take-downs, as a supervisor. */
         get: operations["notices_list_take_downs"];
         put?: never;
         /**
          * Take a public text down.
-         * @description The text is hidden at once. Everybody sees when, in which role and on what ground. Supervisors
-         *     can read it for three years, and during a hold. Figures and results stay public.
+         * @description The text is hidden immediately. The time, the caller's role and the `ground` are public.
+         *     Supervisors can read the text for three years, or longer during a legal hold. Figures and
+         *     results stay public.
          *
          *     The chair, members, supervisors and the operator may do this. A petition's text, a list's title
          *     and a notice about the committee's members need a supervisor or operator who is not on the
@@ -5088,7 +5097,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Download an annex that was taken down, as a supervisor.
+         * Download an attachment that was taken down, as a supervisor.
          * @description The access is recorded in the audit log.
          */
         get: operations["notices_download_taken_down_file"];
@@ -5108,9 +5117,9 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Read the text that undoing a take-down would put back.
-         * @description It is refused whenever undoing would be, and with `409` once the take-down is undone. The access
-         *     is recorded with the copy, and in the audit log unless the text is a petition's.
+         * Read the text that undoing a take-down would restore.
+         * @description The same restrictions apply as for undoing the take-down. If it is already undone, the status is
+         *     `409`. The access is recorded with the copy and, except for petitions, in the audit log.
          */
         get: operations["notices_read_text_to_put_back"];
         put?: never;
@@ -5132,13 +5141,13 @@ export interface paths {
         put?: never;
         /**
          * Undo a take-down.
-         * @description The text and its annexes are public again, and its mark says who put them back and when. The
-         *     chair and members may undo what one of them took down, for 7 days. A supervisor who is not on
-         *     the committee may undo all but the operator's, and the operator only those. Otherwise the status
-         *     is `403`.
+         * @description The text and its attachments become public again, with a note of who restored them and when. The
+         *     chair and members may undo their own and each other's take-downs within 7 days. A supervisor who
+         *     is not on the committee may undo any take-down except an operator's. Operators may undo only
+         *     take-downs by an operator. Other attempts return `403`.
          *
-         *     Of several take-downs of one text, the newest has to be undone first (`409`). Once the copy is
-         *     erased, the status is `410`.
+         *     If a text has several take-downs, undo the newest first, or the status is `409`. Once the copy
+         *     is erased, the status is `410`.
          */
         post: operations["notices_undo_take_down"];
         delete?: never;
@@ -5155,9 +5164,9 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * List everything that has to be done in an estate, most urgent first.
-         * @description Each task stands once, has at most one date, and can be done now. Chairs, members and
-         *     supervisors also get each other's tasks; other roles and operators get only their own.
+         * List a community's tasks, most urgent first.
+         * @description Each task appears once, has at most one deadline, and can be done now. Chairs, members and
+         *     supervisors also get each other's tasks. Other roles and operators get only their own.
          */
         get: operations["communities_list_tasks"];
         put?: never;
@@ -5176,8 +5185,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * List the changes of the committee that wait for a second party.
-         * @description A request that changes a term is answered with 202 if it has become such a proposal.
+         * List the committee changes that are awaiting approval.
+         * @description A request to change a term returns 202 if the change needs approval.
          */
         get: operations["terms_list_term_proposals"];
         put?: never;
@@ -5198,8 +5207,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Confirm a change of the committee.
-         * @description It takes effect and is posted on the estate's board. Nobody can confirm their own proposal.
+         * Confirm a committee change.
+         * @description It takes effect and is posted on the community's board. Nobody can confirm their own proposal.
          */
         post: operations["terms_confirm_term_proposal"];
         delete?: never;
@@ -5217,7 +5226,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Turn down a change of the committee, or withdraw your own. */
+        /** Reject a committee change, or withdraw your own. */
         post: operations["terms_reject_term_proposal"];
         delete?: never;
         options?: never;
@@ -5232,15 +5241,15 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the terms of the estate's committees. */
+        /** List the terms of the community's committees. */
         get: operations["terms_list_terms"];
         put?: never;
         /**
          * Enter a committee that was elected outside this service.
-         * @description It becomes the current committee, and its members are posted on the estate's board. An election
-         *     on this service creates its term automatically when the result becomes final. Only the chair and
-         *     the supervisor may change terms. If the estate has a committee already, the new one can wait for
-         *     a second party: see `…/term-proposals`.
+         * @description It becomes the current committee, and its members are posted on the community's board. An
+         *     election on this service creates its term automatically when the result becomes final. Only the
+         *     chair and the supervisor may change terms. If the community already has a committee, the new one
+         *     may need a second approver (see `…/term-proposals`).
          */
         post: operations["terms_create_term"];
         delete?: never;
@@ -5258,8 +5267,9 @@ export interface paths {
         };
         get?: never;
         /**
-         * Set a term's dates, director and deputy directors.
-         * @description A change is posted on the estate's board. A director who has an account becomes the chair.
+         * Set a term's dates, committee director and deputy directors.
+         * @description A change is posted on the community's board. If the committee director has an account, it gets the
+         *     `chair` role.
          */
         put: operations["terms_update_term"];
         post?: never;
@@ -5280,8 +5290,8 @@ export interface paths {
         put?: never;
         /**
          * Record that a member has left, or that an alternate has filled a vacancy.
-         * @description The change is posted on the estate's board. A member who leaves loses the role of chair or
-         *     member at once.
+         * @description The change is posted on the community's board. A member who leaves loses the role of chair or
+         *     member immediately.
          */
         post: operations["terms_record_event"];
         delete?: never;
@@ -5302,7 +5312,7 @@ export interface paths {
         post?: never;
         /**
          * Undo an event that was recorded by mistake.
-         * @description A correction is posted on the estate's board. An event that resulted from a poll cannot be
+         * @description A correction is posted on the community's board. An event that resulted from a poll cannot be
          *     undone.
          */
         delete: operations["terms_withdraw_event"];
@@ -5424,7 +5434,7 @@ export interface paths {
         put?: never;
         /**
          * Create the draft of a recall (罢免), a by-election (补选) or the election of the next committee (换届).
-         * @description The draft copies the settings of the estate's latest poll. Only the chair and members may do
+         * @description The draft copies the settings of the community's latest poll. Only the chair and members may do
          *     this.
          */
         post: operations["terms_begin_poll"];
@@ -5529,7 +5539,7 @@ export interface paths {
         put?: never;
         /**
          * Set a new password through a link.
-         * @description Ends all sessions of the account, forgets its browsers and revokes its tokens.
+         * @description Ends all sessions of the account, stops trusting its browsers and revokes its tokens.
          *
          *     **Authentication:** `secret` in the request body.
          */
@@ -5568,8 +5578,9 @@ export interface paths {
         put?: never;
         /**
          * Send the caller a code.
-         * @description While the second factor is on, a new phone number and a new token need one. An operator also
-         *     needs one to turn it on or off. A phone gets one code a minute and ten a day.
+         * @description If two-factor authentication is enabled, a code is required to change the phone number or create
+         *     a token. Operators also need a code to change that setting. Each phone number is limited to one
+         *     code a minute and ten a day.
          */
         post: operations["me_send_own_code"];
         delete?: never;
@@ -5587,7 +5598,7 @@ export interface paths {
         };
         /**
          * List the hand-overs that ended the caller's roles.
-         * @description There is at most one for each estate in which the caller no longer has a role.
+         * @description There is at most one for each community in which the caller no longer has a role.
          */
         get: operations["terms_list_own_hand_overs"];
         put?: never;
@@ -5610,8 +5621,8 @@ export interface paths {
         post?: never;
         /**
          * End the caller's other sessions.
-         * @description The account's other browsers are forgotten too, so they need a code again. Tokens of programs
-         *     stay valid.
+         * @description The account's other browsers are no longer trusted, so they need a code again. API tokens stay
+         *     valid.
          */
         delete: operations["me_end_other_sessions"];
         options?: never;
@@ -5629,7 +5640,7 @@ export interface paths {
         get?: never;
         /**
          * Change the caller's password.
-         * @description Ends all other sessions of the account, and forgets its other browsers. Tokens of programs stay
+         * @description Ends all other sessions of the account and stops trusting its other browsers. API tokens stay
          *     valid.
          */
         put: operations["me_change_password"];
@@ -5668,7 +5679,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get how the caller's account is protected. */
+        /** Get the security status of the caller's account. */
         get: operations["me_show_security"];
         put?: never;
         post?: never;
@@ -5709,10 +5720,10 @@ export interface paths {
         get: operations["me_list_own_tokens"];
         put?: never;
         /**
-         * Make a token for a program.
-         * @description The program signs in with it in the place of the password, needs no code, and has the rights of
-         *     the caller's account. A token is valid until it is revoked, or until the password is set through
-         *     a reset link.
+         * Create an API token.
+         * @description A client signs in with the token instead of the password. It needs no code and has the same
+         *     permissions as the caller's account. A token is valid until it is revoked, or until the password
+         *     is set through a reset link.
          */
         post: operations["me_create_token"];
         delete?: never;
@@ -5752,13 +5763,13 @@ export interface paths {
         };
         /**
          * List offices.
-         * @description Returns those on whose staff the caller is, and the street offices of the caller's districts.
-         *     Operators get all.
+         * @description Returns the offices that the caller works for, and the subdistrict offices in the caller's
+         *     districts. Operators get all offices.
          */
         get: operations["offices_list_offices"];
         put?: never;
         /**
-         * Create a street office or a district.
+         * Create a subdistrict office or a district.
          * @description Only operators may do this.
          */
         post: operations["offices_create_office"];
@@ -5799,7 +5810,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Create a community that belongs to a street office.
+         * Create a community that belongs to a subdistrict office.
          * @description Operators, the office's staff and those of its district may do this.
          */
         post: operations["communities_create_in_office"];
@@ -5823,8 +5834,9 @@ export interface paths {
         get: operations["offices_list_office_invitations"];
         put?: never;
         /**
-         * Invite somebody to an office's staff.
-         * @description They become a supervisor of all its estates, also of later ones. Only operators may do this.
+         * Invite somebody to join an office's staff.
+         * @description They become a supervisor of all the office's communities, including those added later. Only
+         *     operators may do this.
          */
         post: operations["offices_create_office_invitation"];
         delete?: never;
@@ -5861,10 +5873,10 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * List the status of each estate of an office.
-         * @description Only staff of the office or of its district may do this. `q` searches the estate's name and
-         *     address. The time for a default page does not depend on the number of estates. Filtering by
-         *     state, sorting in another order or requesting a count loads all estates, and is slower.
+         * List the status of each community of an office.
+         * @description Only staff of the office or of its district may do this. `q` searches the community's name and
+         *     address. The time for a default page does not depend on the number of communities. Filtering by
+         *     state, sorting in another order or requesting a count loads all communities, and is slower.
          */
         get: operations["offices_list_overview"];
         put?: never;
@@ -5903,8 +5915,8 @@ export interface paths {
         put?: never;
         post?: never;
         /**
-         * Take an account off an office's staff.
-         * @description This takes effect immediately in all its estates. Only operators may do this.
+         * Remove an account from an office's staff.
+         * @description This takes effect immediately in all its communities. Only operators may do this.
          */
         delete: operations["offices_remove_office_staff"];
         options?: never;
@@ -5922,7 +5934,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Create a password reset link for somebody of an office's staff.
+         * Create a password reset link for an office staff member.
          * @description Only operators may do this.
          */
         post: operations["offices_create_office_reset_link"];
@@ -5940,7 +5952,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get statistics of an office's estates.
+         * Get statistics of an office's communities.
          * @description Only staff of the office or of its district may do this.
          */
         get: operations["offices_show_summary"];
@@ -5965,7 +5977,7 @@ export interface paths {
         post?: never;
         /**
          * Withdraw an undecided claim.
-         * @description Its personal data are erased at once.
+         * @description Its personal data are erased immediately.
          */
         delete: operations["claims_withdraw"];
         options?: never;
@@ -6019,8 +6031,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * List the estates of this service.
-         * @description Owners can find their estate here even if its committee has published nothing. `q` searches
+         * List the communities of this service.
+         * @description Owners can find their community here even if its committee has published nothing. `q` searches
          *     names and addresses.
          */
         get: operations["public_list_estates"];
@@ -6039,7 +6051,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get an estate with its public polls and its latest accounts. */
+        /** Get a community with its public polls and its latest accounts. */
         get: operations["public_show_estate"];
         put?: never;
         post?: never;
@@ -6056,7 +6068,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the entries of an estate's notice board, including the notices of its polls. */
+        /** List the entries of a community's notice board, including the notices of its polls. */
         get: operations["public_list_public_board"];
         put?: never;
         post?: never;
@@ -6073,7 +6085,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the estate's key and the newest checkpoint of its board. */
+        /** Get the community's key and the newest checkpoint of its board. */
         get: operations["public_show_board_checkpoint"];
         put?: never;
         post?: never;
@@ -6092,7 +6104,7 @@ export interface paths {
         };
         /**
          * Get all leaves of the board's log, with their checkpoint.
-         * @description An older checkpoint, such as the one on a printed notice, must follow from the first leaves.
+         * @description An older checkpoint, such as the one on a printed notice, must match a prefix of these leaves.
          */
         get: operations["public_show_board_log"];
         put?: never;
@@ -6110,7 +6122,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get an entry of an estate's board. */
+        /** Get an entry of a community's board. */
         get: operations["public_show_public_entry"];
         put?: never;
         post?: never;
@@ -6127,7 +6139,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Download an annex of an entry. */
+        /** Download an attachment of an entry. */
         get: operations["public_download_entry_annex"];
         put?: never;
         post?: never;
@@ -6146,8 +6158,9 @@ export interface paths {
         };
         /**
          * Download the public `evidence.zip` of an entry.
-         * @description It has the entry and the board's signed log. For the result of a named list it also has the
-         *     list's signed end and the hashes of its lines. `yepiao verify` and `/verify` check it.
+         * @description The file contains the entry and the board's signed log. For the result of a consultation, it
+         *     also contains the signed tally and the hashes of the responses. Check it with `yepiao verify` or
+         *     at `/verify`.
          */
         get: operations["public_download_entry_evidence"];
         put?: never;
@@ -6243,9 +6256,9 @@ export interface paths {
         put?: never;
         /**
          * Register as an owner.
-         * @description Owners use this if they are missing from the roll or wrongly listed, or have another phone
-         *     number. The reply does not reveal who is on the roll. With an owner's pass in the header
-         *     `Yepiao-Secret`, the claim is listed in that owner's 我家.
+         * @description Owners use this if they are missing from the roll, are listed incorrectly, or have a new phone
+         *     number. The reply does not reveal who is on the roll. If you send an owner's pass in the
+         *     `Yepiao-Secret` header, the claim appears on that owner's My Home page.
          */
         post: operations["claims_submit"];
         delete?: never;
@@ -6265,7 +6278,7 @@ export interface paths {
         put?: never;
         /**
          * Request an SMS code, as a claimant.
-         * @description The code goes to the phone that is given. The roll is not read.
+         * @description The code is sent to the number in the request, which is not checked against the roll.
          */
         post: operations["claims_request_claimant_code"];
         delete?: never;
@@ -6298,7 +6311,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List an estate's buildings, and the units of one. */
+        /** List a community's buildings and the units in one building. */
         get: operations["public_list_flats"];
         put?: never;
         post?: never;
@@ -6319,8 +6332,8 @@ export interface paths {
         put?: never;
         /**
          * Request an SMS code to sign in again as an initiator.
-         * @description A code is sent only if this phone number has opened a petition in the estate. The reply does not
-         *     reveal whether it has.
+         * @description A code is sent only if this phone number has opened a petition in the community. The reply does
+         *     not reveal whether it has.
          */
         post: operations["petitions_request_initiator_code"];
         delete?: never;
@@ -6375,8 +6388,8 @@ export interface paths {
         };
         /**
          * Get your own petition with the signers' names.
-         * @description While `area_is_withheld` is true, a signature has only the flat and the name that were typed for
-         *     it.
+         * @description While `area_is_withheld` is true, a signature has only the flat and the name that were entered
+         *     for it.
          */
         get: operations["petitions_show_own_petition"];
         put?: never;
@@ -6412,9 +6425,10 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Download the `evidence.zip` of your own petition, once it is handed in.
-         * @description It has what the roll says of everybody who signed or withdrew. So it is refused while
-         *     `area_is_withheld` is true, and if you removed more than ten signers; supervisors still get it.
+         * Download the `evidence.zip` of your own petition, once it is submitted.
+         * @description The file contains roll data about everybody who signed or withdrew. You therefore cannot
+         *     download it while `area_is_withheld` is true, or if you removed more than ten signers.
+         *     Supervisors can still download it.
          */
         get: operations["petitions_download_own_evidence"];
         put?: never;
@@ -6435,7 +6449,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Hand in a petition, as the initiator.
+         * Submit a petition, as the initiator.
          * @description The petition must have reached its threshold, if a statute sets that (`citation.basis` is `L`).
          *     Afterwards nobody can sign or withdraw, the committee and the public can see the text and the
          *     totals, and the period for the official answer begins.
@@ -6458,9 +6472,9 @@ export interface paths {
         put?: never;
         /**
          * Enter a signature collected on paper or at the door, as the initiator.
-         * @description The initiator keeps the signed sheets and gives them to the street office (街道). After an
-         *     owner's withdrawal by phone this is refused, unless the staff changed that number in the 90 days
-         *     before the petition.
+         * @description The initiator keeps the signed sheets and gives them to the subdistrict office (街道). The request
+         *     is rejected if the owner has withdrawn by phone, unless staff changed that phone number in the
+         *     90 days before the petition.
          */
         post: operations["petitions_enter_signature"];
         delete?: never;
@@ -6536,15 +6550,15 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * List an estate's issues, or the objections to a named list.
-         * @description Issues that the staff have not accepted yet are counted but not listed.
+         * List a community's issues, or the objections to a consultation.
+         * @description Issues that staff have not accepted yet are counted but not listed.
          */
         get: operations["issues_list_public_issues"];
         put?: never;
         /**
-         * Raise an issue, or object to a named list.
-         * @description Anybody may do this, including people outside the buildings that the list covers. An exact
-         *     duplicate of an issue that is not accepted yet gets the existing number.
+         * Raise an issue, or object to a consultation.
+         * @description Anybody may do this, including people outside the buildings that the consultation covers. An
+         *     exact duplicate of an issue that is not accepted yet gets the existing number.
          */
         post: operations["issues_raise_issue"];
         delete?: never;
@@ -6580,7 +6594,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Add to your own issue, or withdraw your objection to a named list.
+         * Add to your own issue, or withdraw your objection to a consultation.
          * @description Both are possible until the issue is closed. Somebody else's issue gives `404`.
          */
         post: operations["issues_add_to_issue"];
@@ -6618,7 +6632,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the published lists of an estate. */
+        /** List the published lists of a community. */
         get: operations["lists_list_public_lists"];
         put?: never;
         post?: never;
@@ -6652,7 +6666,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Download an annex of a published list. */
+        /** Download an attachment of a published list. */
         get: operations["lists_download_list_annex"];
         put?: never;
         post?: never;
@@ -6688,8 +6702,9 @@ export interface paths {
         };
         /**
          * Download the public `evidence.zip` of a list that has ended.
-         * @description It has the signed end and the salted hashes of the lines, and with a result also its entry and
-         *     the board's log. It shows whether a kept receipt is included, and no name or answer.
+         * @description The file contains the signed tally and the salted hashes of the responses. If the list has a
+         *     result, it also contains the board entry and the board's log. It lets you check that a receipt
+         *     is included, without revealing any names or answers.
          */
         get: operations["lists_download_public_evidence"];
         put?: never;
@@ -6709,7 +6724,8 @@ export interface paths {
         };
         /**
          * Get your own response to a list, as an owner.
-         * @description A signed vote needs a pass from a code. Other lists also take a remembered pass.
+         * @description A recorded vote requires a pass obtained with an SMS code. Other lists also accept a pass from a
+         *     remembered sign-in.
          */
         get: operations["lists_show_own_line"];
         put?: never;
@@ -6722,8 +6738,8 @@ export interface paths {
          *     If the staff gave the voter this phone number after the publication, the response is marked, and
          *     it does not replace one from another number.
          *
-         *     A signed vote needs a pass from a code. Other lists also take a remembered pass, and mark the
-         *     response `remembered`.
+         *     A recorded vote requires a pass obtained with an SMS code. Other lists also accept a pass from a
+         *     remembered sign-in, and mark the response as `remembered`.
          */
         post: operations["lists_add_own_line"];
         delete?: never;
@@ -6807,9 +6823,9 @@ export interface paths {
         put?: never;
         /**
          * Request an SMS code, as an owner.
-         * @description The code is sent to the owner's phone number on the roll. A former owner of the flat gets one
-         *     too, to see their lines. The reply does not reveal whether there is such a number. A browser
-         *     that remembers the owner has its own allowance of codes.
+         * @description The code is sent to the owner's phone number on the roll. Former owners of the flat can also get
+         *     a code, so that they can see their past responses. The reply does not reveal whether there is
+         *     such a number. A browser that remembers the owner has a separate rate limit.
          */
         post: operations["public_request_owner_code"];
         delete?: never;
@@ -6828,7 +6844,7 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Request an owner's code again.
+         * Resend an owner's SMS code.
          * @description This is possible only once, and at least a minute after the first request.
          */
         post: operations["public_request_owner_code_again"];
@@ -6846,8 +6862,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get your flats, what waits for you and what you did, as an owner.
-         * @description A remembered pass is enough. A former owner of the flat is refused.
+         * Get your flats, pending actions and past activity, as an owner.
+         * @description A pass from a remembered sign-in is sufficient. Former owners of the flat are refused.
          */
         get: operations["public_show_owner_home"];
         put?: never;
@@ -6888,7 +6904,7 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Make this browser forget an owner, or sign them out everywhere. */
+        /** Sign an owner out of this browser or out of all browsers. */
         post: operations["public_sign_owner_out"];
         delete?: never;
         options?: never;
@@ -6904,9 +6920,9 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * List your own objections to an estate's polls, as an owner.
-         * @description These are the 20 newest that were raised with your pass, and the 20 newest that were raised with
-         *     your name and number.
+         * List your own objections to a community's polls, as an owner.
+         * @description Returns the latest 20 objections submitted with your owner token, and the latest 20 submitted
+         *     with your name and phone number.
          */
         get: operations["public_list_own_objections"];
         put?: never;
@@ -6928,8 +6944,8 @@ export interface paths {
         put?: never;
         /**
          * Exchange the SMS code for an owner's pass.
-         * @description The pass is valid for an hour, in this estate. It ends earlier if the staff change the owner's
-         *     phone number. With `remember`, the reply also sets the cookie `yepiao_owner`.
+         * @description The pass is valid for one hour, and only in this community. It is revoked if staff change the
+         *     owner's phone number. If `remember` is true, the reply also sets the `yepiao_owner` cookie.
          */
         post: operations["public_create_owner_pass"];
         delete?: never;
@@ -6950,9 +6966,9 @@ export interface paths {
         post?: never;
         /**
          * Remove your mobile numbers from the roll, as an owner.
-         * @description It needs a pass from a code, and ends all of the owner's passes. Polls and petitions keep the
-         *     numbers that they have frozen, and a roll file that lists the number brings it back. Nothing
-         *     happens if the roll has no number of this owner.
+         * @description This requires a pass obtained with an SMS code, and revokes all of the owner's passes. Polls and
+         *     petitions keep their frozen copies of the numbers, and importing a roll file that lists a number
+         *     restores it. Nothing happens if the roll has no number for this owner.
          */
         delete: operations["public_remove_owner_phone"];
         options?: never;
@@ -6968,7 +6984,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Exchange the cookie `yepiao_owner` for a pass for each owner whom it remembers.
+         * Get a pass for each owner remembered in the `yepiao_owner` cookie.
          * @description Such a pass is valid for an hour. Routes that need a fresh code refuse it with
          *     `owner_code_needed`. Without a cookie, both lists are empty.
          */
@@ -6992,7 +7008,7 @@ export interface paths {
         put?: never;
         /**
          * Request an SMS code to open a petition.
-         * @description The reply does not reveal whether a code was sent, and the staff do not see the message.
+         * @description The reply does not reveal whether a code was sent, and staff do not see the message.
          */
         post: operations["petitions_request_opening_code"];
         delete?: never;
@@ -7008,14 +7024,14 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the petitions that were handed in, and the thresholds for new petitions. */
+        /** List the petitions that were submitted, and the thresholds for new petitions. */
         get: operations["petitions_list_public_petitions"];
         put?: never;
         /**
          * Open a petition, as an owner.
          * @description No approval is needed, and the initiator becomes the first signer. The petition keeps the
-         *     current roll, phone numbers and threshold, even if they change later. The reply sets a cookie,
-         *     which leads back to this petition.
+         *     current roll, phone numbers and threshold, even if they change later. The reply sets a cookie
+         *     that lets the initiator return to this petition.
          */
         post: operations["petitions_open_petition"];
         delete?: never;
@@ -7033,7 +7049,7 @@ export interface paths {
         };
         /**
          * Get a petition.
-         * @description A petition is not publicly listed until it is handed in. Before that, visitors need its link.
+         * @description A petition is not publicly listed until it is submitted. Before that, visitors need its link.
          */
         get: operations["petitions_show_petition"];
         put?: never;
@@ -7056,7 +7072,7 @@ export interface paths {
         /**
          * Request an SMS code to sign a petition or to check your signature.
          * @description The code goes to the phone that the roll had when the petition began. The reply does not reveal
-         *     whether a code was sent, and the staff do not see the message.
+         *     whether a code was sent, and staff do not see the message.
          */
         post: operations["petitions_request_signer_code"];
         delete?: never;
@@ -7120,8 +7136,8 @@ export interface paths {
         post?: never;
         /**
          * Withdraw your signature.
-         * @description This is possible until the petition is handed in, even if the initiator entered the signature. A
-         *     number that the staff changed in the 90 days before the petition cannot withdraw a signature
+         * @description This is possible until the petition is submitted, even if the initiator entered the signature. A
+         *     phone number that staff changed in the 90 days before the petition cannot withdraw a signature
          *     that the initiator has entered again.
          */
         delete: operations["petitions_withdraw_signature"];
@@ -7155,9 +7171,9 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Look up the line that a receipt names.
-         * @description This works for lists and petitions, also while they run. Compare the two hashes with those in
-         *     the receipt.
+         * Look up the response that a receipt refers to.
+         * @description This works for lists and petitions, even while they are open. Compare the two hashes with those
+         *     in the receipt.
          */
         get: operations["lists_show_receipt_status"];
         put?: never;
@@ -7175,7 +7191,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get an estate's newest committee. */
+        /** Get a community's newest committee. */
         get: operations["public_show_committee"];
         put?: never;
         post?: never;
@@ -7335,8 +7351,8 @@ export interface paths {
         };
         /**
          * Get the notice as A4 pages to print.
-         * @description The notice's annexes are appended while they are public. An annex can be the roll by building,
-         *     the full texts, the candidates, a sample ballot or the result.
+         * @description The notice's attachments are appended while they are public. An attachment can be the roll by
+         *     building, the full texts, the candidates, a sample ballot or the result.
          */
         get: operations["public_notice_print"];
         put?: never;
@@ -7373,7 +7389,7 @@ export interface paths {
         };
         /**
          * List the public polls of all communities.
-         * @description `q` is searched for in the community's name and the poll's title.
+         * @description `q` searches community names and poll titles.
          */
         get: operations["public_list_polls"];
         put?: never;
@@ -7412,8 +7428,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Open an annex of an announced poll.
-         * @description Not found before the announcement. Once the poll's record is erased, the answer is `410`.
+         * Download an attachment of an announced poll.
+         * @description Returns `404` before the announcement, and `410` once the poll's record has been erased.
          */
         get: operations["public_download_public_annex"];
         put?: never;
@@ -7433,7 +7449,7 @@ export interface paths {
         };
         /**
          * Download the archive of the count by area.
-         * @description It has the format of `belenios-tool`.
+         * @description The archive can be read by `belenios-tool`.
          */
         get: operations["counting_area"];
         put?: never;
@@ -7556,7 +7572,8 @@ export interface paths {
         put?: never;
         /**
          * Confirm the voter's identity with an in-person check made in advance.
-         * @description Returns a token with the level `witness`. A pass from an SMS sign-in is never accepted.
+         * @description Returns a voting token with the level `witness`. Owner tokens from an SMS sign-in are never
+         *     accepted.
          *
          *     **Authentication:** `session` in the request body.
          */
@@ -7621,8 +7638,8 @@ export interface paths {
         put?: never;
         /**
          * Start identification through a real-name service.
-         * @description Returns the URL for the voter to open. The voting page then asks repeatedly for its token. A new
-         *     request invalidates the URL.
+         * @description Returns the URL for the voter to open. The voting page then polls for its token. A new request
+         *     invalidates the previous URL.
          *
          *     **Authentication:** `session` in the request body.
          */
@@ -7644,8 +7661,8 @@ export interface paths {
         put?: never;
         /**
          * Ask for a reminder by SMS.
-         * @description The reminder is sent once, about two days before the voting ends. If fewer than four days are
-         *     left, it is sent halfway through the remaining time. No second factor is needed.
+         * @description The reminder is sent once, about two days before voting ends. If fewer than four days are left,
+         *     it is sent halfway through the remaining time. No second factor is needed.
          *
          *     **Authentication:** `session` in the request body.
          */
@@ -7667,7 +7684,7 @@ export interface paths {
         put?: never;
         /**
          * Ask for a paper ballot or a new slip, using the current slip.
-         * @description Notifies the staff; nothing is voided. No second factor is needed. A repeated request creates no
+         * @description Notifies staff; nothing is voided. No second factor is needed. A repeated request creates no
          *     duplicate.
          *
          *     **Authentication:** `session` in the request body.
@@ -7731,7 +7748,7 @@ export interface paths {
         };
         /**
          * Download the time stamp of `certificate.jws`.
-         * @description It is the authority's reply by RFC 3161. Without one, the response is `404`.
+         * @description Returns the authority's RFC 3161 response, or `404` if there is no time stamp.
          */
         get: operations["counting_download_certificate_stamp"];
         put?: never;
@@ -7847,7 +7864,7 @@ export interface paths {
         };
         /**
          * List the log's entries.
-         * @description Until the voting has ended, only their hashes are returned. Once the record is no longer public,
+         * @description Until voting has ended, only their hashes are returned. Once the record is no longer public,
          *     entries about individual voters are also returned only as hashes, unless the caller may download
          *     the record.
          */
@@ -7931,7 +7948,7 @@ export interface paths {
         put?: never;
         /**
          * Request an SMS code for a self-nomination.
-         * @description The code is sent to the person's phone number on the roll. The reply does not reveal whether
+         * @description The code is sent to the person's phone number on the roll. The response does not reveal whether
          *     there is such a number.
          */
         post: operations["nominations_ask"];
@@ -7972,9 +7989,10 @@ export interface paths {
         put?: never;
         /**
          * Submit a self-nomination without a code.
-         * @description Forms are accepted from the publication of the roll until that of the candidates. The response
-         *     does not reveal who is on the roll. The sender then shows the number and an identity document to
-         *     two reviewers. With the secret, they can read, change and withdraw the form like any nomination.
+         * @description Forms are accepted after the roll is published and until the candidates are published. The
+         *     response does not reveal who is on the roll. The sender then shows the reference number and an
+         *     identity document to two reviewers. The secret lets them read, change and withdraw the form like
+         *     any other nomination.
          */
         post: operations["nominations_submit_form"];
         delete?: never;
@@ -7990,13 +8008,13 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get one's newest nomination in a poll, with an owner's pass. */
+        /** Get your latest nomination in a poll, using an owner token. */
         get: operations["nominations_show_own_nomination"];
         put?: never;
         /**
-         * Stand as a candidate, with an owner's pass.
-         * @description If somebody has recommended the owner, this is their consent. The pass must come from a code to
-         *     the owner's own phone.
+         * Stand as a candidate, using an owner token.
+         * @description If the owner has already been recommended, this counts as their consent. The token must have
+         *     been obtained with a code sent to the owner's own phone.
          */
         post: operations["nominations_submit_own_nomination"];
         delete?: never;
@@ -8014,7 +8032,7 @@ export interface paths {
         };
         /**
          * List a poll's frozen notices.
-         * @description They are listed from the first one on, also while the poll itself is not public yet.
+         * @description A notice is listed as soon as it is frozen, even if the poll itself is not public yet.
          */
         get: operations["public_notices"];
         put?: never;
@@ -8037,8 +8055,8 @@ export interface paths {
         put?: never;
         /**
          * Object to something that was published for a poll.
-         * @description The reply does not reveal whether the person is on the roll. Repeating an unanswered objection
-         *     returns its existing number.
+         * @description The response does not reveal whether the person is on the roll. Repeating an unanswered
+         *     objection returns its existing number.
          */
         post: operations["public_raise"];
         delete?: never;
@@ -8058,8 +8076,9 @@ export interface paths {
         put?: never;
         /**
          * Add to your own objection, or withdraw it.
-         * @description Both are possible until it is answered. A withdrawn objection no longer holds up the poll. One
-         *     that is about a ballot cannot be withdrawn. Somebody else's objection gives `404`.
+         * @description You can do either until the objection is answered. A withdrawn objection no longer blocks the
+         *     poll. Objections about a ballot cannot be withdrawn. Returns `404` if the objection is not
+         *     yours.
          */
         post: operations["public_add_to_objection"];
         delete?: never;
@@ -8077,7 +8096,7 @@ export interface paths {
         };
         /**
          * Download the time stamp of `opening.json`.
-         * @description It is the authority's reply by RFC 3161. Without one, the response is `404`.
+         * @description Returns the authority's RFC 3161 response, or `404` if there is no time stamp.
          */
         get: operations["counting_download_opening_stamp"];
         put?: never;
@@ -8159,8 +8178,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Download the archive of the count by people.
-         * @description It has the format of `belenios-tool`.
+         * Download the archive of the count by number of voters.
+         * @description The archive can be read by `belenios-tool`.
          */
         get: operations["counting_people"];
         put?: never;
@@ -8200,11 +8219,11 @@ export interface paths {
         };
         /**
          * Download the record (选举档案) as `record.zip`.
-         * @description After the voting it contains the data that trustees check. After the count it also has the
+         * @description After voting ends it contains the data that trustees check. After the count it also has the
          *     result. `yepiao verify` checks it.
          *
          *     The record and its archives stop being public 30 days after the poll is final or cancelled. A
-         *     download then needs a staff access token or an owner's pass (header `Yepiao-Secret`), and is
+         *     download then needs a staff access token or a download token (header `Yepiao-Secret`), and is
          *     logged. Other requests get `410`.
          */
         get: operations["counting_record"];
@@ -8227,7 +8246,7 @@ export interface paths {
         put?: never;
         /**
          * Request an SMS code for access to a record that is no longer public.
-         * @description The code is sent to the owner's phone number on the newest roll. The reply does not reveal
+         * @description The code is sent to the owner's phone number on the newest roll. The response does not reveal
          *     whether there is such a number.
          */
         post: operations["counting_request_record_code"];
@@ -8247,8 +8266,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Exchange the SMS code for a pass.
-         * @description The pass gives access to the record and its archives for an hour. The audit log records each
+         * Exchange the SMS code for a download token.
+         * @description The token gives access to the record and its archives for an hour. The audit log records each
          *     download and the owner's unit.
          */
         post: operations["counting_create_record_pass"];
@@ -8305,8 +8324,7 @@ export interface paths {
         };
         /**
          * List the units that were added, corrected or removed since the roll was published.
-         * @description This list stays public after the roll's publication period. Returns `410` once the voting has
-         *     ended.
+         * @description This list stays public after the roll's publication period. Returns `410` once voting has ended.
          */
         get: operations["public_roll_corrections"];
         put?: never;
@@ -8363,8 +8381,8 @@ export interface paths {
         };
         /**
          * List each unit's estimated share of a poll's costs.
-         * @description The list has no names. It exists from the announcement until the result is final, if the poll
-         *     has a cost to split.
+         * @description The list contains no names. It is available from the announcement until the result is final, if
+         *     the poll has a cost to split.
          */
         get: operations["public_shares"];
         put?: never;
@@ -8417,9 +8435,9 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get the times of a poll's time stamps.
-         * @description A poll has time stamps only where the operator has named an authority. They come a few seconds
-         *     after the opening and the count.
+         * Get a poll's time stamps.
+         * @description Polls are time-stamped only if the operator has configured a time-stamping authority. The stamps
+         *     are issued a few seconds after the opening and after the count.
          */
         get: operations["counting_show_time_stamps"];
         put?: never;
@@ -8496,7 +8514,7 @@ export interface paths {
         put?: never;
         /**
          * Ask for a paper ballot or a new slip, by address.
-         * @description Notifies the staff; nothing is voided. The response is the same for every address on the roll. A
+         * @description Notifies staff; nothing is voided. The response is the same for every address on the roll. A
          *     repeated request creates no duplicate. The rate limit is the same as for sign-in attempts.
          */
         post: operations["voting_request_by_address"];
@@ -8518,8 +8536,8 @@ export interface paths {
         put?: never;
         /**
          * Ask for a slip or a paper ballot, and learn who will bring it and when.
-         * @description Notifies the staff; nothing is voided. A repeated request creates no duplicate, and returns a
-         *     ticket for the open one. The rate limit is the same as for sign-in attempts.
+         * @description Notifies staff; nothing is voided. A repeated request creates no duplicate, and returns a ticket
+         *     for the open one. The rate limit is the same as for sign-in attempts.
          */
         post: operations["voting_create_own_request"];
         delete?: never;
@@ -8536,10 +8554,10 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Download the signed extract (参加证明) of a participant.
-         * @description It is a signed note that says that a ballot of this voter's flats was counted, and no more.
+         * Download a voter's proof of participation (参加证明).
+         * @description The proof is a signed note which states only that a ballot for this voter's flats was counted.
          *     `yepiao verify --extract` checks it against the record. It is available for as long as the list
-         *     of participants. For other voters the response is `404`.
+         *     of participants is. Returns `404` for voters who did not take part.
          */
         get: operations["counting_download_extract"];
         put?: never;
@@ -8616,7 +8634,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get whether SMS are out. */
+        /** Check for an SMS outage. */
         get: operations["public_show_sms_state"];
         put?: never;
         post?: never;
@@ -8765,10 +8783,10 @@ export interface paths {
         put?: never;
         /**
          * Sign in.
-         * @description If the operator has turned the second factor on, the right password on a browser that is new to
-         *     the account gets 403 `sign_in_code_required`, or `phone_required` if the account has no phone.
-         *     Ask for a code then, and repeat the request with it. A program sends its token as the password,
-         *     and needs no code.
+         * @description If two-factor authentication is enabled, signing in from a new browser with the correct password
+         *     returns 403 `sign_in_code_required`, or `phone_required` if the account has no phone number. In
+         *     that case, request a code and repeat the request with it. API clients send their token as the
+         *     password and do not need a code.
          *
          *     **Authentication:** `password` in the request body.
          */
@@ -8789,9 +8807,9 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Send a code to sign in with.
-         * @description It goes to the account's phone and is valid for ten minutes. A phone gets one code a minute and
-         *     ten a day.
+         * Send a sign-in code.
+         * @description The code is sent to the account's phone and is valid for ten minutes. Each phone number is
+         *     limited to one code a minute and ten a day.
          *
          *     **Authentication:** `password` in the request body.
          */
@@ -8870,7 +8888,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get whether the time has to be confirmed. */
+        /** Check whether the time needs to be confirmed. */
         get: operations["system_show_clock"];
         put?: never;
         post?: never;
@@ -8909,15 +8927,15 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get the years of holidays that were entered, and the next one that is missing.
+         * Get the manually entered holidays and the next year that has none.
          * @description Only operators may do this.
          */
         get: operations["system_show_holidays"];
         put?: never;
         /**
          * Enter or correct the holidays of a year.
-         * @description They apply at once on all instances, to every poll whose roll is not published yet. A poll whose
-         *     roll is published keeps its rules and its deadlines. Only operators may do this.
+         * @description They apply immediately on all instances, to every poll whose roll is not published yet. A poll
+         *     whose roll is published keeps its rules and its deadlines. Only operators may do this.
          */
         post: operations["system_enter_holidays"];
         delete?: never;
@@ -8937,8 +8955,8 @@ export interface paths {
         put?: never;
         /**
          * Set a limit on SMS or files.
-         * @description It applies at once on all instances, and goes before the option of the same name. Only operators
-         *     may do this.
+         * @description The limit applies immediately on all instances, and overrides the option of the same name. Only
+         *     operators may do this.
          */
         post: operations["system_set_limit"];
         delete?: never;
@@ -8955,14 +8973,14 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get the state of the second factor.
+         * Get the status of two-factor authentication.
          * @description Only operators may do this.
          */
         get: operations["system_show_second_factor"];
         /**
-         * Turn the second factor on or off.
-         * @description It takes a code to the operator's own phone, so that nobody locks themselves out. Sessions go
-         *     on. Only operators may do this.
+         * Enable or disable two-factor authentication.
+         * @description This requires a code sent to the operator's own phone, so that they cannot lock themselves out.
+         *     Existing sessions stay valid. Only operators may do this.
          */
         put: operations["system_switch_second_factor"];
         post?: never;
@@ -8981,7 +8999,7 @@ export interface paths {
         };
         /**
          * List the sign-ins, failures and lock-outs of all accounts.
-         * @description With `q`, only those of the account that has exactly this login. Only operators may do this.
+         * @description Use `q` to filter by exact login name. Only operators may do this.
          */
         get: operations["system_list_sign_ins"];
         put?: never;
@@ -9041,7 +9059,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Get the SMS and the disk that the service uses, with their limits.
+         * Get the service's SMS and disk usage and limits.
          * @description Only operators may do this.
          */
         get: operations["system_show_usage"];
@@ -9061,10 +9079,11 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * List the SMS and the files of each estate.
-         * @description Only operators may do this. `q` searches the estate's name and address. Messages of petitions
-         *     are left out; the spreadsheet has a row with the service's total. The time for a default page
-         *     does not depend on the number of estates. Another order or a count loads all estates.
+         * List each community's SMS and storage usage.
+         * @description Only operators may do this. `q` searches the community's name and address. Petition messages are
+         *     excluded, but the spreadsheet has a row with the service's total. With the default options, the
+         *     response time does not depend on the number of communities. Sorting in another order or
+         *     requesting a count loads all communities.
          */
         get: operations["system_list_estate_usage"];
         put?: never;
@@ -9087,8 +9106,8 @@ export interface paths {
         post?: never;
         /**
          * Revoke a token.
-         * @description The sessions that it opened end at once. Everybody may revoke their own, and operators
-         *     anybody's.
+         * @description Sessions that were started with the token end immediately. Users may revoke their own tokens,
+         *     and operators may revoke any token.
          */
         delete: operations["me_revoke_token"];
         options?: never;
@@ -9105,8 +9124,8 @@ export interface paths {
         };
         /**
          * List the caller's pending tasks in all communities and polls.
-         * @description These are counts. `GET /api/v1/communities/{community}/tasks` has one estate's tasks with their
-         *     words, dates and order.
+         * @description This returns only counts. Use `GET /api/v1/communities/{community}/tasks` to get one community's
+         *     tasks in order, with descriptions and dates.
          */
         get: operations["me_list_work"];
         put?: never;
@@ -9143,7 +9162,8 @@ export interface paths {
         };
         /**
          * Check that the database is reachable, writable and up to date, that its disk has free space, and that the clock is plausible.
-         * @description An empty database beside the backups of another one is taken for lost, and is not ready.
+         * @description If the database is empty but backups of another database exist, the service assumes data loss
+         *     and reports that it is not ready.
          */
         get: operations["health_ready"];
         put?: never;
@@ -9210,16 +9230,16 @@ export interface components {
         };
         /** @description A poll's texts and questions. */
         AboutPoll: {
-            /** @description The annexes of the whole poll. */
+            /** @description The attachments that apply to the whole poll. */
             annexes?: components["schemas"]["Annex"][];
             began_from?: components["schemas"]["IgnoredField"];
             convener?: ("preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office") | null;
             decided_nothing?: components["schemas"]["IgnoredField"];
-            /** @description The buildings and stairs that decide alone. Leave it out if the whole estate decides. */
+            /** @description The buildings and stairwells to limit the vote to. Omit this if the whole community votes. */
             extent?: components["schemas"]["ExtentPart"][];
             /**
-             * @description Whether this is the estate's first meeting, whose notices cite additional local articles. If
-             *     omitted, a poll keeps its value. The default is true if the title contains 首次 or 第一次.
+             * @description Whether this is the community's first meeting, whose notices cite additional local articles.
+             *     If omitted, a poll keeps its value. The default is true if the title contains 首次 or 第一次.
              */
             first_meeting?: boolean | null;
             follows?: components["schemas"]["IgnoredField"];
@@ -9227,14 +9247,14 @@ export interface components {
             items: components["schemas"]["NewItem"][];
             offer_seed?: components["schemas"]["IgnoredField"];
             /**
-             * @description Whether owners vote only on paper. Slips and ballot sessions then fail with `paper_only`.
-             *     It is fixed when the roll is published. If omitted, a poll keeps its value, which is false
-             *     for a new one.
+             * @description Whether owners vote only on paper. Requests for slips and voting sessions then fail with
+             *     `paper_only`. This cannot be changed once the roll is published. If omitted, the current
+             *     value is kept, which is false for a new poll.
              */
             paper_only?: boolean | null;
             /**
-             * @description The id of a petition that was handed in and that this poll answers. Its deadline then shapes
-             *     the proposed days. If omitted, a poll keeps the one that it has.
+             * @description The id of the submitted petition that this poll responds to. The suggested dates then take
+             *     the petition's deadline into account. If omitted, the current value is kept.
              */
             petition?: string | null;
             relayed_by?: components["schemas"]["IgnoredField"];
@@ -9249,9 +9269,9 @@ export interface components {
             title: string;
             /**
              * Format: int32
-             * @description The number that you appended to make the title unique, as in `（第2次）`, or 1 if you appended
-             *     none. A repeat of the poll replaces only that number. If omitted, a poll keeps its value. By
-             *     default, any such ending is replaced.
+             * @description The number that you appended to make the title unique, as in `（第2次）`, or 1 if you did not
+             *     append one. When the poll is repeated, only this number is replaced. If omitted, the current
+             *     value is kept. If it was never set, any suffix of this form is replaced.
              */
             title_number?: number | null;
         };
@@ -9273,11 +9293,11 @@ export interface components {
             /** @description The account's id. */
             account: string;
         };
-        /** @description How the caller's account is protected. */
+        /** @description The security status of the caller's account. */
         AccountSecurity: {
             /**
-             * @description Whether the second factor is on. Then a new browser, a new phone number and a new token each
-             *     need a code.
+             * @description Whether two-factor authentication is enabled. If so, a code is required to use a new
+             *     browser, change the phone number or create a token.
              */
             needs_code: boolean;
             /**
@@ -9286,17 +9306,17 @@ export interface components {
              */
             other_sessions: number;
         };
-        /** @description Who is behind the tasks `many_looks` and `accounts_outlived`. */
+        /** @description The accounts that triggered the tasks `many_looks` and `accounts_outlived`. */
         AccountWarnings: {
             /**
-             * @description Those who looked at phone numbers 30 times within 24 hours, in the last seven days. The
-             *     caller is left out.
+             * @description Staff other than the caller who viewed phone numbers 30 times within 24 hours during the
+             *     last seven days.
              */
             many_looks: components["schemas"]["ManyLooks"][];
             /** @description The names of the chairs and members whose term has ended. */
             outlived: string[];
         };
-        /** @description What was done with a row. */
+        /** @description An action that was applied to a row. */
         ActionMade: {
             /** @enum {string} */
             action: "fix" | "leave_out" | "confirm";
@@ -9314,7 +9334,7 @@ export interface components {
             /** @description The stairwell (单元). Empty if there is none. */
             stair: string;
         };
-        /** @description The rules that polls have adopted since rules were last posted, as one entry. */
+        /** @description A draft entry with all rules that polls have adopted since the rules were last posted. */
         AdoptedRules: {
             text: string;
             title: string;
@@ -9364,7 +9384,7 @@ export interface components {
             /** @example 物业服务合同（草案） */
             title: string;
         };
-        /** @description A stored file that polls can name as an annex. */
+        /** @description A stored file that polls can use as an attachment. */
         AnnexFile: {
             /**
              * Format: int64
@@ -9376,14 +9396,17 @@ export interface components {
              * @enum {string}
              */
             media: "image/jpeg" | "application/pdf";
-            /** @description SHA-256 of the stored file. For a picture it differs from that of the upload. */
+            /**
+             * @description SHA-256 of the stored file. Images are re-encoded, so their digest differs from the
+             *     upload's.
+             */
             sha256: string;
         };
         /** @description The voting period. */
         Announcement: {
             /**
              * Format: date-time
-             * @description The end of the voting (exclusive).
+             * @description The end of voting (exclusive).
              * @example 2027-03-27T16:00:00Z
              */
             closes: string;
@@ -9395,7 +9418,7 @@ export interface components {
             keep_roll?: string | null;
             /**
              * Format: date-time
-             * @description The start of the voting. It must not be before the end of the notice period.
+             * @description The start of voting. It must not be before the end of the notice period.
              * @example 2027-03-20T01:00:00Z
              */
             opens: string;
@@ -9508,34 +9531,36 @@ export interface components {
         BoardAccounts: {
             /**
              * Format: int64
-             * @description Below 0 for a deficit.
+             * @description The closing balance, which is negative for a deficit.
              */
             closing: number;
             /** Format: int64 */
             income: number;
             /**
              * Format: int64
-             * @description Below 0 for a deficit.
+             * @description The opening balance, which is negative for a deficit.
              */
             opening: number;
             /** Format: int64 */
             spent: number;
         };
-        /** @description The signed head of an estate's board. `docs/spec/evidence.md` has the formats. */
+        /**
+         * @description A signed checkpoint of a community's notice board. The formats are specified in
+         *     `docs/spec/evidence.md`.
+         */
         BoardCheckpoint: {
-            /** @description A signed note. */
+            /** @description The checkpoint, in signed note format. */
             checkpoint: string;
             /**
-             * @description The key's fingerprint (小区印记), as it is printed on notices and on the poster for the
-             *     stairs.
+             * @description The key's fingerprint (小区印记), as printed on notices and on the stairwell poster.
              * @example 3f2a 91c0 77be 04d1 a9e5
              */
             fingerprint: string;
-            /** @description The estate's public key. It also signs the receipts and the ends of lists. */
+            /** @description The community's public key. It also verifies the receipts and signed tallies of lists. */
             key: string;
             /**
              * Format: date-time
-             * @description From when on the board is proved. Older entries joined the log at this time.
+             * @description When the signed log began. Older entries were added to the log at this time.
              */
             proved_from: string;
         };
@@ -9546,7 +9571,7 @@ export interface components {
             annexes: components["schemas"]["Annex"][];
             /** @description The posting date, formatted for printing. */
             date: string;
-            /** @description A route on the estate's page that shows more details, without the leading `#/`. */
+            /** @description A route on the community's page that shows more details, without the leading `#/`. */
             link?: string;
             /** @description The digests of the documents that the entry refers to. */
             names: string[];
@@ -9558,7 +9583,7 @@ export interface components {
              */
             previous_closing?: number;
             settlement?: components["schemas"]["BoardSettlement"];
-            /** @description The body that signs, followed by the mark 代录 if the entry has it. */
+            /** @description The signing body, followed by 代录 if somebody else posted the entry on its behalf. */
             signature: string;
             /** @description The text, with one paragraph per line. */
             text: string;
@@ -9570,19 +9595,19 @@ export interface components {
             /** @description The period whose accounts are due. Missing if none are. */
             due_accounts?: components["schemas"]["BoardPeriod"];
             last_accounts?: components["schemas"]["LastAccounts"];
-            /** @description The signers that the caller does not speak for. */
+            /** @description The signers that the caller does not represent. */
             relayed: components["schemas"]["RelayedSigner"][];
             /**
              * @description The suggested signer.
              * @enum {string}
              */
             signer: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
-            /** @description The name with which the street office signs. */
+            /** @description The subdistrict office's name as it appears in a signature. */
             street_signature: string;
             /** @description The approved projects whose final cost can be split between the units. */
             works: components["schemas"]["CarriedWork"][];
         };
-        /** @description An entry of the estate's board (公告栏). */
+        /** @description An entry of the community's board (公告栏). */
         BoardEntry: {
             /** @description Missing if the entry was taken down. */
             content?: components["schemas"]["BoardContent"];
@@ -9592,33 +9617,30 @@ export interface components {
             corrects?: string;
             /** @description SHA-256 of the entry's content as it was posted. */
             digest: string;
-            /**
-             * @description The accounts or the final cost as they were first posted, if this correction has other
-             *     figures.
-             */
+            /** @description The originally posted accounts or final cost, if this correction changes the figures. */
             first_figures?: components["schemas"]["BoardFigures"];
             id: string;
             /** @enum {string} */
             kind: "notice" | "rules" | "decision" | "service_contract" | "contract" | "fund" | "committee" | "expenses" | "accounts";
             /**
              * Format: int64
-             * @description The entry's number. Each estate counts from 1, and skips numbers only after a restore.
+             * @description The entry's number. Each community counts from 1, and skips numbers only after a restore.
              */
             number: number;
             /**
-             * @description Who wrote the entry: the staff (`typed`), or the service. A `result` and a `setting` can be
-             *     neither corrected nor taken down.
+             * @description Whether staff wrote the entry (`typed`) or the service generated it. A `result` or `setting`
+             *     entry cannot be corrected or taken down.
              * @enum {string}
              */
             origin: "typed" | "meeting" | "term" | "result" | "setting";
             /** Format: date-time */
             posted_at: string;
             /**
-             * @description The role that entered it in the name of another body (代录).
+             * @description The role of the person who posted the entry on behalf of another body (代录).
              * @enum {string}
              */
             relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
-            /** @description What stays public of an entry that was taken down. */
+            /** @description The parts of the entry that stay public after a take-down. */
             remainder?: components["schemas"]["BoardFigures"];
             /** @enum {string} */
             state: "posted" | "files_taken_down" | "taken_down";
@@ -9626,13 +9648,13 @@ export interface components {
             taken_down?: components["schemas"]["TakeDownMark"];
             /** Format: date-time */
             taken_down_at?: string;
-            /** @description Whether the staff typed an entry that reads like the result of a vote. */
+            /** @description Whether this is a manually written entry that resembles the result of a vote. */
             typed_result: boolean;
         };
-        /** @description The figures of an entry, without anything that the staff wrote in words. */
+        /** @description The figures of an entry, without any text written by staff. */
         BoardFigures: {
             accounts?: components["schemas"]["BoardAccounts"];
-            /** @description A route on the estate's page that shows more details, without the leading `#/`. */
+            /** @description A route on the community's page that shows more details, without the leading `#/`. */
             link?: string;
             period?: components["schemas"]["BoardPeriod"];
             /**
@@ -9641,18 +9663,18 @@ export interface components {
              */
             previous_closing?: number;
             settlement?: components["schemas"]["BoardSettlement"];
-            /** @description The totals of a named list, or the votes of a meeting. Otherwise empty. */
+            /** @description The totals of a consultation, or the votes of a meeting. Otherwise empty. */
             text: string;
-            /** @description Empty unless the service wrote it. */
+            /** @description The title. Empty unless the service generated it. */
             title: string;
         };
-        /** @description The whole log of an estate's board. */
+        /** @description The whole log of a community's board. */
         BoardLeaves: {
             head: components["schemas"]["BoardCheckpoint"];
-            /** @description The canonical JSON of each leaf that the checkpoint counts, oldest first. */
+            /** @description The canonical JSON of each leaf that the checkpoint covers, oldest first. */
             leaves: string[];
         };
-        /** @description A range of dates in the estate's time zone. Both ends are included. */
+        /** @description A range of dates in the community's time zone. Both ends are included. */
         BoardPeriod: {
             /**
              * Format: date
@@ -9665,7 +9687,7 @@ export interface components {
              */
             until: string;
         };
-        /** @description What its author should look at before posting an entry. */
+        /** @description Details that the author should review before posting an entry. */
         BoardPreview: {
             /** @description The first 10 phone, ID and bank card numbers in the text, as they are written there. */
             numbers: string[];
@@ -9679,7 +9701,7 @@ export interface components {
              * @description The index of the item on the poll's agenda, from 0.
              */
             item: number;
-            /** @description The title of the agenda item, or the name of the winning offer. */
+            /** @description The title of the agenda item, or the name of the winning bid. */
             name: string;
             poll: string;
             /** Format: int64 */
@@ -9690,12 +9712,12 @@ export interface components {
             ground?: ("personal_data" | "abuse" | "other") | null;
             /** @description If true, only the files are taken down and the text stays public. */
             only_files: boolean;
-            /** @description The reason in words. Only supervisors read it. */
+            /** @description A free-text explanation. Only supervisors can read it. */
             reason?: string;
         };
-        /** @description The words of an entry that is not posted yet. */
+        /** @description A draft entry to check before posting. */
         BoardWords: {
-            /** @description Its title and its text. */
+            /** @description The entry's title and text. */
             text: string;
         };
         /** @description A record of the opening of ballot boxes. Its photos are in `…/documents/boxes`. */
@@ -9731,17 +9753,20 @@ export interface components {
         /** @description The boxes of a poll. */
         Boxes: {
             /**
-             * @description Whether some boxes are emptied only after the voting. This is the case if papers were issued
-             *     with `boxes: true`.
+             * @description Whether some boxes are emptied only after voting ends. This is the case if paper ballots
+             *     were issued with `boxes: true`.
              */
             emptied_afterwards: boolean;
             openings: components["schemas"]["BoxOpening"][];
-            /** @description The number of photos of the opening. The filing needs at least one if envelopes came back. */
+            /**
+             * @description The number of photos of the box opening. The filing needs at least one if any envelopes were
+             *     returned.
+             */
             photos: number;
-            /** @description The boxes whose envelopes are recorded after the voting. */
+            /** @description The boxes whose envelopes are recorded after voting ends. */
             seals: components["schemas"]["BoxSeal"][];
             /**
-             * @description Whether envelopes can still be recorded after the voting. This is no longer possible once
+             * @description Whether envelopes can still be recorded after voting ends. This is no longer possible once
              *     the first box is opened.
              */
             takes_entries: boolean;
@@ -9814,7 +9839,8 @@ export interface components {
             rule: "strokes" | "draw";
             /**
              * Format: int64
-             * @description The number of forms that were left out because no reviewer has seen their senders.
+             * @description The number of forms that were left out because their senders have not shown ID to a
+             *     reviewer.
              */
             unchecked_forms: number;
             /** @description Groups of names whose order could not be decided by `rule`. */
@@ -9910,7 +9936,7 @@ export interface components {
         CarriedWork: {
             /** @description The index of the item on the poll's agenda, from 0. */
             item: number;
-            /** @description The title of the agenda item, or the name of the winning offer. */
+            /** @description The title of the agenda item, or the name of the winning bid. */
             name: string;
             poll: string;
             poll_title: string;
@@ -9976,7 +10002,7 @@ export interface components {
             revote: "no" | "once" | "until_close";
             /** @description Secret that identifies the session from now on. */
             session: string;
-            /** @description The voter's estimated share of each cost. Missing if the poll splits none. */
+            /** @description The voter's estimated share of each cost. Missing if the poll has no shared costs. */
             shares?: components["schemas"]["OwnShare"][];
             /**
              * @description The tracker (查票码) of the last ballot cast with this slip's credential, even if that
@@ -10009,11 +10035,14 @@ export interface components {
         /** @description The content of the signed certificate. */
         Certificate: {
             /**
-             * @description The checkpoint that the trustees signed. It covers the log up to the entry for the count
-             *     sheet of the paper ballots.
+             * @description The checkpoint that the trustees signed. It covers the log up to the entry for the paper
+             *     tally sheet.
              */
             checkpoint: components["schemas"]["LogHead"];
-            /** @description The buildings and stairs that decided alone. Missing if the whole estate decided. */
+            /**
+             * @description The buildings and stairwells that the vote was limited to. Missing if it covered the whole
+             *     community.
+             */
             extent?: components["schemas"]["ExtentPart"][];
             /** @description SHA-256 of every file in the record, by name. */
             files: {
@@ -10085,53 +10114,60 @@ export interface components {
              */
             serial: string;
         };
-        /** @description A voting session, with the passes of the owners who were checked in person on this phone. */
+        /**
+         * @description A voting session, with the tokens of the owners whose identity was checked in person on this
+         *     phone.
+         */
         CheckedPasses: {
             /** @description Secrets from `GET …/owner/resume`. */
             passes: string[];
             session: string;
         };
-        /** @description The decision on a choice among offers. */
+        /** @description The result of a choice between several options. */
         ChoiceDecided: {
             /**
-             * @description The majority that an offer needs: `ordinary` (more than half) or `special` (at least three
+             * @description The majority that an option needs: `ordinary` (more than half) or `special` (at least three
              *     quarters).
              * @enum {string}
              */
             majority: "ordinary" | "special";
-            /** @description Votes for each offer in the announced order, then for 都不同意 and 弃权. */
+            /**
+             * @description The votes for each option in the announced order, followed by "none of these" (都不同意) and
+             *     abstentions (弃权).
+             */
             options: components["schemas"]["OptionCounted"][];
             readings: components["schemas"]["ChoiceOutcomes"];
             /**
-             * @description The offers that go into a run-off, in the announced order. Empty unless a first round ended
+             * @description The options that go into a run-off, in the announced order. Empty unless a first round ended
              *     with `no_decision`.
              */
             run_off: components["schemas"]["NamedOffer"][];
-            /** @description Sentences that describe the turnout, the outcome, and each offer. */
+            /** @description Sentences that describe the turnout, the outcome, and each option. */
             sentences: components["schemas"]["SentenceSaid"][];
             /**
-             * @description The legal subject, as stated in `package.json`.
+             * @description The legal category, as stated in `package.json`.
              * @enum {string}
              */
             subject: "rules_of_procedure" | "management_rules" | "committee" | "property_company" | "use_of_fund" | "raising_of_fund" | "rebuilding" | "common_parts" | "other_major";
             title: string;
             turnout: components["schemas"]["ItemTurnout"];
-            /** @description The offer that was chosen. Missing if none has the majority. */
+            /** @description The winning option. Missing if no option has the required majority. */
             winner?: components["schemas"]["NamedOffer"];
         };
         /**
-         * @description A choice's outcome under one rule for blank and invalid ballots. Offers are 0-based positions in
-         *     the announced order.
+         * @description The outcome of a choice under one rule for blank and invalid ballots. Options are identified by
+         *     their zero-based position in the announced order.
          */
         ChoiceOutcome: {
-            /** @description Whether each offer has the majority. */
+            /** @description Whether each option has the required majority. */
             approvals: components["schemas"]["ApprovalReached"][];
             /** @description How the turnout compares with the required two thirds. */
             participation: components["schemas"]["Standings"];
             run_off: number[];
             took_part: components["schemas"]["Votes"];
             /**
-             * @description `carried` if an offer has the majority, `rejected` if the owners turned down all offers.
+             * @description `carried` if an option has the required majority, or `rejected` if the owners turned them
+             *     all down.
              * @enum {string}
              */
             verdict: "too_few_took_part" | "carried" | "rejected" | "no_decision";
@@ -10143,17 +10179,17 @@ export interface components {
             by_rule: components["schemas"]["ChoiceOutcome"];
             otherwise: components["schemas"]["ChoiceOutcome"];
         };
-        /** @description The source of a value. */
+        /** @description The legal source of a period or threshold. */
         Citation: {
             /**
-             * @description `L`: read in the statute; `S`: from a secondary source; `A`: a default of this program, not
-             *     law.
+             * @description `L`: taken from the statute. `S`: taken from a secondary source. `A`: a Yepiao default that
+             *     is not required by law.
              */
             basis: string;
-            /** @description The statute and its article, or a sentence that says that this is a default. */
+            /** @description The statute and article, or a note that the value is a default. */
             source: string;
         };
-        /** @description A claim without personal data. */
+        /** @description An owner registration, without personal data. */
         Claim: {
             /** @enum {string} */
             basis: "certificate" | "contract" | "judgment" | "inheritance" | "construction" | "handover";
@@ -10163,12 +10199,11 @@ export interface components {
             decided_at?: string;
             /**
              * Format: date
-             * @description The day by which the claimant was promised an answer. Only a waiting change of number has
-             *     one.
+             * @description The deadline for the staff's reply. Present only for a pending phone number change.
              */
             due_on?: string;
             id: string;
-            /** @description Whether it asks for nothing but another phone number. */
+            /** @description Whether the request only changes the phone number. */
             is_phone_change: boolean;
             /** @description The reference number that was given to the claimant. */
             number: string;
@@ -10212,11 +10247,11 @@ export interface components {
             decided_at?: string;
             /**
              * Format: date
-             * @description The day by which the staff answer. Only a waiting change of number has one.
+             * @description The deadline for staff to answer. Present only for a pending phone number change.
              */
             due_on?: string;
             files: components["schemas"]["KeptFile"][];
-            /** @description Whether it asks for nothing but another phone number. */
+            /** @description Whether the claim only requests a phone number change. */
             is_phone_change: boolean;
             number: string;
             /**
@@ -10230,33 +10265,33 @@ export interface components {
         };
         /** @description A claimant's personal data. */
         Claimant: {
-            /** @description The answer that the claimant got. */
+            /** @description The answer that was given to the claimant. */
             answer?: string;
             name: string;
             note?: string;
             phone: string;
         };
-        /** @description The reply to a request for a code. It does not reveal whether a claim has this phone. */
+        /** @description The reply to a request for a code. It does not reveal whether any claim uses this phone number. */
         ClaimantChallenge: {
             /** @description Identifies this request. Send it back together with the code. */
             challenge: string;
         };
-        /** @description A pass for one phone, with the claims that were filed with it. */
+        /** @description A pass for one phone number, and the claims that were filed with that number. */
         ClaimantPass: {
             /** @description Newest first, at most 50. */
             claims: components["schemas"]["OwnClaim"][];
             /**
-             * @description For an hour it opens these claims in the header `Yepiao-Secret`, and proves the phone of a
-             *     new one as `phone_pass`.
+             * @description The pass, which is valid for an hour. Send it in the `Yepiao-Secret` header to access these
+             *     claims, or as `phone_pass` to verify the phone number of a new claim.
              */
             secret: string;
         };
-        /** @description The phone that is to get a code. */
+        /** @description The phone number to send a code to. */
         ClaimantPhone: {
             /** @description A mainland China mobile number. */
             phone: string;
         };
-        /** @description A phone with the code that it received. */
+        /** @description A phone number and the code that was sent to it. */
         ClaimantProof: {
             /** @description The `challenge` returned when the code was requested. */
             challenge: string;
@@ -10268,7 +10303,7 @@ export interface components {
         ClockConfirmation: {
             /**
              * Format: date-time
-             * @description It must be within ten minutes of the service's clock.
+             * @description The current time. It must be within ten minutes of the service's clock.
              */
             now: string;
         };
@@ -10285,7 +10320,7 @@ export interface components {
             now: string;
         };
         /**
-         * @description The reply to a request for a code. It does not reveal whether the roll has a phone number for
+         * @description The response to a request for a code. It does not reveal whether the roll has a phone number for
          *     this person.
          */
         CodeSent: {
@@ -10303,7 +10338,7 @@ export interface components {
         CollectedSignature: {
             /**
              * Format: int64
-             * @description Only if the estate has no roll: the area that the person owns, in 0.01 m².
+             * @description Only if the community has no roll: the area that the person owns, in 0.01 m².
              */
             area?: number | null;
             /**
@@ -10327,7 +10362,7 @@ export interface components {
             alternate_places: number;
             /** @description Candidates who become alternates no matter how ties are resolved, ordered by rank. */
             alternates: components["schemas"]["CandidateRanked"][];
-            /** @description Whether each candidate was voted on separately with 同意, 反对, 弃权. */
+            /** @description Whether each candidate was voted on separately (for, against or abstain). */
             each: boolean;
             /** @description Candidates who are elected no matter how ties are resolved, ordered by rank. */
             elected: components["schemas"]["CandidateRanked"][];
@@ -10346,9 +10381,9 @@ export interface components {
             title: string;
             turnout: components["schemas"]["ItemTurnout"];
         };
-        /** @description An estate's newest committee. */
+        /** @description A community's newest committee. */
         CommitteeInBrief: {
-            /** @description Whether its term has not ended. */
+            /** @description Whether the committee is still in office. */
             in_office: boolean;
             name: components["schemas"]["Words"];
         };
@@ -10368,7 +10403,7 @@ export interface components {
              * @description The date on which members requested the meeting.
              */
             demanded_on?: string;
-            /** @description What was said. It is not published. */
+            /** @description A record of the discussion. It is not published. */
             discussion: string;
             /** @description Other people who attended without a vote (列席). */
             guests: string;
@@ -10387,7 +10422,7 @@ export interface components {
             next_notice?: string;
             /** @description The id of the board's entry with the resolutions or the cancellation. */
             notice_entry?: string;
-            /** @description The words by which the service guesses that a resolution is about a matter of the owners. */
+            /** @description The keywords used to detect resolutions on matters that only the owners can decide. */
             owners_matter_cues: components["schemas"]["OwnersMatterCue"][];
             resolutions: components["schemas"]["MeetingResolution"][];
             /** @description Scans of the signed minutes. */
@@ -10395,7 +10430,7 @@ export interface components {
             seats: number;
             /**
              * Format: date
-             * @description Today in the estate's time zone.
+             * @description Today in the community's time zone.
              */
             today: string;
             /**
@@ -10405,8 +10440,8 @@ export interface components {
             version: number;
         };
         /**
-         * @description An election's outcome under one rule for blank and invalid ballots. Candidates are 0-based
-         *     positions in the published order.
+         * @description An election's outcome under one rule for blank and invalid ballots. Candidates are identified by
+         *     their zero-based position in the published order.
          */
         CommitteeRead: {
             alternates: number[];
@@ -10446,7 +10481,7 @@ export interface components {
             group_formed_on?: string;
             id: string;
             name: string;
-            /** @description The id of its street office. */
+            /** @description The id of its subdistrict office. */
             office?: string;
             /** @description For a rehearsal: the id of the real community. Missing otherwise. */
             rehearsal_of?: string;
@@ -10473,14 +10508,14 @@ export interface components {
              */
             group_until?: string;
             /**
-             * @description Whether the caller is to read `chair` and `member` as 主任 and 委员 of a committee, and not
-             *     as 组长 and 成员. Missing if not.
+             * @description Whether `chair` and `member` mean the committee director (主任) and a member (委员) of a committee,
+             *     rather than the leader (组长) and a member (成员) of the preparatory group. Missing if false.
              */
             has_committee?: boolean;
             name: string;
             /**
-             * @description Whether the caller is on the staff of the community's street office or district. Missing if
-             *     not.
+             * @description Whether the caller is on the staff of the community's subdistrict office or district.
+             *     Missing if false.
              */
             office_staff?: boolean;
             /**
@@ -10562,7 +10597,7 @@ export interface components {
             name: string;
             /**
              * Format: int64
-             * @description The trustee's number, from 1.
+             * @description The trustee's number, starting at 1.
              */
             place: number;
             /** @description The path of the record, which the trustee has to check first. */
@@ -10585,7 +10620,7 @@ export interface components {
             stage: components["schemas"]["CountStage"];
             /**
              * @description The closing statement that the trustees sign. It covers both encrypted sums, and the log up
-             *     to the entry for the count sheet of the paper ballots.
+             *     to the entry for the paper tally sheet.
              */
             statement?: string;
             /** @description The SHA-256 of the closing statement. The trustees compare it with each other by telephone. */
@@ -10620,7 +10655,7 @@ export interface components {
              */
             entries_until?: string;
             /**
-             * @description Whether the paper ballots still have to be counted, or their count sheet still has to be
+             * @description Whether the paper ballots still have to be counted, or their tally sheet still has to be
              *     sealed.
              */
             papers_open: boolean;
@@ -10642,23 +10677,23 @@ export interface components {
         /** @description A request that was recorded. */
         CreatedOwnRequest: {
             request: components["schemas"]["OwnRequest"];
-            /** @description Shows the request's state when it is sent in `Yepiao-Secret`. It gives no other access. */
+            /**
+             * @description Send this in the `Yepiao-Secret` header to check the request's status. It grants no other
+             *     access.
+             */
             ticket: string;
         };
         /** @description A new token. It cannot be shown again. */
         CreatedProgramToken: {
             id: string;
-            /**
-             * @description The program sends this as the `password` of `POST /api/v1/sessions`, with the account's
-             *     login.
-             */
+            /** @description The token. Send it as the `password` of `POST /api/v1/sessions`, with the account's login. */
             token: string;
         };
         /** @description How long a community's personal data is kept, and what will be erased next. */
         DataRetention: {
             /**
-             * @description Whether the caller is a supervisor who is not on the committee. A hold that they place is a
-             *     supervisor's hold.
+             * @description Whether the caller is a supervisor who is not on the committee. If so, only a supervisor can
+             *     lift a hold that the caller places.
              */
             acts_as_supervisor: boolean;
             hold?: components["schemas"]["ErasureHold"];
@@ -10685,8 +10720,8 @@ export interface components {
             /** Format: date-time */
             at: string;
             /**
-             * @description Present and true if it dates a handing in or an acceptance before the day of the count. Such
-             *     a record meets no deadline.
+             * @description Present and true if this is a submission or an acceptance dated before the day of the count.
+             *     Such an entry does not satisfy any deadline.
              */
             before_count?: boolean;
             /** @enum {string} */
@@ -10751,7 +10786,7 @@ export interface components {
         };
         /** @description A recorded delivery, with the voter to whom the slip belongs. */
         DeliveryRecorded: {
-            /** @description The parts of `room`. */
+            /** @description The same flat as `room`, as a structured address. */
             address: components["schemas"]["Address"];
             /** Format: date-time */
             handed_at: string;
@@ -10786,7 +10821,7 @@ export interface components {
         DoneTask: {
             /**
              * Format: date-time
-             * @description When it was marked.
+             * @description When the duty was marked as done.
              */
             at: string;
             /** @description The duty. */
@@ -10799,7 +10834,10 @@ export interface components {
             building: string;
             /** @description The name of the person who delivered the slip. */
             deliverer?: string;
-            /** @description Whether the owner is unknown and has to register before voting. `name` then says so too. */
+            /**
+             * @description Whether the owner is unknown and has to register before voting. If so, `name` is a
+             *     placeholder.
+             */
             is_owner_unknown?: boolean;
             /** @description Masked name. */
             name: string;
@@ -10808,14 +10846,11 @@ export interface components {
              * @description The voter's number on the roll.
              */
             number: number;
-            /** @description What the owner has asked for on the phone and has not got yet. Voting does not change it. */
+            /** @description The owner's outstanding online requests. Voting does not close a request. */
             requests?: components["schemas"]["DoorRequest"][];
             /** @example 501 */
             room: string;
-            /**
-             * @description The serial on the slip's stub. For a replacement slip, it is missing until the voting has
-             *     ended.
-             */
+            /** @description The serial on the slip's stub. For a replacement slip, it is missing until voting has ended. */
             serial?: string;
             /** @description The id of the voter's printed slip that is currently valid. */
             slip?: string;
@@ -10848,18 +10883,18 @@ export interface components {
         };
         /** @description A request for a new slip or a paper ballot. */
         DoorRequest: {
-            /** @description Whether the owner is away, and waits for a call instead of a visit. */
+            /** @description Whether the owner is away and expects a call instead of a visit. */
             away: boolean;
             /**
              * Format: date-time
-             * @description The time that the owner was promised.
+             * @description The time by which the owner was promised a visit or a call.
              */
             due: string;
             /** @enum {string} */
             state: "waiting" | "ready" | "delivered" | "sent" | "closed" | "expired";
             wants: components["schemas"]["VoterWants"];
         };
-        /** @description An accepted nomination that the latest roll does not support. */
+        /** @description An accepted nomination that conflicts with the latest roll. */
         DoubtedCandidate: {
             /**
              * @description Whether the candidate is missing from the roll or is nominated twice.
@@ -10872,13 +10907,13 @@ export interface components {
             nomination: string;
         };
         /**
-         * @description A withdrawal from a number that the staff changed in the 90 days before the petition. It may not
-         *     be the owner's.
+         * @description A withdrawal from a phone number that staff changed in the 90 days before the petition. It may
+         *     not have come from the owner.
          */
         DoubtfulWithdrawal: {
-            /** @description The name that was typed. */
+            /** @description The name that was entered. */
             name: string;
-            /** @description The flat that was typed. */
+            /** @description The flat that was entered. */
             unit: components["schemas"]["Address"];
         };
         /** @description A published candidate who is no longer standing. */
@@ -10907,7 +10942,7 @@ export interface components {
             /** @description The error code, if the step failed at its scheduled time. */
             refused?: string;
         };
-        /** @description The last day for an answer, with its source. */
+        /** @description The deadline for a reply, with its legal source. */
         DueDay: {
             citation: components["schemas"]["Citation"];
             /** Format: date */
@@ -10938,16 +10973,16 @@ export interface components {
          * @enum {string}
          */
         ElectionScope: "whole" | "vacancies";
-        /** @description The time at which the voting ends. */
+        /** @description The time at which voting ends. */
         EndShown: {
             /** Format: date-time */
             ends: string;
         };
-        /** @description An owner in the cookie who has to enter a code again. */
+        /** @description A remembered owner who must sign in with a new code. */
         EndedSignIn: {
             /**
              * Format: date-time
-             * @description When the number was last changed. Only with `number_changed`.
+             * @description When the number was last changed. Present only if `reason` is `number_changed`.
              */
             changed_at?: string;
             /** @description The in-person check with which the owner signed in, if they did not use a code. */
@@ -10959,7 +10994,7 @@ export interface components {
         };
         /** @description The result of recording an owner's response to a list. */
         EnteredListLine: {
-            /** @description Whether this line counts. False if the owner has a line that was signed later. */
+            /** @description Whether this response counts. False if the owner has signed a later one. */
             counts: boolean;
             household: components["schemas"]["ListHousehold"];
             /** @description The id that the client sent. */
@@ -11011,70 +11046,71 @@ export interface components {
             /** Format: date-time */
             since: string;
         };
-        /** @description Addresses on the newest roll. They say nothing about who owns a unit. */
+        /** @description Addresses on the newest roll, without any information about the owners. */
         EstateFlats: {
-            /** @description Empty without a roll. */
+            /** @description The building names. Empty if there is no roll. */
             buildings: string[];
-            /** @description The first 2,000 units of the building that was asked for. */
+            /** @description The first 2,000 units of the requested building. */
             flats: components["schemas"]["Address"][];
         };
-        /** @description A public poll of an estate. */
+        /** @description A public poll of a community. */
         EstatePoll: {
             /**
              * Format: date-time
-             * @description When the voting ends. Missing until the date is announced.
+             * @description When voting ends. Missing until the date is announced.
              */
             closes?: string;
             /**
-             * @description Whether the count has left every question undecided. Such a poll becomes final too, but has
-             *     nothing to file.
+             * @description Whether the count has left every question undecided. Such a poll still becomes final, but
+             *     there is no result to file.
              */
             decided_nothing?: boolean;
             /**
              * Format: date
-             * @description After a late notice: the day after its period, on which the chair can begin the voting.
+             * @description The day after the notice period ends, when the chair can open voting. Present only if the
+             *     notice was posted late.
              */
             expected_start?: string;
             id: string;
             /**
-             * @description Whether the time for voting has passed without its opening. The state stays `announced`
+             * @description Whether the voting period passed without the poll being opened. The state stays `announced`
              *     until the poll is cancelled.
              */
             never_began?: boolean;
             /**
              * Format: date-time
-             * @description When the voting begins. Missing until the date is announced.
+             * @description When voting begins. Missing until the date is announced.
              */
             opens?: string;
             /**
-             * @description Whether the voting has not begun at its announced time, or will not begin by itself because
-             *     its notice was late.
+             * @description Whether voting did not begin at the announced time, or will not begin automatically because
+             *     the notice was posted late.
              */
             start_delayed?: boolean;
             /** @enum {string} */
             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
-            /** @description The poll's title. If only some buildings or stairs vote, their names follow. */
+            /** @description The poll's title. If only some buildings or stairwells vote, their names follow. */
             title: string;
         };
-        /** @description How the rules from which a new poll starts differ from those of the estate's place. */
+        /** @description The community's overrides of its regional rule set, which apply to new polls. */
         EstateRules: {
             changes: components["schemas"]["Rule"][];
-            /** @description Changes that are left out, because the rules of the place no longer allow them. */
+            /** @description Overrides that are ignored because the regional rule set no longer allows them. */
             dropped: components["schemas"]["Rule"][];
-            /** @description Whether the estate has saved rules of its own. */
+            /** @description Whether the community has saved rules of its own. */
             saved: boolean;
         };
-        /** @description Something that somebody in an estate can do now. */
+        /** @description A task that can be done now in a community. */
         EstateTask: {
-            /** @description The title of its poll, or the name of its meeting or period, in Chinese. */
+            /** @description The name of the related poll, meeting or period, in Chinese. */
             about?: string;
             /** @enum {string} */
             area: "poll" | "list" | "term" | "meeting" | "board" | "issue" | "petition" | "roll" | "estate";
-            /** @description The words on its button. */
+            /** @description The label of the task's button. */
             button: components["schemas"]["Words"];
             /**
              * Format: int64
-             * @description How many things wait.
+             * @description The number of pending items.
              */
             count: number;
             /**
@@ -11082,18 +11118,18 @@ export interface components {
              * @description The days from today until `due`. Negative if it is overdue.
              */
             days_left?: number;
-            /** @description Further lines. Missing if there are none. */
+            /** @description Additional explanations. Missing if there are none. */
             details?: components["schemas"]["Words"][];
             /**
              * Format: date
-             * @description The last day (inclusive), in the estate's time zone.
+             * @description The last day (inclusive), in the community's time zone.
              */
             due?: string;
-            /** @description Why it matters or how it is done, in a line. */
+            /** @description A one-line explanation of why the task matters or how to do it. */
             hint: components["schemas"]["Words"];
             /**
-             * @description Unique in the estate. It is the same from day to day, for every caller, and in the office's
-             *     overview.
+             * @description A stable key that is unique within the community. It is the same for every caller and in the
+             *     office's overview.
              */
             key: string;
             /**
@@ -11101,77 +11137,83 @@ export interface components {
              *     added later.
              */
             kind: string;
-            /** @description Where the date comes from. Missing if it follows from the estate's own plans. */
+            /**
+             * @description The legal source of the deadline. Missing if the deadline comes from the community's own
+             *     schedule.
+             */
             law?: components["schemas"]["Citation"];
-            /** @description The id of the committee's member whom it is about. */
+            /** @description The id of the committee member that the task concerns. */
             member?: string;
-            /** @description Whether the caller may do it. */
+            /** @description Whether the caller may perform the task. */
             mine: boolean;
-            /** @description Whether `screen` is below `poll`. */
+            /** @description Whether `screen` is relative to `poll`. */
             of_poll: boolean;
-            /** @description Whether it is done outside the service, so that the mark is all there is to do here. */
+            /** @description Whether the work happens outside Yepiao, so that the task only has to be marked as done. */
             only_tick: boolean;
-            /** @description The id of the poll that it belongs to. */
+            /** @description The id of the related poll. */
             poll?: string;
-            /** @description The roles that may do it. */
+            /** @description The roles that may perform the task. */
             roles: ("chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor")[];
-            /** @description The path of the desk's screen on which it is done, below the estate or below `poll`. */
+            /** @description The path of the task's screen in the staff console, relative to the community or to `poll`. */
             screen: string;
             /**
-             * @description The step of `poll` that it consists of.
+             * @description The poll step that completes the task.
              * @enum {string}
              */
             step?: "publish_roll" | "open_nomination" | "publish_candidates" | "announce" | "open" | "extend" | "close" | "count" | "publish_result" | "make_final" | "file" | "go_back" | "cancel" | "excuse_notice";
             /**
-             * @description What tells it from others of its kind: the subject of a duty, the kind of a notice, or the
-             *     id of a member.
+             * @description Distinguishes tasks of the same kind. This is a duty's subject, a notice's kind or a
+             *     member's id.
              */
             subject?: string;
             /**
-             * @description The duty that the caller can mark as done, together with `subject`. Missing if the task
-             *     takes no mark.
+             * @description The duty that the caller can mark as done, identified together with `subject`. Missing if
+             *     the task cannot be marked as done manually.
              * @enum {string}
              */
             tickable_duty?: "post_result" | "file_result" | "report_decision" | "first_meeting" | "hand_over" | "return_papers" | "fill_seat" | "file_change" | "elect_anew" | "begin_renewal" | "post_agenda" | "tell_residents" | "post_resolutions" | "regular_meeting" | "demanded_meeting" | "vote_on_contract" | "form_group" | "answer_petition" | "post_accounts" | "answer_issue" | "enter_offices" | "sign_contract" | "change_company_account" | "notify_company" | "choose_company" | "post_rules" | "post_settlement" | "follow_decision";
             title: components["schemas"]["Words"];
             /** @enum {string} */
             urgency: "blocking" | "overdue" | "soon" | "normal" | "optional";
-            /** @description When it is due or how long it has waited, in a few words. */
+            /** @description A short description of when the task is due or how long it has been pending. */
             when?: components["schemas"]["Words"];
         };
-        /** @description What has to be done in an estate, and what is under way. */
+        /** @description A community's pending tasks and ongoing activities. */
         EstateTasks: {
             /** @description The newest committee. Missing if there is none, or if the caller may not see it. */
             committee?: components["schemas"]["CommitteeInBrief"];
-            /** @description The 20 duties that the caller's side has marked as done last, newest first. */
+            /**
+             * @description The last 20 duties marked as done by the caller's side (the committee or the supervisors),
+             *     newest first.
+             */
             done: components["schemas"]["DoneTask"][];
-            /** @description The named lists that are announced or take answers. */
+            /** @description The named lists that are announced or open for responses. */
             lists: components["schemas"]["RunningList"][];
             /**
-             * @description The committee's meetings that are still to be held, the next one first. Empty if the caller
-             *     may not see the committee.
+             * @description The upcoming committee meetings, earliest first. Empty if the caller may not see the
+             *     committee.
              */
             meetings: components["schemas"]["RunningMeeting"][];
             /**
-             * @description The polls that are neither filed nor cancelled: first those that are being voted on or
-             *     counted, then the oldest.
+             * @description The polls that are neither filed nor cancelled. Polls in voting or counting come first,
+             *     followed by the rest, oldest first.
              */
             polls: components["schemas"]["RunningPoll"][];
             /** @description The caller's own tasks, most urgent first, and then those of others in the same order. */
             tasks: components["schemas"]["EstateTask"][];
             /**
              * Format: date
-             * @description The day in the estate's time zone.
+             * @description Today's date in the community's time zone.
              */
             today: string;
             /** @description Missing unless the caller may begin a poll. */
             voting_years?: components["schemas"]["VotingYears"];
         };
-        /** @description What a witness compares with the voter's identity document. */
+        /** @description The details that a witness compares with the voter's identity document. */
         ExpectedVoter: {
             /** @description Whether the voter is the developer. */
             is_developer: boolean;
-            /** @description The owners' full names. It can be empty for the developer. */
+            /** @description The owners' full names. The list can be empty if the voter is the developer. */
             names: string[];
             /** @description The person whom the owners have chosen to vote for them. */
             representative?: string;
@@ -11192,15 +11234,15 @@ export interface components {
             /** Format: int64 */
             voters: number;
         };
-        /** @description A building, or one stair of it. */
+        /** @description A whole building, or one of its stairwells. */
         ExtentPart: {
             /**
-             * @description The building as the roll spells it.
+             * @description The building, as written in the owner roll.
              * @example 3
              */
             building: string;
             /**
-             * @description The stair (单元) as the roll spells it. Missing for the whole building.
+             * @description The stairwell (单元), as written in the owner roll. Omit it to include the whole building.
              * @example 2
              */
             stair?: string;
@@ -11225,8 +11267,8 @@ export interface components {
             /** @description Other unmet requirements: `not_final`, `result_not_posted`, `objections`, `boxes`. */
             gaps: components["schemas"]["FilingLine"][];
             /**
-             * @description Whether the gap `boxes` is closed by a photo in the folder `boxes`. The preparatory group
-             *     may add one.
+             * @description Whether uploading a photo to the `boxes` folder would satisfy the `boxes` requirement in
+             *     `gaps`. The preparatory group may upload one.
              */
             lacks_box_photos: boolean;
             minutes: components["schemas"]["Minutes"];
@@ -11258,14 +11300,14 @@ export interface components {
              */
             voter?: components["schemas"]["RollVoter"];
         };
-        /** @description Why a form is set aside. */
+        /** @description The reason for dismissing a form. */
         FormDismissal: {
             /** @description The sender reads this and may be a stranger, so do not say what the roll contains. */
             reason: string;
         };
         /** @description The nomination form as submitted. */
         FormTold: {
-            /** @description The parts of `unit`. */
+            /** @description The same flat as `unit`, as a structured address. */
             address: components["schemas"]["Address"];
             birth: components["schemas"]["BirthMonth"];
             education?: string;
@@ -11338,37 +11380,37 @@ export interface components {
         } & {
             count: components["schemas"]["IssueFigures"];
         };
-        /** @description What a vote that begins from a poll takes over. */
+        /** @description The settings that a new poll inherits from an earlier one. */
         Handover: {
             contact?: components["schemas"]["PollContact"];
             /**
-             * @description The owners' committee if the estate has one, the residents' committee after its term,
-             *     otherwise the poll's own convener.
+             * @description The suggested convener. This is the owners' committee while it is in office, the residents'
+             *     committee once that term has ended, and otherwise the earlier poll's convener.
              * @enum {string}
              */
             convener: "preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office";
             /**
-             * @description Whether the poll's personal data were erased, and with them its contact, notices and
+             * @description Whether the earlier poll's personal data has been erased, including its contact, notices and
              *     appointments.
              */
             erased: boolean;
             /** @description Where notices are posted. */
             notice_places: string[];
-            /** @description Missing if the estate has no roll. */
+            /** @description Missing if the community has no roll. */
             roll?: components["schemas"]["HandoverRoll"];
             rules: components["schemas"]["EstateRules"];
             /** @description The tellers and canvassers who are appointed again. Empty unless the caller is a chair. */
             staff: components["schemas"]["HandoverStaff"][];
             /** @description The title of the earlier poll. */
             title: string;
-            /** @description Only a proposal: trustees are appointed anew and make new keys. */
+            /** @description The suggested trustees. They still have to be appointed again and generate new keys. */
             trustees?: components["schemas"]["HandoverTrustees"];
         };
-        /** @description The estate's newest roll, compared with that of the earlier poll. */
+        /** @description The community's newest roll, compared with that of the earlier poll. */
         HandoverRoll: {
             /**
-             * @description The number of units that differ between the two. `…/roll/versions/{version}/changes?since=`
-             *     lists them.
+             * @description The number of units that differ between the two versions.
+             *     `…/roll/versions/{version}/changes?since=` lists them.
              */
             changed_units?: number;
             /**
@@ -11389,7 +11431,7 @@ export interface components {
         /** @description The trustees of the earlier poll. */
         HandoverTrustees: {
             names: string[];
-            /** @description How many of them the count needed. */
+            /** @description The number of trustees who were needed for the count. */
             needed: number;
         };
         /** @description The service's state. */
@@ -11414,11 +11456,11 @@ export interface components {
              */
             has_vote: boolean;
         };
-        /** @description Up to 14 days off in a row. Those of New Year may begin in December. */
+        /** @description A holiday of up to 14 consecutive days. The New Year holiday may begin in December. */
         HolidayDays: {
             /** Format: date */
             from: string;
-            /** @description One line of at most 20 characters. */
+            /** @description The holiday's name, as a single line of at most 20 characters. */
             name: string;
             /**
              * Format: date
@@ -11428,18 +11470,18 @@ export interface components {
         };
         /** @description The days off of one year, as the State Council announced them. */
         HolidayYear: {
-            /** @description They must include 1 January, 1 May and 1 October. */
+            /** @description The holiday periods. They must include 1 January, 1 May and 1 October. */
             holidays: components["schemas"]["HolidayDays"][];
             /** @description The Saturdays and Sundays on which people work (调休上班), such as `2028-01-22`. */
             working_weekends: string[];
             /**
              * Format: int32
-             * @description The current year or one of the next two. Neither the program nor the file of `--holidays`
-             *     may have it.
+             * @description The current year or one of the next two. It must not already be built in or listed in the
+             *     `--holidays` file.
              */
             year: number;
         };
-        /** @description A list, as it concerns one owner. */
+        /** @description A list and the owner's response to it. */
         HomeList: {
             id: string;
             /** @enum {string} */
@@ -11447,25 +11489,25 @@ export interface components {
             response?: components["schemas"]["HomeResponse"];
             /** @description Whether the flats have co-owners, who may have given the response. */
             shared: boolean;
-            /** @description Whether an owner can answer now. */
+            /** @description Whether the list is open for responses. */
             takes_lines: boolean;
             title: string;
         };
-        /** @description The latest response for an owner's flats, in brief. */
+        /** @description A summary of the latest response for an owner's flats. */
         HomeResponse: {
             /** @description How many of these comments have an answer. */
             answered: number;
             /** Format: date-time */
             at: string;
-            /** @description The options that were chosen in a survey. Always empty for a signed vote. */
+            /** @description The options that were chosen in a survey. Always empty for a recorded vote. */
             chosen: string[];
             /** @description The number of comments on a draft. */
             comments: number;
-            /** @description Whether the staff entered it. */
+            /** @description Whether staff entered it. */
             entered: boolean;
-            /** @description Whether the list's route `own` gives a receipt for it. */
+            /** @description Whether a receipt is available from the list's `…/own` endpoint. */
             has_receipt: boolean;
-            /** @description Whether the owner was taken off the list's roll, so that it does not count. */
+            /** @description Whether the response does not count because the owner was removed from the list's roll. */
             left_out: boolean;
             withdrawn: boolean;
         };
@@ -11490,14 +11532,14 @@ export interface components {
             missing: string[];
             /**
              * Format: date-time
-             * @description Since when the notice has been posted at all required places. Omitted if it is not posted at
-             *     one of them.
+             * @description The time from which the notice has been on display at all required locations. Omitted if it
+             *     is missing from any of them.
              */
             since?: string;
         };
         /**
-         * @description A read-only field of the matching response. It is accepted with any value and ignored, so that
-         *     a client that does not know it can send back what it read.
+         * @description A read-only field of the corresponding response. Any value is accepted and ignored, so that
+         *     clients can send back an object exactly as they received it.
          */
         IgnoredField: unknown;
         /** @description One problem of an import and the rows that have it. A row may have several problems. */
@@ -11540,13 +11582,13 @@ export interface components {
             /** @description Number of units that would change. */
             changed: number;
             /**
-             * @description What the import would do to the owners if the file replaces the whole roll. Only with
-             *     `base`, and without `kind` and `cursor`.
+             * @description The effects on owners if the file replaces the whole roll. Present only if there is a `base`
+             *     and the request has neither `kind` nor `cursor`.
              */
             effects?: components["schemas"]["RollEffects"];
             /**
-             * @description The same with `keep_others`. Missing also if the file lacks no unit, or contradicts those
-             *     that it lacks.
+             * @description Like `effects`, but for an import with `keep_others`. It is also missing if the file covers
+             *     every unit, or conflicts with the units that would be kept.
              */
             effects_keeping_others?: components["schemas"]["RollEffects"];
             /**
@@ -11628,19 +11670,19 @@ export interface components {
         /** @description One question about a row, a flat or an ID number. */
         ImportQuestion: components["schemas"]["At"] & {
             /**
-             * @description The answers that need no typing. Each is accepted; none is recommended. Send typed
-             *     corrections to `…/causes/decisions`.
+             * @description The predefined answers. All are valid, and none is a recommendation. Send manual corrections
+             *     to `…/causes/decisions`.
              */
             answers: components["schemas"]["OfferedAnswer"][];
             /** @description The cause's id. */
             cause: string;
-            /** @description The number of the cause's questions. */
+            /** @description The total number of questions for this cause. */
             count: number;
             /** @description The rows of the next questions, if each is about one row. */
             following: components["schemas"]["QuestionRow"][];
             /** @description The rows that the question is about; at most seven. */
             rows: components["schemas"]["QuestionRow"][];
-            /** @description The number of the cause's questions before this one. */
+            /** @description The number of earlier questions for this cause. */
             skipped: number;
         };
         /** @description A row with its problems. */
@@ -11700,7 +11742,7 @@ export interface components {
         IssueBody: {
             /** @description A phone number or another way to reach the reporter. */
             contact?: string;
-            /** @description To object to a published named list, give its id. */
+            /** @description To object to a published consultation, give its id. */
             list?: string | null;
             /** @description The reporter's name. Stored encrypted, like `room`, `contact` and `text`. */
             name?: string;
@@ -11732,11 +11774,11 @@ export interface components {
             /** @description The details that the reporter agreed to share with the property company. */
             shares: ("name" | "room" | "contact")[];
             /**
-             * @description Whether the reporter was signed in as an owner. If not, name, room and contact are as
-             *     somebody typed them.
+             * @description Whether the reporter was signed in as an owner. If not, `name`, `room` and `contact` are
+             *     unverified.
              */
             signed_in: boolean;
-            /** @description With the reporter's additions. */
+            /** @description The issue's text, including anything that the reporter added later. */
             text: string;
         };
         /** @description The number of issues across all pages. */
@@ -11750,17 +11792,16 @@ export interface components {
             open: number;
             /**
              * Format: int64
-             * @description The number of issues that the staff have not accepted yet. `open` includes them.
+             * @description The number of issues that staff have not accepted yet. `open` includes them.
              */
             waiting: number;
             /**
              * Format: int64
-             * @description Among the objections to one list, the number that were withdrawn, if any. `closed` includes
-             *     them.
+             * @description The number of withdrawn objections to the list, if any. `closed` includes them.
              */
             withdrawn?: number;
         };
-        /** @description A meeting, named list or poll that resulted from an issue. */
+        /** @description A meeting, consultation or poll that resulted from an issue. */
         IssueLink: {
             /**
              * @description For a meeting, the id of its newest board entry: the agenda, the resolutions or the
@@ -11771,7 +11812,7 @@ export interface components {
             /** @enum {string} */
             kind: "meeting" | "list" | "poll";
             /**
-             * @description The stage of the linked item. In the stage `preparing`, only the staff can see the item.
+             * @description The stage of the linked item. In the stage `preparing`, only staff can see the item.
              * @enum {string}
              */
             stage: "preparing" | "running" | "ended" | "cancelled";
@@ -11787,7 +11828,7 @@ export interface components {
             closes: boolean;
             /** @enum {string} */
             party: "party_branch" | "residents_committee" | "owners_committee" | "property_company";
-            /** @description Whether the staff entered the reply on behalf of a party that they do not speak for (代录). */
+            /** @description Whether staff entered the reply on behalf of another party (代录). */
             relayed: boolean;
             /**
              * @description The role that entered a relayed reply.
@@ -11796,14 +11837,14 @@ export interface components {
             relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
             /** @description Says who took the text down, and when. */
             taken_down?: components["schemas"]["TakeDownMark"];
-            /** @description Missing if the staff took the text down. */
+            /** @description Missing if staff took the text down. */
             text?: string;
         };
         /** @description The result of one question on the ballot. */
         ItemDecided: components["schemas"]["TaggedCommitteeDecided"] | components["schemas"]["TaggedMatterDecided"] | components["schemas"]["TaggedChoiceDecided"];
         /**
-         * @description What an agenda item means, whatever its wording. A field that does not apply to the item's
-         *     subject is ignored.
+         * @description The effect of an agenda item, independent of its wording. Fields that do not apply to the item's
+         *     subject are ignored.
          */
         ItemMeaning: {
             /**
@@ -11815,8 +11856,8 @@ export interface components {
             company_decision?: "plan" | "dismissal" | "renewal" | "hire" | "other";
             /**
              * @description For `use_of_fund`, `raising_of_fund` and `rebuilding`: how the cost is divided. `agreement`
-             *     requires an annex, and no shares are calculated. The default is `area`, unless the title of
-             *     one of the item's annexes contains 约定分摊.
+             *     requires an attachment, and no shares are calculated. The default is `area`, unless the
+             *     title of one of the item's attachments contains 约定分摊.
              * @enum {string}
              */
             share_basis?: "area" | "agreement";
@@ -11872,7 +11913,7 @@ export interface components {
         /** @description The financial accounts of the latest period. */
         LastAccounts: {
             accounts: components["schemas"]["BoardAccounts"];
-            /** @description Whether the entry is a correction with other figures than were first posted. */
+            /** @description Whether the entry is a correction whose figures differ from the original. */
             changed: boolean;
             /** @description The id of the board entry that published these accounts. */
             entry: string;
@@ -11882,7 +11923,7 @@ export interface components {
         LateOwner: {
             /**
              * Format: date-time
-             * @description When the second of them approved.
+             * @description When the second staff member gave their approval.
              */
             approved_at: string;
             /** @description The two staff members who checked the title document. */
@@ -11899,11 +11940,11 @@ export interface components {
             /** @enum {string} */
             period: "roll" | "candidates" | "notice" | "vote_window" | "result_publish" | "result_comment" | "filing";
         };
-        /** @description What a party has last said about an issue. */
+        /** @description The latest reply to an issue. */
         LatestIssueReply: {
             /** @enum {string} */
             party: "party_branch" | "residents_committee" | "owners_committee" | "property_company";
-            /** @description Whether the staff entered it on the party's behalf (代录). */
+            /** @description Whether staff entered it on the party's behalf (代录). */
             relayed: boolean;
             text: string;
         };
@@ -11916,13 +11957,14 @@ export interface components {
         LimitInput: {
             /**
              * Format: int64
-             * @description Messages a day, or MiB. Without it, the limit for all estates or the option applies again.
+             * @description The limit, in messages per day or MiB. Omit it to revert to the service-wide limit or the
+             *     configured default.
              */
             amount?: number | null;
-            /** @description The id of the one estate that the limit is for. */
+            /** @description The community's id, if the limit applies to only one community. */
             community?: string | null;
             /**
-             * @description Which limit. `sms_per_estate` and `estate_mib` can be set for one estate.
+             * @description The limit to set. `sms_per_estate` and `estate_mib` can be set for an individual community.
              * @enum {string}
              */
             limit: "sms_per_day" | "sms_per_estate" | "estate_mib" | "database_mib";
@@ -11943,8 +11985,8 @@ export interface components {
             /** Format: date-time */
             expires_at: string;
             /**
-             * @description Whether `chair` and `member` mean the director (主任) and a member (委员) of a committee.
-             *     Missing if not.
+             * @description Whether `chair` and `member` mean the committee director (主任) and a member (委员) of a committee.
+             *     Missing if false.
              */
             has_committee?: boolean;
             /** @description The login of the account whose password the link resets. */
@@ -11960,11 +12002,11 @@ export interface components {
              */
             name?: string;
             /**
-             * @description Whether signing in takes a code by SMS. A new account can then leave out `phone`, and prove
-             *     a number at its first sign-in.
+             * @description Whether signing in requires an SMS code. If so, a new account can omit `phone` and verify a
+             *     number at its first sign-in.
              */
             needs_code: boolean;
-            /** @description The street office or district whose staff the link's holder joins. */
+            /** @description The subdistrict office or district whose staff the link's holder joins. */
             office_name?: string;
             /**
              * @description The role that the link grants. Missing if the link resets a password.
@@ -12025,51 +12067,51 @@ export interface components {
             received: number;
         };
         /**
-         * @description What a result says beside its totals: how the electorate changed after the publication, and how
-         *     the responses came.
+         * @description Background information published with a result: how the electorate changed after publication,
+         *     and how the responses were submitted.
          */
         ListDisclosure: {
             added: components["schemas"]["Counted"];
             /**
              * Format: int64
-             * @description The number of voters who were added in those days.
+             * @description The number of voters who were added in the 30 days before publication.
              */
             added_earlier: number;
             /** @description The number of valid responses that were signed at the door. */
             door: number;
-            /** @description The number of voters whose last line was entered after `closes_at`. */
+            /** @description The number of voters whose latest response was entered after `closes_at`. */
             entered_late: number;
-            /** @description The number of other voters for whom the staff entered differing lines. */
+            /** @description The number of other voters for whom staff entered conflicting responses. */
             entered_replaced: number;
             /**
-             * @description The number of voters whose last line came from a number that the staff gave them after the
+             * @description The number of voters whose latest response came from a phone number that staff entered after
              *     publication.
              */
             from_changed_numbers: number;
             /**
-             * @description The number of voters for whom a line from such a number was kept from replacing an earlier
-             *     one.
+             * @description The number of voters whose response from a changed phone number was not allowed to replace
+             *     their earlier response.
              */
             held_back: number;
             /** @description The number of valid responses by a proxy. */
             mandate: number;
-            /** @description The number of voters for whom the staff changed or added a phone number. */
+            /** @description The number of voters for whom staff changed or added a phone number. */
             numbers_changed: number;
-            /** @description The number of voters whose phone number was changed in those days. */
+            /** @description The number of voters whose phone number changed in the 30 days before publication. */
             numbers_changed_earlier: number;
-            /** @description The number of voters whose response by phone was replaced by a line that the staff entered. */
+            /** @description The number of voters whose phone response was replaced by one that staff entered. */
             own_replaced: number;
             /** @description The number of valid responses on paper. */
             paper: number;
-            /** @description The number of valid responses that came by phone. */
+            /** @description The number of valid responses submitted by phone. */
             phone: number;
-            /** @description The eligible voters at the publication. */
+            /** @description The eligible voters at the time of publication. */
             published: components["schemas"]["Counted"];
-            /** @description All this in sentences, as on the board. */
+            /** @description A summary of these figures in sentences, as shown on the notice board. */
             remarks: components["schemas"]["ListDisclosureRemark"][];
             /**
-             * @description The voters who were taken off the roll since. A sale or a changed area counts as removed and
-             *     as added.
+             * @description The voters who were removed from the roll after publication. A sale or a change of area
+             *     counts as both a removal and an addition.
              */
             removed: components["schemas"]["Counted"];
             /**
@@ -12077,28 +12119,29 @@ export interface components {
              * @description The number of voters who were removed in the 30 days before the publication.
              */
             removed_earlier: number;
-            /** @description The number of voters who stayed, with other names or co-owners. */
+            /** @description The number of remaining voters whose names or co-owners changed. */
             renamed: number;
             /**
              * Format: int64
-             * @description The number of versions of the roll that were made between the publication and the end.
+             * @description The number of roll versions created between publication and closing.
              */
             roll_versions: number;
             /**
-             * @description The verdict by the roll of the publication. Present only if it differs.
+             * @description The verdict based on the roll at the time of publication. Present only if it differs from
+             *     the actual verdict.
              * @enum {string}
              */
             verdict_as_published?: "too_few_took_part" | "carried" | "rejected" | "no_decision";
             /**
-             * @description The verdict without changed numbers, and with each owner's own response in place of an
-             *     entered one. Present only if it differs.
+             * @description The verdict if responses from changed phone numbers are ignored, and owners' own responses
+             *     override those entered by staff. Present only if it differs from the actual verdict.
              * @enum {string}
              */
             verdict_by_own_lines?: "too_few_took_part" | "carried" | "rejected" | "no_decision";
         };
         /** @description A sentence about the circumstances of a result. */
         ListDisclosureRemark: {
-            /** @description Whether it says that the verdict depends on what the staff did. */
+            /** @description Whether the remark warns that the staff's actions affected the verdict. */
             warns: boolean;
             words: components["schemas"]["Words"];
         };
@@ -12135,15 +12178,15 @@ export interface components {
             /** Format: int64 */
             most: number;
         };
-        /** @description How many people had voted when a signed vote was cancelled. */
+        /** @description How many people had voted when a recorded vote was cancelled. */
         ListHeadCount: {
             /** Format: int64 */
             answered: number;
             /** Format: int64 */
             entitled: number;
-            /** @description The people for each option. Present from five responses on. */
+            /** @description The number of people who chose each option. Present if there are at least five responses. */
             options?: number[];
-            /** @description The same in a sentence. */
+            /** @description A sentence that summarises these figures. */
             words: components["schemas"]["Words"];
         };
         /** @description A voter of a list. Shows whether the voter has responded, but not the answers. */
@@ -12180,7 +12223,7 @@ export interface components {
              */
             way?: "phone" | "door" | "paper" | "mandate";
             /**
-             * @description How the withdrawal was collected, if the voter's last line is one.
+             * @description How the withdrawal was collected, if the voter's latest response is a withdrawal.
              * @enum {string}
              */
             withdrawn?: "phone" | "door" | "paper" | "mandate";
@@ -12213,42 +12256,42 @@ export interface components {
              */
             at: string;
             /**
-             * @description For each question, the indexes of all chosen options. Of several, `answers` has only the
-             *     first.
+             * @description The indexes of all chosen options for each question. `answers` contains only the first
+             *     option.
              */
             choices: number[][];
             comment?: components["schemas"]["ListRemark"];
-            /** @description The name of the staff member who entered the line. */
+            /** @description The name of the staff member who entered the response. */
             entered_by?: string;
             id: string;
             marks: ("changed_number" | "kept_over_changed_number" | "replaces_own_line" | "replaces_entered_line" | "entered_late" | "entered_again" | "remembered")[];
-            /** @description Whether the staff have corrected the line as a typing mistake. */
+            /** @description Whether staff have corrected this response because of a data entry error. */
             mistyped: boolean;
             name: string;
             /**
              * Format: date-time
-             * @description When the service received the line.
+             * @description When the service received the response.
              */
             recorded_at: string;
             /** @description The id of the scan. */
             scan?: string;
             signature?: string;
             /**
-             * @description Whether the line counts. `replaced`: another line of the voter stands. `lapsed`: the signer
-             *     no longer owns the flat.
+             * @description Whether the response counts. `replaced` means that another response from the voter counts
+             *     instead. `lapsed` means that the signer no longer owns the flat.
              * @enum {string}
              */
             status: "counts" | "replaced" | "withdrawal" | "lapsed";
-            /** @description The voter's flats at the time when the service received the line. */
+            /** @description The voter's flats at the time when the response was received. */
             units: components["schemas"]["Address"][];
             /** @description The voter's key. */
             voter: string;
             /** @enum {string} */
             way: "phone" | "door" | "paper" | "mandate";
-            /** @description Whether the line is a withdrawal, also if another line has replaced it. */
+            /** @description Whether this is a withdrawal, even if another response has replaced it. */
             withdraws: boolean;
         };
-        /** @description All lines of a list, in the order of arrival. */
+        /** @description All responses to a list, in order of arrival. */
         ListLines: {
             items: components["schemas"]["ListLine"][];
         };
@@ -12262,7 +12305,7 @@ export interface components {
              */
             weight: number;
         };
-        /** @description A question of a list. */
+        /** @description A question in a consultation. */
         ListQuestion: {
             /** @description Whether an owner may choose several options. Missing if false. */
             multiple?: boolean;
@@ -12274,35 +12317,38 @@ export interface components {
         ListQuestionTotals: {
             /**
              * @description The totals for each option, in the order of the question's options. A voter who chose
-             *     several counts in each.
+             *     several options is counted in each of them.
              */
             options: components["schemas"]["Counted"][];
-            /** @description The voters who responded to the list but skipped this question. */
+            /** @description The voters who responded to the consultation but skipped this question. */
             skipped: components["schemas"]["Counted"];
         };
-        /** @description The signed receipt (回执) for a line. Only a receipt that its owner keeps binds the service. */
+        /**
+         * @description The signed receipt (回执) for a response or signature. The owner must keep it to be able to prove
+         *     what the service accepted.
+         */
         ListReceipt: {
-            /** @description The estate's public key, which signed it. */
+            /** @description The community's public key, for verifying the note. */
             key: string;
             /**
-             * @description The canonical JSON whose leaf hash is in the note. Present only for a line that this reply
-             *     shows anyway.
+             * @description The canonical JSON whose leaf hash is in the note. Present only if the API response already
+             *     reveals the entry's content.
              */
             line?: string;
             /**
-             * @description A signed note that shows no answer and no flat. `yepiao verify --receipt` and `/verify` take
-             *     it.
+             * @description A signed note that reveals neither the answer nor the flat. You can check it with `yepiao
+             *     verify --receipt` or at `/verify`.
              */
             note: string;
             /**
              * Format: int64
-             * @description The line's number in its list, from 1.
+             * @description The entry's number in the consultation or petition, starting at 1.
              */
             number: number;
         };
         /**
-         * @description What the service has in the place that a receipt names: from its rows while the list runs, and
-         *     then from the signed end.
+         * @description The hashes that the service has stored for a receipt. They come from the database while the list
+         *     is open, and from the signed tally afterwards.
          */
         ListReceiptStatus: {
             /**
@@ -12311,13 +12357,13 @@ export interface components {
              */
             has_public_file: boolean;
             /**
-             * @description Whether another response or a withdrawal of the same voter stands in place of this one.
-             *     Missing after the list has ended, or if the service does not have the receipt's line.
+             * @description Whether another response or a withdrawal from the same voter has replaced this one. Missing
+             *     after the list has ended, or if the service does not have the response.
              */
             is_replaced?: boolean;
             /**
-             * @description The hash of the line with the receipt's number, in hexadecimal. Missing if there is no such
-             *     line.
+             * @description The hash of the response with the receipt's number, in hexadecimal. Missing if there is no
+             *     such response.
              */
             line?: string;
             /** @description The hash of leaf 0, in hexadecimal. */
@@ -12338,21 +12384,21 @@ export interface components {
             paragraph?: number;
             text: string;
         };
-        /** @description A restore from a backup while the list ran. */
+        /** @description A backup restore that happened while the list was open. */
         ListRestore: {
             /**
              * Format: int64
-             * @description When, in milliseconds since 1970, as in the signed end.
+             * @description The time of the restore in milliseconds since 1970, as in the signed tally.
              */
             at: number;
             /**
              * Format: int64
-             * @description The number of the last line in the backup. Those that came between the backup and `at` are
-             *     lost.
+             * @description The number of the last response in the backup. Responses received between the backup and
+             *     `at` are lost.
              */
             kept: number;
         };
-        /** @description A scan of a signed sheet or of a proxy's mandate. */
+        /** @description A scan of a signed form or a proxy authorisation. */
         ListScan: {
             /** Format: int64 */
             bytes: number;
@@ -12366,29 +12412,29 @@ export interface components {
         ListScans: {
             items: components["schemas"]["ListScan"][];
         };
-        /** @description The data for the form in which the staff enter cost shares. */
+        /** @description The data for the form in which staff enter cost shares. */
         ListSharePlan: {
             /**
-             * @description All flats that the list covers, ordered by address. Empty unless the list is a signed vote
+             * @description All flats that the list covers, ordered by address. Empty unless the list is a recorded vote
              *     that is running or has passed.
              */
             flats: components["schemas"]["ListFlat"][];
             published?: components["schemas"]["PublicListShares"];
             /**
              * Format: int64
-             * @description The cost that the list's text names, in fen (0.01 yuan). Missing if it names none, or leaves
-             *     any doubt.
+             * @description The cost mentioned in the list's text, in fen (0.01 yuan). Missing if there is none or it is
+             *     ambiguous.
              */
             suggested_amount?: number;
         };
-        /** @description The signed tally with which a list or petition ended. */
+        /** @description The final signed tally of a consultation or petition. */
         ListSignedEnd: {
             /** @description SHA-256 of the signed text. */
             digest: string;
             /**
              * Format: date-time
-             * @description From when changes would show: the publication, or the upgrade if a program before 0.4.0
-             *     published it.
+             * @description The time from which tampering can be detected. This is the publication time, or the time of
+             *     the upgrade if it was published by a version before 0.4.0.
              */
             proved_from: string;
         };
@@ -12413,8 +12459,8 @@ export interface components {
              */
             at: string;
             /**
-             * @description For each question, the indexes of all chosen options. Of several, `answers` has only the
-             *     first.
+             * @description The indexes of all chosen options for each question. `answers` contains only the first
+             *     option.
              */
             choices: number[][];
             marks: ("changed_number" | "kept_over_changed_number" | "replaces_own_line" | "replaces_entered_line" | "entered_late" | "entered_again" | "remembered")[];
@@ -12423,7 +12469,7 @@ export interface components {
             /** @enum {string} */
             way: "phone" | "door" | "paper" | "mandate";
         };
-        /** @description The totals of a list, by people and area. */
+        /** @description The totals of a consultation, by number of voters and by area. */
         ListTotals: {
             answered: components["schemas"]["Counted"];
             entitled: components["schemas"]["Counted"];
@@ -12433,7 +12479,7 @@ export interface components {
              */
             lapsed: number;
             /**
-             * @description The majority that a signed vote needs.
+             * @description The majority that a recorded vote needs.
              * @enum {string}
              */
             majority?: "ordinary" | "special";
@@ -12441,12 +12487,12 @@ export interface components {
             /** @description The voters who did not respond, or who withdrew their response. */
             silent: components["schemas"]["Counted"];
             /**
-             * @description The result. Present only for a signed vote that is closed.
+             * @description The result. Present only for a recorded vote that is closed.
              * @enum {string}
              */
             verdict?: "too_few_took_part" | "carried" | "rejected" | "no_decision";
         };
-        /** @description The head of a log. */
+        /** @description The size and root hash of a log. */
         LogHead: {
             /** @description Root of the Merkle tree, hexadecimal. */
             root: string;
@@ -12498,13 +12544,16 @@ export interface components {
             /** @description The claimant's personal data. Missing after the data has been erased. */
             claimant?: components["schemas"]["Claimant"];
             files: components["schemas"]["KeptFile"][];
-            /** @description Whether one of them has the claimant's name, in any script and case. */
+            /**
+             * @description Whether one of the right holders has the claimant's name, ignoring differences in script and
+             *     case.
+             */
             is_name_on_roll: boolean;
             /** @description Whether the roll has only a placeholder for the unit's owner. */
             is_owner_unknown: boolean;
             /**
-             * @description Whether the claimant entered a code that went to the phone they gave. That says nothing
-             *     about who they are.
+             * @description Whether the claimant verified their phone number with an SMS code. This does not prove their
+             *     identity.
              */
             is_phone_proven: boolean;
             /** @description The unit's right holders; missing if the unit is not on the roll. */
@@ -12531,8 +12580,8 @@ export interface components {
             since?: string;
         };
         /**
-         * @description The time between a backup and its restore. Answers to lists, signatures, withdrawals, issues and
-         *     entries of the board from this time may be lost.
+         * @description The period between a backup and its restore. List responses, signatures, withdrawals, issues and
+         *     board entries from this period may be lost.
          */
         LostPeriod: {
             /** Format: date-time */
@@ -12567,7 +12616,7 @@ export interface components {
             entrants: string[];
             /**
              * Format: int64
-             * @description The number of the draw, from 0.
+             * @description The number of the draw, starting at 0.
              */
             number: number;
             /** @description The entrants in the drawn order; missing until the seed is entered. */
@@ -12588,9 +12637,12 @@ export interface components {
             /** @description The random draws, oldest first. */
             items: components["schemas"]["Lot"][];
         };
-        /** @description A mandate. Names are masked; the full names are in the scanned documents. */
+        /**
+         * @description An authorisation to vote for or assist an owner. Names are masked here, and appear in full in
+         *     the scanned documents.
+         */
         MandateShown: {
-            /** @description The parts of `room`. */
+            /** @description The same flat as `room`, as a structured address. */
             address: components["schemas"]["Address"];
             /**
              * Format: int64
@@ -12598,7 +12650,7 @@ export interface components {
              */
             area: number;
             authority?: components["schemas"]["ProxyAuthority"];
-            /** @description The folder that holds the mandate's scans, at `…/documents/{folder}`. */
+            /** @description The folder that holds the authorisation's scans, at `…/documents/{folder}`. */
             folder: string;
             id: string;
             /** @enum {string} */
@@ -12617,21 +12669,21 @@ export interface components {
             /** @enum {string} */
             state: "scan_missing" | "in_force" | "expired" | "used" | "withdrawn";
         };
-        /** @description Somebody who looked at many people's data. */
+        /** @description A staff member who viewed an unusual amount of personal data. */
         ManyLooks: {
             /**
              * Format: date-time
-             * @description When the 24 hours began.
+             * @description The start of the 24-hour period that triggered the warning.
              */
             began_at: string;
             /**
              * Format: int64
-             * @description Their looks in the last seven days.
+             * @description The number of times they viewed personal data in the last seven days.
              */
             count: number;
             name: string;
         };
-        /** @description The decision on a matter. */
+        /** @description The result of a proposal. */
         MatterDecided: {
             /**
              * @description The required majority: `ordinary` (more than half) or `special` (at least three quarters).
@@ -12644,14 +12696,14 @@ export interface components {
             /** @description Sentences that describe the turnout and the outcome. */
             sentences: components["schemas"]["SentenceSaid"][];
             /**
-             * @description The matter's legal subject, as stated in `package.json`.
+             * @description The proposal's legal category, as stated in `package.json`.
              * @enum {string}
              */
             subject: "rules_of_procedure" | "management_rules" | "committee" | "property_company" | "use_of_fund" | "raising_of_fund" | "rebuilding" | "common_parts" | "other_major";
             title: string;
             turnout: components["schemas"]["ItemTurnout"];
         };
-        /** @description The outcome of a matter under one rule for blank and invalid ballots. */
+        /** @description The outcome of a proposal under one rule for blank and invalid ballots. */
         MatterRead: {
             approval: components["schemas"]["ApprovalReached"];
             /** @description How the turnout compares with the required two thirds. */
@@ -12668,7 +12720,7 @@ export interface components {
         /** @description The caller's account and roles. */
         Me: {
             /**
-             * @description The communities in which the account answers for the property company. Missing if there are
+             * @description The communities in which the account represents the property company. Missing if there are
              *     none.
              */
             company_of?: components["schemas"]["ServedCommunity"][];
@@ -12677,8 +12729,8 @@ export interface components {
             login: string;
             name: string;
             /**
-             * @description The offices on whose staff the account is. It supervises their communities, which `roles`
-             *     does not list.
+             * @description The offices that the account works for. The account supervises their communities, but these
+             *     are not listed in `roles`.
              */
             offices?: components["schemas"]["SupervisingOffice"][];
             /** @description Whether this is an operator's account. */
@@ -12691,7 +12743,7 @@ export interface components {
             announced_at: string;
             /**
              * Format: date-time
-             * @description The end of the voting (exclusive).
+             * @description The end of the voting period (exclusive).
              */
             closes: string;
             /** Format: date-time */
@@ -12719,7 +12771,7 @@ export interface components {
              * @description The agenda must be posted this many days before a meeting.
              */
             notice_days: number;
-            /** @description Whether the committee's term has ended. Missing if the estate has no committee. */
+            /** @description Whether the committee's term has ended. Missing if the community has no committee. */
             term_has_ended?: boolean;
         };
         MeetingCancellation: {
@@ -12751,7 +12803,7 @@ export interface components {
         };
         /** @description The attendance and the votes of a meeting. */
         MeetingMinutes: {
-            /** @description What was said. It is printed in the minutes, and not published. */
+            /** @description A record of the discussion. It is printed in the minutes but not published. */
             discussion?: string;
             /** @description Other people who attended without a vote (列席). */
             guests?: string;
@@ -12794,7 +12846,7 @@ export interface components {
             owners_matter_cues?: components["schemas"]["IgnoredField"];
             place: string;
             /**
-             * @description The start time, in the estate's time zone.
+             * @description The start time, in the community's time zone.
              * @example 19:00
              */
             time: string;
@@ -12808,8 +12860,8 @@ export interface components {
              */
             opposed?: string[];
             /**
-             * @description Whether only the owners can decide the matter. To pass then means that the committee puts it
-             *     to the assembly.
+             * @description Whether only the owners can decide the matter. If so, passing the resolution refers it to
+             *     the assembly.
              */
             owners_matter: boolean;
             text: string;
@@ -12839,7 +12891,7 @@ export interface components {
              */
             state: "draft" | "called" | "held" | "posted" | "cancelled";
             /**
-             * @description The start time, in the estate's time zone.
+             * @description The start time, in the community's time zone.
              * @example 19:00
              */
             time: string;
@@ -12913,8 +12965,8 @@ export interface components {
             text: string;
         };
         /**
-         * @description A named list (签名册). This view contains no owners' names, and is the same for the staff and
-         *     the public.
+         * @description A non-secret consultation (签名册). This view contains no owners' names, and is the same for staff
+         *     and the public.
          */
         NamedList: {
             annexes: components["schemas"]["Annex"][];
@@ -12936,39 +12988,42 @@ export interface components {
              * @description The number of full days during which owners can respond.
              */
             days: number;
-            /** @description SHA-256 of `table.csv`. Present once the list is closed. */
+            /** @description SHA-256 of `table.csv`. Present once the consultation is closed. */
             digest?: string;
-            /** @description Present with `totals` or `head_count`, unless a program before 0.4.0 closed the list. */
+            /**
+             * @description Present with `totals` or `head_count`, unless the consultation was closed by a version
+             *     before 0.4.0.
+             */
             disclosure?: components["schemas"]["ListDisclosure"];
             /**
              * Format: date-time
-             * @description When the list was closed or cancelled.
+             * @description When the consultation was closed or cancelled.
              */
             ended_at?: string;
-            /** @description The eligible voters at the time of publication. Updated when the list is closed. */
+            /** @description The eligible voters at the time of publication. Updated when the consultation is closed. */
             entitled?: components["schemas"]["Counted"];
             /**
              * Format: date-time
-             * @description Until when the staff can enter responses that were signed in time. The list then closes by
-             *     itself. Missing in a draft.
+             * @description The deadline for staff to enter responses that were signed in time. The consultation then
+             *     closes automatically. Missing for a draft.
              */
             entry_ends_at?: string;
-            /** @description The buildings and stairs whose owners are asked. Empty for the whole estate. */
+            /** @description The buildings and stairwells whose owners are asked. Empty for the whole community. */
             extent: components["schemas"]["ExtentPart"][];
-            /** @description Present if a signed vote was cancelled after owners had voted. */
+            /** @description Present if a recorded vote was cancelled after owners had voted. */
             head_count?: components["schemas"]["ListHeadCount"];
             id: string;
             /**
              * Format: date-time
-             * @description When the list opens. For a draft, this assumes that it is published now.
+             * @description When the consultation opens. For a draft, this assumes that it is published now.
              */
             opens_at: string;
             /**
-             * @description The paragraphs of the text, if the list collects comments on a draft. Comments refer to them
-             *     by number, from 1. Empty for other lists.
+             * @description The paragraphs of the text, if the consultation collects comments on a draft. Comments refer
+             *     to them by number, from 1. Empty for other consultations.
              */
             paragraphs: string[];
-            /** @description What the law of the place says about votes by phone, if it restricts them. */
+            /** @description An explanation of the local restrictions on phone voting, if there are any. */
             phone_note?: components["schemas"]["Words"];
             /** Format: date-time */
             published_at?: string;
@@ -12976,40 +13031,40 @@ export interface components {
             purpose: "opinion" | "comments" | "petition" | "signed_vote";
             questions: components["schemas"]["ListQuestion"][];
             /**
-             * @description The role that published the list in the name of another body (代录).
+             * @description The role that published the consultation in the name of another body (代录).
              * @enum {string}
              */
             relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
             /**
-             * @description Present once it has ended, unless a program before 0.4.0 ended it. There is then an
-             *     `evidence.zip`.
+             * @description The signed tally. Present once the consultation has ended, unless it ended under a version
+             *     before 0.4.0. If present, `evidence.zip` is available.
              */
             signed_end?: components["schemas"]["ListSignedEnd"];
             /**
-             * @description A list stays `open` after `closes_at`, until the staff close it or `entry_ends_at` is
+             * @description A consultation stays `open` after `closes_at`, until staff close it or `entry_ends_at` is
              *     reached.
              * @enum {string}
              */
             state: "draft" | "published" | "open" | "closed" | "cancelled";
             /**
-             * @description The legal category of a signed vote's proposal.
+             * @description The legal category of a recorded vote's proposal.
              * @enum {string}
              */
             subject?: "rules_of_procedure" | "management_rules" | "committee" | "property_company" | "use_of_fund" | "raising_of_fund" | "rebuilding" | "common_parts" | "other_major";
-            /** @description Present if the text or the annexes were taken down. */
+            /** @description Present if the text or the attachments were taken down. */
             taken_down?: components["schemas"]["TakeDownMark"];
             /** @description Whether an owner can answer now. */
             takes_lines: boolean;
-            /** @description False for a signed vote in a place whose law allows votes by phone only on its own platform. */
+            /** @description False for a recorded vote if local law allows phone voting only on the official platform. */
             takes_phone: boolean;
             /**
-             * @description Whether owners get an SMS when the staff enter a response for them. This depends on the
+             * @description Whether owners get an SMS when staff enter a response for them. This depends on the
              *     operator's SMS provider and templates.
              */
             tells_owner: boolean;
             text: string;
             title: string;
-            /** @description Present once the list is closed. */
+            /** @description Present once the consultation is closed. */
             totals?: components["schemas"]["ListTotals"];
             /**
              * Format: int64
@@ -13021,12 +13076,12 @@ export interface components {
         NamedLists: {
             items: components["schemas"]["NamedList"][];
         };
-        /** @description An offer. */
+        /** @description One of the options in a choice. */
         NamedOffer: {
             name: string;
             /**
              * Format: int64
-             * @description The offer's position in the announced order, starting at 0.
+             * @description The option's position in the announced order, starting at 0.
              */
             position: number;
         };
@@ -13047,7 +13102,7 @@ export interface components {
             groups?: number[][];
             /** @description The question's id. */
             question: string;
-            /** @description What staff found out. */
+            /** @description The result of the staff's check. */
             verdict: components["schemas"]["NamesakeVerdict"];
         };
         /** @description Answers to questions about namesakes. Either all are saved or none. */
@@ -13081,16 +13136,16 @@ export interface components {
          * @enum {string}
          */
         NamesakeVerdict: "same" | "different" | "partly" | "undo";
-        /** @description More words about your own issue or objection, or the withdrawal of an objection. */
+        /** @description A follow-up comment on your own issue or objection, or the withdrawal of an objection. */
         NewAddition: {
             /**
-             * @description It is appended to the text under today's date, and is not published. A withdrawal needs
-             *     none.
+             * @description The comment, which is appended to the original text with today's date and is not published.
+             *     Optional for a withdrawal.
              */
             text?: string;
             /**
-             * @description Whether this withdraws the objection. That cannot be undone, and takes a pass from a code,
-             *     not a remembered one.
+             * @description Whether to withdraw the objection. This cannot be undone. It requires an owner token
+             *     obtained with a verification code, so a remembered sign-in is not enough.
              */
             withdraws?: boolean;
         };
@@ -13115,18 +13170,18 @@ export interface components {
             /** @description The ballot's JSON. It is sent as a string because the signature covers its exact bytes. */
             ballot: string;
             /**
-             * @description Hints in base64 that speed up the check. They are not signed or stored and never decide
-             *     whether a ballot is valid.
+             * @description Base64-encoded hints that speed up verification. They are not signed or stored, and never
+             *     affect whether a ballot is valid.
              */
             hints?: string | null;
         };
         /** @description A new entry for the notice board. */
         NewBoardEntry: {
             accounts?: components["schemas"]["BoardAccounts"] | null;
-            /** @description Files that were uploaded as annexes. The kind `accounts` needs at least one. */
+            /** @description Files that were uploaded as attachments. The kind `accounts` needs at least one. */
             annexes?: components["schemas"]["Annex"][];
             /**
-             * @description The id of an entry of the same kind that this one replaces. The result of a named list
+             * @description The id of an entry of the same kind that this one replaces. The result of a consultation
              *     cannot be replaced.
              */
             corrects?: string | null;
@@ -13135,9 +13190,9 @@ export interface components {
             kind: "notice" | "rules" | "decision" | "service_contract" | "contract" | "fund" | "committee" | "expenses" | "accounts";
             period?: components["schemas"]["BoardPeriod"] | null;
             /**
-             * @description The cancellations and delays that the entry announces, which completes the tasks to tell the
-             *     owners. By default, these are the polls whose titles it quotes in 《》, if it also contains
-             *     取消 (cancelled) or 推迟 (delayed).
+             * @description The cancellations and delays that the entry announces. Posting it completes the
+             *     corresponding tasks to notify the owners. The default is the polls whose titles the entry
+             *     quotes in 《》, if it also contains 取消 (cancelled) or 推迟 (delayed).
              */
             poll_news?: components["schemas"]["NewPollNews"][] | null;
             signer?: ("preparatory_group" | "owners_committee" | "renewal_group" | "management_board" | "residents_committee" | "street_office") | null;
@@ -13163,7 +13218,7 @@ export interface components {
             envelopes: number;
             /**
              * Format: date-time
-             * @description When the box was sealed. Must not be after the end of the voting.
+             * @description When the box was sealed. Must not be after the end of voting.
              */
             sealed_at: string;
         };
@@ -13199,8 +13254,8 @@ export interface components {
              */
             basis: string;
             /**
-             * @description Whether the claimant is on the roll and asks for nothing but `phone` as their number. The
-             *     staff answer within three days.
+             * @description Whether the claimant is already on the roll and only wants to change their number to
+             *     `phone`. Staff must answer within three days.
              */
             is_phone_change?: boolean | null;
             /**
@@ -13212,10 +13267,7 @@ export interface components {
             note?: string | null;
             /** @description A mainland China mobile number. It is stored encrypted. */
             phone: string;
-            /**
-             * @description The pass from `…/claims/pass`. If it is valid for `phone`, the staff see that the claimant
-             *     has this phone.
-             */
+            /** @description The pass from `…/claims/pass`. If it is valid for `phone`, staff see the number as verified. */
             phone_pass?: string | null;
             unit: components["schemas"]["Unit"];
         };
@@ -13256,8 +13308,8 @@ export interface components {
             event: string;
             office: string;
             /**
-             * @description For `asked`: the document (up to 60 characters). For `returned`, `refused`: the reason. Else
-             *     an optional receipt number.
+             * @description The name of the requested document (up to 60 characters) for `asked`, or the reason for
+             *     `returned` and `refused`. For other events, this is an optional receipt number.
              */
             text: string;
         };
@@ -13304,7 +13356,7 @@ export interface components {
             /** @example K7P4-92XD */
             serial: string;
         };
-        /** @description A request to extend the voting, with the new end time. */
+        /** @description A request to extend voting, with the new end time. */
         NewEnd: {
             /** Format: date-time */
             until: string;
@@ -13328,8 +13380,8 @@ export interface components {
         /** @description The final cost of a project that the owners approved. */
         NewFinalSum: {
             /**
-             * @description Set to true to post a cost above the approved amount. The entry and its shares then say by
-             *     how much.
+             * @description Set to true to post a cost above the approved amount. The entry and its cost shares then
+             *     show the excess.
              */
             above_vote?: boolean;
             /**
@@ -13357,37 +13409,40 @@ export interface components {
             /** @description Whether the person works for the property management company. */
             property_staff?: boolean;
             /**
-             * @description The role. Operators can invite a `chair` or `supervisor`; the chair a `member`, `teller`,
-             *     `canvasser` or `auditor`, or somebody of the `property_company`, who sees only the issues
-             *     assigned to it. The staff of the community's office can invite a `chair`, unless it has a
-             *     committee that is able to work.
+             * @description The role. Operators can invite a `chair` or `supervisor`. The chair can invite a `member`,
+             *     `teller`, `canvasser` or `auditor`, or a `property_company` employee, who sees only the
+             *     issues assigned to the company. Office staff can invite a `chair`, unless the community has
+             *     a functioning committee.
              * @example canvasser
              */
             role: string;
         };
-        /** @description The voters who get papers: the listed voters, or everybody in a building who has no paper yet. */
+        /** @description The recipients of paper ballots, given either as a list of voters or as a building. */
         NewIssue: {
-            /** @description Whether voters who already have a paper get a new one, which voids the old one. */
+            /** @description Whether voters who already have a paper ballot get a new one, which voids the old one. */
             again?: boolean;
             /**
-             * @description Whether envelopes can be returned to ballot boxes that are emptied only after the voting. If
-             *     so, and papers are still outstanding when the voting ends, the count waits up to 48 hours
-             *     for the box opening to be recorded.
+             * @description Whether envelopes can be returned to ballot boxes that are emptied only after voting ends.
+             *     If so, and paper ballots are still outstanding when voting ends, the count waits up to 48
+             *     hours for the box opening to be recorded.
              */
             boxes?: boolean;
             /**
-             * @description Issue papers to everybody in this building who has none yet. Use either this field or
+             * @description Issue paper ballots to everybody in this building who has none yet. Use either this field or
              *     `voters`.
              */
             building?: string | null;
-            /** @description Whether the papers are handed to the voters immediately, at the desk where they are issued. */
+            /**
+             * @description Whether the paper ballots are handed to the voters immediately, at the desk where they are
+             *     issued.
+             */
             handed?: boolean;
-            /** @description Issue papers only to voters in this stair of the building. */
+            /** @description Issue paper ballots only to voters in this stairwell of the building. */
             stair?: string | null;
             /** @description The voters who get a paper ballot. */
             voters?: components["schemas"]["WantedPaper"][] | null;
         };
-        /** @description A meeting, named list or poll of the same community that resulted from an issue. */
+        /** @description A meeting, consultation or poll of the same community that resulted from an issue. */
         NewIssueLink: {
             id: string;
             /**
@@ -13396,14 +13451,14 @@ export interface components {
              */
             kind: string;
         };
-        /** @description A progress report or the final answer. It is published at once. */
+        /** @description A progress report or the final answer. It is published immediately. */
         NewIssueReply: {
             /** @description Whether this reply closes the issue. For an objection to a list, closed means answered. */
             closes?: boolean;
             /**
              * @description The party that gives the reply. The default is the responsible party. The property company
-             *     can reply only in its own name. A reply that the staff enter for another party than their
-             *     own is marked 代录.
+             *     can reply only in its own name. If staff enter a reply on behalf of another party, it is
+             *     marked as relayed (代录).
              */
             party?: string | null;
             relayed_by?: components["schemas"]["IgnoredField"];
@@ -13433,15 +13488,18 @@ export interface components {
         } | {
             /**
              * Format: int64
-             * @description What the matter costs the owners together, in fen.
+             * @description The proposal's total cost to the owners, in fen.
              */
             amount?: number | null;
             annexes?: components["schemas"]["Annex"][];
             effective_meaning?: components["schemas"]["IgnoredField"];
-            /** @description If omitted, an item keeps its meaning as long as its title and annexes stay the same. */
+            /**
+             * @description If omitted, the current value is kept as long as the item's title and attachments are
+             *     unchanged.
+             */
             meaning?: components["schemas"]["ItemMeaning"];
             /**
-             * @description The subject according to 民法典 278. It determines the majority. One of `rules_of_procedure`, `management_rules`, `property_company`, `use_of_fund`, `raising_of_fund`, `rebuilding`, `common_parts` or `other_major`.
+             * @description The legal category under article 278 of the Civil Code (民法典), which determines the required majority. One of `rules_of_procedure`, `management_rules`, `property_company`, `use_of_fund`, `raising_of_fund`, `rebuilding`, `common_parts` or `other_major`.
              * @example property_company
              */
             subject: string;
@@ -13453,18 +13511,21 @@ export interface components {
             type: "matter";
         } | {
             annexes?: components["schemas"]["Annex"][];
-            /** @description The headings under which the offers are compared, such as price, services and term. */
+            /** @description The headings under which the options are compared, such as price, services and term. */
             columns?: string[];
             effective_meaning?: components["schemas"]["IgnoredField"];
-            /** @description If omitted, an item keeps its meaning as long as its title and annexes stay the same. */
+            /**
+             * @description If omitted, the current value is kept as long as the item's title and attachments are
+             *     unchanged.
+             */
             meaning?: components["schemas"]["ItemMeaning"];
             /**
-             * @description The offers; an announcement needs at least two. Their order on the ballot is drawn by
-             *     lot at the announcement.
+             * @description The options. At least two are needed to announce the meeting, at which point their order
+             *     on the ballot is drawn at random.
              */
             offers: components["schemas"]["NewOffer"][];
             /**
-             * @description The subject according to 民法典 278. It determines the majority. One of `rules_of_procedure`, `management_rules`, `property_company`, `use_of_fund`, `raising_of_fund`, `rebuilding`, `common_parts` or `other_major`.
+             * @description The legal category under article 278 of the Civil Code (民法典), which determines the required majority. One of `rules_of_procedure`, `management_rules`, `property_company`, `use_of_fund`, `raising_of_fund`, `rebuilding`, `common_parts` or `other_major`.
              * @example property_company
              */
             subject: string;
@@ -13487,7 +13548,7 @@ export interface components {
              */
             summary?: string;
         };
-        /** @description A response (line) that the staff enter on behalf of an owner. */
+        /** @description A response (line) that staff enter on behalf of an owner. */
         NewListLine: {
             /** @description Required for `mandate`: the name of the proxy who signed for the owner. */
             agent?: string | null;
@@ -13495,20 +13556,20 @@ export interface components {
             answers?: (number | null)[];
             /**
              * Format: date-time
-             * @description When the owner signed. Of a voter's lines, the one signed last counts. The default is now; a
-             *     future time is treated as now.
+             * @description When the owner signed. A voter's most recently signed response is the one that counts. If
+             *     omitted or in the future, the current time is used.
              */
             at?: string | null;
             /**
-             * @description In place of `answers`: for each question, the indexes of all chosen options. Several need a
-             *     question with `multiple`.
+             * @description The indexes of all chosen options for each question, as an alternative to `answers`. Only
+             *     questions with `multiple` accept more than one option.
              */
             choices?: number[][];
             comment?: components["schemas"]["ListRemark"] | null;
             /**
-             * @description Set to true if the voter's latest line was entered wrongly. That line then stops counting,
-             *     even if it was signed later than this one. Only `paper` and `mandate` lines can be
-             *     corrected, also withdrawals; comments on a draft cannot.
+             * @description Set to true if the voter's latest response was entered incorrectly. That response then stops
+             *     counting, even if it was signed later than this one. Only `paper` and `mandate` responses,
+             *     including withdrawals, can be corrected. Comments on a draft cannot be corrected.
              */
             corrects?: boolean;
             /** @description A random id that the client generates. */
@@ -13518,8 +13579,8 @@ export interface components {
             /** @description Required for `paper` and `mandate`: the id of the scan. */
             scan?: string | null;
             /**
-             * @description Required for `door`: the signature from the touch screen, as an SVG path in a 600 × 300 box.
-             *     It needs a stroke.
+             * @description The touch screen signature, as an SVG path with at least one stroke in a 600 × 300 box.
+             *     Required for `door`.
              * @example M20 150L580 160
              */
             signature?: string | null;
@@ -13586,8 +13647,8 @@ export interface components {
             property_staff: boolean;
             /**
              * Format: date-time
-             * @description When the mandate expires. The envelope with the paper ballot has to arrive before this
-             *     time.
+             * @description When the authorisation expires. The envelope with the paper ballot has to arrive before
+             *     this time.
              */
             until: string;
         } | {
@@ -13607,7 +13668,7 @@ export interface components {
             /** @description The witnesses' names. They appear in the public record. */
             witnesses: string[];
         };
-        /** @description The content of a new or changed named list. */
+        /** @description The content of a new or changed consultation. */
         NewNamedList: {
             annexes?: components["schemas"]["Annex"][];
             company_decision?: ("plan" | "dismissal" | "renewal" | "hire" | "other") | null;
@@ -13619,7 +13680,7 @@ export interface components {
             days?: number | null;
             disclosure?: components["schemas"]["IgnoredField"];
             entry_ends_at?: components["schemas"]["IgnoredField"];
-            /** @description The buildings and stairs whose owners are asked. Empty for the whole estate. */
+            /** @description The buildings and stairwells whose owners are asked. Empty for the whole community. */
             extent?: components["schemas"]["ExtentPart"][];
             head_count?: components["schemas"]["IgnoredField"];
             phone_note?: components["schemas"]["IgnoredField"];
@@ -13629,8 +13690,8 @@ export interface components {
              */
             purpose: "opinion" | "comments" | "petition" | "signed_vote";
             /**
-             * @description The questions of an opinion survey. A signed vote automatically gets one question, with the
-             *     options 同意 (for), 反对 (against) and 弃权 (abstain).
+             * @description The questions of an opinion survey. A recorded vote automatically gets one question, with
+             *     the options 同意 (for), 反对 (against) and 弃权 (abstain).
              */
             questions?: components["schemas"]["ListQuestion"][];
             relayed_by?: components["schemas"]["IgnoredField"];
@@ -13639,8 +13700,8 @@ export interface components {
             taken_down?: components["schemas"]["IgnoredField"];
             takes_phone?: components["schemas"]["IgnoredField"];
             /**
-             * @description The draft to comment on, or the proposal of a signed vote. May be empty only for an opinion
-             *     survey.
+             * @description The draft to comment on, or the proposal of a recorded vote. May be empty only for an
+             *     opinion survey.
              */
             text?: string;
             /** @example 3栋1单元加装电梯 */
@@ -13671,7 +13732,7 @@ export interface components {
         };
         /** @description A notice to be drafted. */
         NewNotice: {
-            /** @description For a `correction`: the digest of the frozen notice that it corrects. */
+            /** @description The digest of the frozen notice to correct, if `kind` is `correction`. */
             corrects?: string | null;
             /**
              * @description Whether posting the notice counts as delivering ballots to the flats that it lists. The
@@ -13688,9 +13749,8 @@ export interface components {
             relayed_by?: components["schemas"]["IgnoredField"];
         };
         /**
-         * @description An objection to be submitted. Without an owner's pass, `name`, `room` and `contact` are
-         *     required, and the objector is not looked up on the roll. With a pass they are taken from the
-         *     roll.
+         * @description An objection to be submitted. Without an owner token, `name`, `room` and `contact` are required,
+         *     and the objector is not looked up on the roll. With a token, they are taken from the roll.
          */
         NewObjection: {
             /**
@@ -13712,11 +13772,11 @@ export interface components {
              */
             text: string;
         };
-        /** @description An offer, as entered. */
+        /** @description An offer to add to a question. */
         NewOffer: {
             /**
              * Format: int64
-             * @description What the offer costs the owners together, in fen.
+             * @description The total cost of the offer to the owners, in fen.
              */
             amount?: number | null;
             annexes?: components["schemas"]["Annex"][];
@@ -13728,10 +13788,10 @@ export interface components {
              */
             name: string;
         };
-        /** @description The choice of an offered answer. */
+        /** @description A request to apply a predefined answer. */
         NewOfferedAnswer: {
             /**
-             * @description Whether to give the same answer to the cause's other questions that it fits.
+             * @description Whether to also apply the answer to all similar questions with the same cause.
              * @default false
              */
             alike: boolean;
@@ -13748,7 +13808,7 @@ export interface components {
              * @example 2
              */
             line: number;
-            /** @description Replaces the reason that the answer records by itself. */
+            /** @description A reason to record instead of the answer's default reason. */
             reason?: string;
             /**
              * @description The question's `table`.
@@ -13756,11 +13816,14 @@ export interface components {
              */
             table: number;
         };
-        /** @description A new street office or district. */
+        /** @description A new subdistrict office or district. */
         NewOffice: {
-            /** @description Where it receives owners, in up to 200 characters. The initiators of petitions see it. */
+            /**
+             * @description The address where owners can visit the office, up to 200 characters. It is shown to petition
+             *     initiators.
+             */
             address?: string | null;
-            /** @description The id of a street office's district. */
+            /** @description The id of a subdistrict office's district. */
             district?: string | null;
             /**
              * @description `street` or `district`.
@@ -13770,7 +13833,7 @@ export interface components {
             /** @example 湖滨街道 */
             name: string;
         };
-        /** @description An invitation to an office's staff. */
+        /** @description An invitation to join an office's staff. */
         NewOfficeInvitation: {
             /**
              * @description The invited person's name. It is only a label: anyone who has the link can use it under any
@@ -13781,8 +13844,8 @@ export interface components {
         /** @description The chair's settings for opening the voting. */
         NewOpening: {
             /**
-             * @description Independent parties that are to cosign the public log. The service collects no cosignatures,
-             *     so the audit of its record remarks on each party that is named here.
+             * @description Independent parties that are expected to cosign the public log. The service does not collect
+             *     cosignatures, so verifying the record produces a note for each party listed here.
              */
             cosigners?: components["schemas"]["NewCosigner"][];
             /**
@@ -13796,8 +13859,8 @@ export interface components {
             /** @description For each question, the index of the chosen option (from 0), or `null` for no answer. */
             answers?: (number | null)[];
             /**
-             * @description In place of `answers`: for each question, the indexes of all chosen options. Several need a
-             *     question with `multiple`.
+             * @description The indexes of all chosen options for each question, as an alternative to `answers`. Only
+             *     questions with `multiple` accept more than one option.
              */
             choices?: number[][];
             comment?: components["schemas"]["ListRemark"] | null;
@@ -13806,15 +13869,15 @@ export interface components {
             /** @description Set to true to withdraw the earlier response. Comments on a draft cannot be withdrawn. */
             withdraw?: boolean;
         };
-        /** @description A request. It names the home by either `unit` or `session`. */
+        /** @description A request for a slip or a paper ballot. Identify the household with either `unit` or `session`. */
         NewOwnRequest: {
             /**
-             * @description The number on which the staff call back: a mobile, or a number abroad with `+`. Needed for
-             *     `sms`, `post` and `proxy`, and refused otherwise.
+             * @description The number for staff to call back: a mobile number, or an international number starting with
+             *     `+`. Required for `sms`, `post` and `proxy`, and not allowed otherwise.
              * @example 13900002468
              */
             phone?: string | null;
-            /** @description The voting session of somebody who has the slip. */
+            /** @description The voting session, if the requester has the slip. */
             session?: string | null;
             unit?: components["schemas"]["Unit"] | null;
             /** @enum {string} */
@@ -13870,11 +13933,11 @@ export interface components {
             /** @description The poll's id. */
             poll: string;
         };
-        /** @description What a new token is for, and the proof that the account's owner asks for it. */
+        /** @description A request to create a token, with the account holder's credentials. */
         NewProgramToken: {
-            /** @description The code from `POST /api/v1/me/codes`, while the second factor is on. */
+            /** @description The code from `POST /api/v1/me/codes`. Required if two-factor authentication is enabled. */
             code?: string | null;
-            /** @description Which program gets it. */
+            /** @description The name of the API client that will use the token. */
             name: string;
             /**
              * Format: password
@@ -13902,9 +13965,10 @@ export interface components {
              */
             opposed?: string[] | null;
             /**
-             * @description Whether only the owners can decide the matter (民法典 278). If it passes, it is then posted
-             *     as a motion to the assembly. If omitted, it is guessed from the text. If `false` although
-             *     the text suggests otherwise, the notice tells the owners.
+             * @description Whether only the owners can decide the matter (Civil Code, Article 278). If such a
+             *     resolution passes, it is posted as a motion to the assembly. The default is inferred from
+             *     the text. If you send `false` although the text suggests otherwise, the notice points this
+             *     out to the owners.
              */
             owners_matter?: boolean | null;
             text: string;
@@ -13931,7 +13995,7 @@ export interface components {
             /** @description `accept` or `reject`. */
             verdict: components["schemas"]["NewVerdict"];
         };
-        /** @description The second person's decision. */
+        /** @description The second reviewer's decision. */
         NewSecondReview: {
             /** @description Whether the claimant may vote. */
             verdict: components["schemas"]["SecondVerdict"];
@@ -13970,7 +14034,10 @@ export interface components {
         NewSlip: {
             because: components["schemas"]["WhyReplaced"];
         };
-        /** @description The stair (单元) whose voters should be reminded. Write its name exactly as in the turnout list. */
+        /**
+         * @description The stairwell (单元) whose voters should be reminded. Write its name exactly as in the turnout
+         *     list.
+         */
         NewStairReminder: {
             building: string;
             stair: string;
@@ -13988,7 +14055,7 @@ export interface components {
              * @description The number of the comment, or the position of the reply, from 1.
              */
             number?: number | null;
-            /** @description The reason in words. Only supervisors read it. */
+            /** @description A free-text explanation. Only supervisors can read it. */
             reason?: string;
             scope?: ("files" | "text" | "everything" | "replaced") | null;
             /**
@@ -13998,9 +14065,9 @@ export interface components {
              */
             subject: "entry" | "list" | "comment" | "petition" | "issue";
         };
-        /** @description The team to name. The caller is its first member. */
+        /** @description The team to appoint. The caller is its first member. */
         NewTeam: {
-            /** @description Whether keys that were already made may be discarded if the trustees change. */
+            /** @description Whether existing trustee keys may be discarded if the trustees change. */
             anew?: boolean;
             /** @enum {string} */
             chair_side: "office" | "owners";
@@ -14190,7 +14257,7 @@ export interface components {
             blockers: components["schemas"]["Blocker"][];
             /**
              * Format: date-time
-             * @description The earliest end of the voting if the meeting is announced at `earliest`.
+             * @description The earliest end of voting if the meeting is announced at `earliest`.
              */
             closes?: string;
             /**
@@ -14201,8 +14268,8 @@ export interface components {
             earliest?: string;
             /**
              * Format: date-time
-             * @description The earliest voting start if announced at `earliest`. Unlike `proposed_voting`, it allows no
-             *     day to post the notice.
+             * @description The earliest start of voting if the meeting is announced at `earliest`. Unlike
+             *     `proposed_voting`, this does not allow an extra day for posting the notice.
              */
             opens?: string;
             /** @description Whether the step is possible now. */
@@ -14276,7 +14343,7 @@ export interface components {
         /** @description A nomination with its personal data. */
         NominationLookedAt: {
             /**
-             * @description Why the latest roll does not support this nomination. Missing if it does.
+             * @description How this nomination conflicts with the latest roll. Missing if there is no conflict.
              * @enum {string}
              */
             doubt?: "not_on_roll" | "duplicate";
@@ -14300,9 +14367,9 @@ export interface components {
              */
             same_name: ("chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor")[];
             /**
-             * @description What the committee's current term says of the nominee. `sitting`: has a seat, and so cannot
-             *     be accepted in this by-election. `recalled`, `sold_flat`: left the committee for that
-             *     reason. Missing otherwise.
+             * @description The nominee's history on the current committee, if relevant. `sitting` means that they
+             *     already hold a seat and cannot stand in this by-election. `recalled` and `sold_flat` give
+             *     the reason why they left.
              * @enum {string}
              */
             seat?: "sitting" | "recalled" | "sold_flat";
@@ -14340,7 +14407,7 @@ export interface components {
         };
         /** @description The personal data of a nomination. */
         Nominee: {
-            /** @description Why a reviewer set the unchecked form aside. Missing unless it was dismissed. */
+            /** @description The reviewer's reason for dismissing the form. Missing unless it was dismissed. */
             dismissal?: string;
             form: components["schemas"]["FormTold"];
             /** @description Accounts of the staff members who checked an identity document. */
@@ -14355,8 +14422,9 @@ export interface components {
             phone?: string;
             /**
              * Format: date-time
-             * @description When the staff last changed or first gave that number, if it was in the 90 days before the
-             *     nomination or later. Somebody else may then have got the code.
+             * @description When staff last added or changed the nominee's phone number on the roll. Present only if
+             *     that was after the nomination or up to 90 days before it, in which case someone else may
+             *     have received the code.
              */
             phone_changed_at?: string;
             /**
@@ -14365,7 +14433,10 @@ export interface components {
              */
             removal?: "died" | "not_on_roll" | "duplicate";
             reviews: components["schemas"]["ReviewMade"][];
-            /** @description The first of the two accounts that must record such a nominee's written withdrawal. */
+            /**
+             * @description The account that first recorded the nominee's written withdrawal. Two staff members must
+             *     record it if the form was sent without a code.
+             */
             withdrawal_seen_by?: string;
         };
         /** @description A nominee's entry on the latest roll. */
@@ -14383,13 +14454,13 @@ export interface components {
             corrects?: string;
             /** Format: date-time */
             created_at: string;
-            /** @description Whether posting it counts as delivering ballots to the flats that it lists (公告送达). */
+            /** @description Whether posting this notice counts as delivering ballots to the flats that it lists (公告送达). */
             delivery?: boolean;
             /** @description SHA-256 of the frozen notice, hexadecimal; missing for a draft. */
             digest?: string;
             /** Format: date-time */
             frozen_at?: string;
-            /** @description For a frozen notice: where it has been posted so far. */
+            /** @description Where the notice has been posted so far. Present only for frozen notices. */
             hung?: components["schemas"]["Hung"];
             id: string;
             /** @enum {string} */
@@ -14407,7 +14478,7 @@ export interface components {
             places: string[];
             poll: string;
             /**
-             * @description Present if the signature names another body than the staff's own (代录).
+             * @description Present if staff entered the notice on behalf of another organisation (代录).
              * @enum {string}
              */
             relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
@@ -14425,44 +14496,45 @@ export interface components {
             relayed_by?: components["schemas"]["IgnoredField"];
             window?: components["schemas"]["Days"] | null;
         };
-        /** @description When and how a ballot came. Nobody knows its choices. */
+        /** @description When and how a ballot was cast. The choices on it remain secret. */
         ObjectedBallot: {
             /**
              * Format: date-time
-             * @description To the minute. For a paper, the time at which the tellers entered its envelope.
+             * @description When the ballot was cast, to the minute. For a paper ballot, this is when the tellers
+             *     recorded its envelope.
              */
             at: string;
             /** @enum {string} */
             channel: "electronic" | "paper" | "assisted";
             /**
-             * @description How the voter was recognised.
+             * @description How the voter was identified.
              * @enum {string}
              */
             level: "sms" | "witness" | "official" | "digits";
-            /** @description False if the ballot is void, or another one took its place. */
+            /** @description Whether the ballot counts. False if it was voided or replaced. */
             stands: boolean;
-            /** @description The names of the witnesses. For a paper, the teller who entered it. */
+            /** @description The names of the witnesses. For a paper ballot, the teller who entered it. */
             witnesses: string[];
         };
         /** @description The ballots of the flat that an objection is about. */
         ObjectedFlat: {
-            /** @description The flat's voters. Empty if the poll's roll does not have the flat. */
+            /** @description The flat's voters. Empty if the flat is not on the poll's roll. */
             voters: components["schemas"]["ObjectedVoter"][];
         };
-        /** @description A voter, and how the ballots in their name came. */
+        /** @description A voter and the ballots cast in their name. */
         ObjectedVoter: {
             /** @description Oldest first. */
             ballots: components["schemas"]["ObjectedBallot"][];
             /**
-             * @description The signed extract (参加证明), if the result is published and a ballot of this voter was
-             *     counted.
+             * @description The signed proof of participation (参加证明). Present if the result is published and a ballot
+             *     from this voter was counted.
              */
             extract?: string;
             voter: components["schemas"]["RollVoter"];
         };
         /** @description An objection in the staff's list. */
         ObjectionListed: components["schemas"]["ObjectionShown"] & {
-            /** @description Whether it waits for its answer and the objector has added to the text. */
+            /** @description Whether the objection is unanswered and the objector has added to its text. */
             added_to: boolean;
             /**
              * @description Whether the objection came after the announcement. If so, the answer must state the people
@@ -14478,16 +14550,16 @@ export interface components {
         /** @description The objector and the objection's text. */
         ObjectionLooked: {
             contact: string;
-            /** @description The flat that the objection is about, if the objector named one apart from `room`. */
+            /** @description The flat that the objection is about, if the objector gave one in addition to `room`. */
             flat?: components["schemas"]["Address"];
             name: string;
             room: string;
             /**
-             * @description Whether the objector was signed in as an owner. If not, name, room and contact are as
-             *     somebody typed them.
+             * @description Whether the objector was signed in as an owner. If not, `name`, `room` and `contact` are
+             *     unverified.
              */
             signed_in: boolean;
-            /** @description With the objector's additions. */
+            /** @description The objection's text, including any later additions. */
             text: string;
         };
         /** @description The public view of an objection. */
@@ -14509,8 +14581,8 @@ export interface components {
             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
             /**
              * Format: date-time
-             * @description When the objector withdrew it. It then needs no answer. Missing again if it gets one all the
-             *     same.
+             * @description When the objection was withdrawn. A withdrawn objection needs no answer. If staff answer it
+             *     anyway, this field is omitted.
              */
             withdrawn_at?: string;
         };
@@ -14521,10 +14593,7 @@ export interface components {
         };
         /** @description Turnout of a whole poll. */
         OfAll: {
-            /**
-             * @description The turnout so far. It is missing during the voting if the rule set requires it to be
-             *     hidden.
-             */
+            /** @description The turnout so far. It is missing during voting if the rule set requires it to be hidden. */
             turnout?: components["schemas"]["Turnout"];
         };
         /** @description The turnout of one stairwell (单元). */
@@ -14544,7 +14613,7 @@ export interface components {
         Offer: {
             /**
              * Format: int64
-             * @description What the offer costs the owners together, in fen.
+             * @description The total cost of the offer to the owners, in fen.
              */
             amount?: number;
             annexes?: components["schemas"]["Annex"][];
@@ -14553,7 +14622,7 @@ export interface components {
             /** @description The name as printed on the ballot. */
             name: string;
         };
-        /** @description An answer that needs no typing. */
+        /** @description A predefined answer. */
         OfferedAnswer: {
             /** @description The number of other questions that `alike` would answer in the same way. */
             alike: number;
@@ -14561,46 +14630,65 @@ export interface components {
             alike_lines: number[];
             /**
              * Format: int64
-             * @description The area that the flat gets, if its rows give different ones.
+             * @description The area to use for the flat, if its rows disagree.
              */
             area_centi_m2?: number | null;
             id: string;
             /**
-             * @description `confirm`: the row is right. `no_number`: take its owners without ID numbers. `number_of`:
-             *     the number is that of `names`. `same_person`: all rows with the number are of `names`.
-             *     `names`: the cell means `names`. `owner_unknown`: keep the flat without its owner. `word`:
-             *     the cell means `word`. `keep_row`: the flat is that of `names`. `together`: the rows are
-             *     co-owners. `drop_row`: leave out a row whose flat has another. `leave_out`: leave out the
-             *     row.
+             * @description The effect of the answer.
+             *
+             *     - `confirm`: accept the row as it is.
+             *     - `no_number`: import the owners without ID numbers.
+             *     - `number_of`: assign the ID number to `names`.
+             *     - `same_person`: assign all rows with this ID number to `names`.
+             *     - `names`: read the cell as `names`.
+             *     - `owner_unknown`: import the flat without an owner.
+             *     - `word`: read the cell as `word`.
+             *     - `keep_row`: assign the flat to `names`.
+             *     - `together`: treat the rows as co-owners.
+             *     - `drop_row`: exclude one of several rows for the same flat.
+             *     - `leave_out`: exclude the row.
              * @enum {string}
              */
             kind: "confirm" | "no_number" | "number_of" | "same_person" | "names" | "owner_unknown" | "word" | "keep_row" | "together" | "drop_row" | "leave_out";
             /** @description The lines that the answer leaves out. */
             left_out: number[];
-            /** @description Whether a remark in the file says the same explicitly. */
+            /** @description Whether a remark in the file explicitly supports this answer. */
             matches_remark: boolean;
             /** @description The people whom the answer is about. */
             names: string[];
-            /** @description Which of the row's owners, or of the question's rows, the answer is about, from 0. */
+            /**
+             * @description The zero-based index of the owner (within the row) or the row (within the question) that the
+             *     answer refers to.
+             */
             position?: number | null;
             word?: string | null;
         };
-        /** @description The street office that a community belongs to. */
+        /** @description The subdistrict office that a community belongs to. */
         OfficeAssignment: {
-            /** @description The street office's id. */
+            /** @description The subdistrict office's id. */
             office: string;
         };
         /** @description An office's name, district and address. */
         OfficeUpdate: {
-            /** @description Up to 200 characters. Without it, the address stays; an empty one removes it. */
+            /**
+             * @description The address, up to 200 characters. Omit it to keep the current address, or send an empty
+             *     string to remove it.
+             */
             address?: string | null;
-            /** @description The id of a street office's district. Without it, the office belongs to none. */
+            /**
+             * @description The id of the district that a subdistrict office belongs to. If omitted, the office has no
+             *     district.
+             */
             district?: string | null;
             name: string;
         };
         /** @description The offices whose staff supervise a community. */
         OfficesAbove: {
-            /** @description Its street office, then the district of that. Empty if it belongs to none. */
+            /**
+             * @description The community's subdistrict office, followed by that office's district. Empty if the
+             *     community has no office.
+             */
             offices: components["schemas"]["SupervisingOffice"][];
         };
         /** @description A page that can be saved as a local file and used offline. */
@@ -14616,8 +14704,8 @@ export interface components {
             prepared: boolean;
             /**
              * Format: date-time
-             * @description The deadline for entering envelopes. Present only between the end of the voting and the
-             *     opening of the boxes.
+             * @description The deadline for entering envelopes. Present only between the end of voting and the opening
+             *     of the boxes.
              */
             until?: string;
             waiting: components["schemas"]["EnvelopeWaiting"][];
@@ -14630,7 +14718,7 @@ export interface components {
             name: string;
             share?: string;
         };
-        /** @description The report on one message. */
+        /** @description The delivery report for one message. */
         OneReport: {
             /** @description The message's id. */
             id: string;
@@ -14674,7 +14762,7 @@ export interface components {
             code: string;
             words: components["schemas"]["Words"];
         };
-        /** @description The data that is locked before the voting starts (`opening.json`). Its files are public. */
+        /** @description The data that is locked before voting starts (`opening.json`). Its files are public. */
         OpeningShown: {
             /** @description SHA-256 of `opening.json`, hexadecimal. */
             digest: string;
@@ -14690,8 +14778,8 @@ export interface components {
             both: components["schemas"]["Votes"];
             electronic: components["schemas"]["Votes"];
             /**
-             * @description The name of the answer: `favour`, `against` or `abstain`, or a candidate or an answer of a
-             *     choice as printed on the ballot.
+             * @description Either `favour`, `against` or `abstain`, or the name of a candidate or option as printed on
+             *     the ballot.
              */
             name: string;
             paper: components["schemas"]["Votes"];
@@ -14730,8 +14818,8 @@ export interface components {
             /** @description The reason for shortening the notice period of the meeting (会议公告期). */
             notice?: string | null;
             /**
-             * @description The reason for announcing a major matter while the committee is being renewed (换届), in
-             *     places whose law allows none.
+             * @description The reason for putting a major proposal to a vote while a new committee is being elected
+             *     (换届), in jurisdictions that prohibit this.
              */
             renewal?: string | null;
             /** @description The reason for shortening the publication period of the result (结果公示期). */
@@ -14770,11 +14858,11 @@ export interface components {
             poll?: string;
             words: components["schemas"]["Words"];
         };
-        /** @description Totals for all estates of an office. */
+        /** @description Totals for all communities of an office. */
         OverviewFigures: {
             /**
-             * @description The number of estates that the overview lists for `state=attention`. The fields `overdue`,
-             *     `waiting` and `voting` count the other states in the same way.
+             * @description The number of communities that the overview lists for `state=attention`. The fields
+             *     `overdue`, `waiting` and `voting` count the other states in the same way.
              */
             attention: number;
             overdue: number;
@@ -14792,7 +14880,7 @@ export interface components {
             /** @description The number and floor area of the owners who may vote. Missing until voting starts. */
             entitled?: components["schemas"]["Counted"];
             id: string;
-            /** @description How many of its `stages` it has reached, as in the estate's tasks. */
+            /** @description The poll's current stage number, out of `stages`, as in the community's task list. */
             stage: number;
             stages: number;
             /** @enum {string} */
@@ -14801,14 +14889,14 @@ export interface components {
             /** @description The number and floor area of the owners who have voted. Missing until voting starts. */
             took_part?: components["schemas"]["Counted"];
         };
-        /** @description Statistics of an office's estates. */
+        /** @description Statistics of an office's communities. */
         OverviewSummary: {
             /** Format: int64 */
             estates: number;
-            /** @description Missing for more than 200 estates, unless `complete=true` was sent. */
+            /** @description Missing for more than 200 communities, unless `complete=true` was sent. */
             figures?: components["schemas"]["OverviewFigures"];
         };
-        /** @description One of a person's own claims. */
+        /** @description An owner registration that the caller submitted. */
         OwnClaim: {
             /** @description The staff's answer. */
             answer?: string;
@@ -14818,24 +14906,21 @@ export interface components {
             decided_at?: string;
             /**
              * Format: date
-             * @description The day by which the staff answer. Only a waiting change of number has one.
+             * @description The deadline for the staff's reply. Present only for a pending phone number change.
              */
             due_on?: string;
-            /** @description Whether it asks for nothing but another phone number. */
+            /** @description Whether the request only changes the phone number. */
             is_phone_change: boolean;
             number: string;
-            /** @description True if an owner was signed in when it was submitted. Otherwise, it is missing. */
+            /** @description True if it was submitted by a signed-in owner, and missing otherwise. */
             signed_in?: boolean;
             /** @enum {string} */
             state: "open" | "confirmed" | "rejected" | "withdrawn";
             unit: components["schemas"]["Unit"];
         };
-        /** @description Where a code is to go. */
+        /** @description A request for a verification code. */
         OwnCodeRequest: {
-            /**
-             * @description The number that is to replace the account's. Leave it out for a code to the number that the
-             *     account has.
-             */
+            /** @description The new phone number to verify. Omit it to send the code to the account's current number. */
             phone?: string | null;
         };
         OwnHandOver: {
@@ -14851,11 +14936,11 @@ export interface components {
         OwnHandOvers: {
             hand_overs: components["schemas"]["OwnHandOver"][];
         };
-        /** @description An issue, or an objection to a named list, as its raiser sees it. */
+        /** @description An issue or an objection to a consultation, as shown to the owner who raised it. */
         OwnIssue: {
             /** Format: date-time */
             at: string;
-            /** @description The id of the named list, if the issue is an objection to one. */
+            /** @description The id of the consultation, if the issue is an objection to one. */
             list?: string;
             /** Format: int64 */
             number: number;
@@ -14868,7 +14953,7 @@ export interface components {
             state: "new" | "open" | "closed";
             /** @description The staff's summary. Missing until they accept the issue. */
             summary?: string;
-            /** @description The owner's own words, with their additions. */
+            /** @description The owner's original text, including any follow-up comments. */
             text: string;
             withdrawn: boolean;
         };
@@ -14886,8 +14971,8 @@ export interface components {
              */
             at: string;
             /**
-             * @description For each question, the indexes of all chosen options. Of several, `answers` has only the
-             *     first.
+             * @description The indexes of all chosen options for each question. `answers` contains only the first
+             *     option.
              */
             choices: number[][];
             comment?: components["schemas"]["ListRemark"];
@@ -14911,17 +14996,17 @@ export interface components {
              *     response then does not count.
              */
             left_out: boolean;
-            /** @description The latest response, even if a co-owner or the staff entered it. */
+            /** @description The latest response, even if a co-owner or staff entered it. */
             line?: components["schemas"]["OwnLine"];
             /**
-             * @description A receipt for each of the voter's lines, oldest first, also for those that the staff
-             *     entered. Empty if a program before 0.4.0 ended the list.
+             * @description A receipt for each of the voter's responses, oldest first, including those entered by staff.
+             *     Empty if the list ended before version 0.4.0.
              */
             receipts: components["schemas"]["ListReceipt"][];
             /**
              * Format: int64
-             * @description What these flats pay of a signed vote's cost, in fen (0.01 yuan). Only in a GET, with
-             *     shares.
+             * @description These flats' share of the cost in a recorded vote, in fen (0.01 yuan). Returned only for GET
+             *     requests, and only if cost shares have been saved.
              */
             share?: number;
             /** @description The flats for which the owner answers. */
@@ -14934,13 +15019,13 @@ export interface components {
              * @description When the form was received.
              */
             created_at: string;
-            /** @description Why a reviewer set the unchecked form aside. Missing unless it was dismissed. */
+            /** @description The reviewer's reason for dismissing the form. Missing unless it was dismissed. */
             dismissal?: string;
             /** @description The submitted form. Missing after the personal data has been erased. */
             form?: components["schemas"]["FormTold"];
-            /** @description How many staff members still have to see the nominee and an identity document. */
+            /** @description The number of staff members who still have to check the nominee's ID in person. */
             id_checks_needed: number;
-            /** @description Whether this is a form whose sender no reviewer has seen yet. */
+            /** @description Whether this is an online form whose sender has not yet shown ID to a reviewer. */
             is_unchecked_form: boolean;
             number: string;
             /** @description The poll's id. */
@@ -14983,7 +15068,7 @@ export interface components {
             /** Format: date-time */
             at: string;
             /**
-             * @description Missing until the objection is answered, like `answer`.
+             * @description The decision. This field and `answer` are missing until the objection is answered.
              * @enum {string}
              */
             decision?: "upheld" | "partly" | "rejected";
@@ -14994,11 +15079,11 @@ export interface components {
             poll_title: string;
             /** @description False if somebody typed the owner's name and number without signing in. */
             signed_in: boolean;
-            /** @description The owner's own words, with their additions. */
+            /** @description The owner's original text, including any follow-up comments. */
             text: string;
             withdrawn: boolean;
         };
-        /** @description An owner's objections to the estate's polls. */
+        /** @description An owner's objections to the community's polls. */
         OwnObjections: {
             /** @description Newest first. */
             items: components["schemas"]["OwnObjection"][];
@@ -15009,7 +15094,7 @@ export interface components {
             items: components["schemas"]["Petition"][];
         };
         /**
-         * @description What became of a request for a slip or a paper ballot. Nothing in it depends on whether the home
+         * @description The status of a request for a slip or a paper ballot. It does not reveal whether the household
          *     has voted.
          */
         OwnRequest: {
@@ -15024,13 +15109,13 @@ export interface components {
             contact_phone?: string;
             /**
              * Format: date-time
-             * @description By when the staff are to come or to call. Only in the states `waiting` and `ready`.
+             * @description The deadline for staff to visit or call. Present only in the states `waiting` and `ready`.
              */
             due?: string;
             /**
              * Format: date-time
-             * @description When the newest paper ballot was handed over or posted. Only for the owner who is signed in,
-             *     in the state `delivered`.
+             * @description When the latest paper ballot was handed over or posted. Shown only to a signed-in owner, in
+             *     the state `delivered`.
              */
             issued_at?: string;
             /** @description The poll's id. */
@@ -15039,16 +15124,16 @@ export interface components {
             since: string;
             /** @enum {string} */
             state: "waiting" | "ready" | "delivered" | "sent" | "closed" | "expired";
-            /** @description Whether the voting has ended or was cancelled. */
+            /** @description Whether voting has ended or was cancelled. */
             voting_over: boolean;
             /** @enum {string} */
             way: "slip" | "paper" | "sms" | "post" | "proxy";
         };
-        /** @description A voter's estimated share of the amount of a matter or of an offer. */
+        /** @description A voter's estimated share of the cost of a proposal or an offer. */
         OwnShare: {
             /**
              * Format: int64
-             * @description For all of the voter's units together, in fen.
+             * @description The total for all of the voter's units, in fen.
              */
             amount: number;
             /** @description The position of the question, from 0. */
@@ -15062,14 +15147,14 @@ export interface components {
             /** @description The owner's latest signature or withdrawal. */
             line?: components["schemas"]["OwnSignatureLine"];
             /**
-             * @description The receipt for `line`. Missing if the petition was abandoned, or handed in under a program
-             *     before 0.4.0.
+             * @description The receipt for `line`. Missing if the petition was abandoned, or was submitted before
+             *     version 0.4.0.
              */
             receipt?: components["schemas"]["ListReceipt"];
             signed: boolean;
             /**
-             * @description True if there is no roll and this phone has signed for another flat, which `line` then
-             *     names. A phone signs only once.
+             * @description True if there is no roll and this phone number has already signed for the other flat shown
+             *     in `line`. Each number can sign only once.
              */
             signed_for_other_flat?: boolean;
         };
@@ -15097,7 +15182,7 @@ export interface components {
         OwnUnitShare: components["schemas"]["Address"] & {
             /**
              * Format: int64
-             * @description In fen.
+             * @description The unit's share, in fen.
              */
             amount: number;
         };
@@ -15126,8 +15211,8 @@ export interface components {
             expires_at: string;
             /**
              * Format: date-time
-             * @description No code was sent, because the phone has had too many. Ask again at this time. It is present
-             *     only if the cookie `yepiao_owner` remembers this owner.
+             * @description When to try again, if no code was sent because the phone number has reached its limit.
+             *     Present only if the `yepiao_owner` cookie remembers this owner.
              */
             limited_until?: string;
         };
@@ -15145,14 +15230,14 @@ export interface components {
              */
             phone?: string | null;
             /**
-             * @description Set to true if `phone` takes the place of the known mobile numbers. Otherwise they are kept
-             *     behind it.
+             * @description Set to true to replace the existing mobile numbers with `phone`. Otherwise they are kept as
+             *     secondary numbers.
              */
             replaces_phones?: boolean;
         };
         /**
-         * @description What concerns one owner. It is the same whether or not they have cast a secret ballot, or signed
-         *     or opened a petition.
+         * @description An owner's personal overview. It does not reveal whether they have cast a secret ballot, or
+         *     signed or opened a petition.
          */
         OwnerHome: {
             /** @description The last ten in-person checks in the owner's name, newest first. */
@@ -15160,8 +15245,8 @@ export interface components {
             claims: components["schemas"]["OwnClaim"][];
             issues: components["schemas"]["OwnIssue"][];
             /**
-             * @description The lists that ask the owner now, and those with a response for their flats. Of the ended
-             *     lists, the newest 20 are searched.
+             * @description The lists that the owner can respond to now, and those with a response for their flats. Only
+             *     the 20 newest ended lists are searched.
              */
             lists: components["schemas"]["HomeList"][];
             nominations: components["schemas"]["OwnNominationRow"][];
@@ -15170,35 +15255,35 @@ export interface components {
             phone?: string;
             /**
              * Format: date-time
-             * @description When the number was last changed, or given after the estate's first roll.
+             * @description When the phone number was last changed or added after the community's first roll.
              */
             phone_changed_at?: string;
             /**
              * @description The ids of the polls that cover one of these units, from the publication of the roll until
-             *     the voting ends.
+             *     voting ends.
              */
             polls: string[];
             /** @description Requests for a slip or a paper ballot for the owner's flats. */
             requests: components["schemas"]["OwnRequest"][];
             /**
-             * @description The owner's units on the newest roll. Without an ID number on the roll, or with a co-owner's
-             *     phone, only the one that was named at the sign-in.
+             * @description The owner's units on the newest roll. If the roll has no ID number for the owner, or they
+             *     used a co-owner's phone, only the unit that they signed in with is listed.
              */
             units: components["schemas"]["HomeUnit"][];
         };
-        /** @description A pass with which an owner acts on the estate's page. */
+        /** @description A short-lived token that authenticates an owner on the community page. */
         OwnerPass: {
             /** @description The in-person check with which the owner signed in, if they did not use a code. */
             check?: components["schemas"]["AdvanceCheck"];
             /** Format: date-time */
             expires_at: string;
-            /** @description Tells the owners in one browser apart. */
+            /** @description An id that distinguishes owners who share a browser. */
             id: string;
-            /** @description The name as the roll has it. */
+            /** @description The name as written on the roll. */
             name: string;
             /** @description Send this value in the header `Yepiao-Secret`. */
             secret: string;
-            /** @description The flat that the owner named, as the roll spells it. */
+            /** @description The flat that the owner signed in with, as written on the roll. */
             unit: components["schemas"]["Address"];
         };
         /** @description An owner's flat and name, with the code that they received. */
@@ -15213,8 +15298,8 @@ export interface components {
              */
             name: string;
             /**
-             * @description Whether this browser is to remember the owner for 180 days, in a cookie. A former owner is
-             *     not remembered.
+             * @description Whether to set a cookie that keeps the owner signed in for 180 days. It is ignored for
+             *     former owners.
              */
             remember?: boolean | null;
             unit: components["schemas"]["Unit"];
@@ -15283,14 +15368,18 @@ export interface components {
             /** @description One row for each owner of each unit. */
             rows: components["schemas"]["OwnerRow"][];
         };
-        /** @description Whom to sign out. */
+        /** @description A request to sign out. */
         OwnerSignOut: {
             /**
-             * @description Also ends the passes and cookies of the owner whose pass is sent, in every browser. The pass
-             *     must be for a code. This includes access to petitions that were started with their number.
+             * @description Whether to also revoke the authenticated owner's passes and cookies in every browser,
+             *     including access to petitions that were started with their number. This requires a pass
+             *     obtained with an SMS code.
              */
             everywhere?: boolean | null;
-            /** @description The `id` of the owner whom this browser is to forget. Without it, the browser forgets all. */
+            /**
+             * @description The `id` of the owner to sign out of this browser. If omitted, all owners are signed out of
+             *     it.
+             */
             id?: string | null;
         };
         /** @description The flat and full name, as written on the newest roll. */
@@ -15299,8 +15388,8 @@ export interface components {
             unit: components["schemas"]["Address"];
         };
         /**
-         * @description A text suggests a matter of the owners (民法典 278) if it contains one of `acts` and one of
-         *     `objects`.
+         * @description Keywords that suggest a matter reserved for the owners (Civil Code, Article 278). A text matches
+         *     if it contains one of `acts` and one of `objects`.
          */
         OwnersMatterCue: {
             acts: string[];
@@ -15324,7 +15413,10 @@ export interface components {
             items: {
                 /** Format: int64 */
                 area_centi_m2: number;
-                /** @description Whether the owner is unknown and has to register before voting. `name` then says so too. */
+                /**
+                 * @description Whether the owner is unknown and has to register before voting. If so, `name` is a
+                 *     placeholder.
+                 */
                 is_owner_unknown?: boolean;
                 /** @description The masked name, such as `王**`. Multiple names are joined with `、`. */
                 name: string;
@@ -15342,7 +15434,7 @@ export interface components {
         Page_UnitShare: {
             /** @description The items, in a fixed order. */
             items: (components["schemas"]["Address"] & {
-                /** @description In fen, one for each of the `costs`. */
+                /** @description The unit's share of each entry in `costs`, in fen. */
                 amounts: number[];
                 /** Format: int64 */
                 area_centi_m2: number;
@@ -15352,15 +15444,15 @@ export interface components {
             /** @description `cursor` for the next page; missing on the last page. */
             next?: string;
         };
-        /** @description The areas printed on the valid papers. */
+        /** @description The areas printed on the valid paper ballots. */
         PaperAreas: {
-            /** @description The area on each paper in 0.01 m², in ascending order. */
+            /** @description The area on each paper ballot in 0.01 m², in ascending order. */
             areas: number[];
         };
         /** @description A returned envelope. */
         PaperBack: {
             /**
-             * @description The box, for an envelope recorded after the voting. Two tellers must have confirmed the box
+             * @description The box, for an envelope recorded after voting ends. Two tellers must have confirmed the box
              *     (`…/papers/boxes/seals`).
              */
             box?: string | null;
@@ -15369,8 +15461,8 @@ export interface components {
             serial: string;
         };
         /**
-         * @description The number of papers by state: printed = issued + unused, issued = returned + outstanding,
-         *     returned = valid + void + duplicate.
+         * @description The number of paper ballots by state: printed = issued + unused, issued = returned +
+         *     outstanding, returned = valid + void + duplicate.
          */
         PaperBalance: {
             /** Format: int64 */
@@ -15392,18 +15484,18 @@ export interface components {
         };
         /** @description The totals for a question. */
         PaperCounted: {
-            /** @description Papers without an answer. */
+            /** @description Paper ballots without an answer. */
             blank: components["schemas"]["PaperWeight"];
-            /** @description Papers with an invalid answer. */
+            /** @description Paper ballots with an invalid answer. */
             invalid: components["schemas"]["PaperWeight"];
             /** @description Votes for each answer, in order. */
             options: components["schemas"]["PaperWeight"][];
-            /** @description Papers with a valid answer, including abstentions (弃权). */
+            /** @description Paper ballots with a valid answer, including abstentions (弃权). */
             valid: components["schemas"]["PaperWeight"];
         };
-        /** @description A paper issued to a voter. */
+        /** @description A paper ballot issued to a voter. */
         PaperIssued: {
-            /** @description The parts of `room`. */
+            /** @description The same flat as `room`, as a structured address. */
             address: components["schemas"]["Address"];
             /**
              * Format: int64
@@ -15423,7 +15515,7 @@ export interface components {
         };
         /** @description A paper ballot and its state. */
         PaperListed: {
-            /** @description The parts of `room`. */
+            /** @description The address in `room`, split into its components. */
             address?: components["schemas"]["Address"];
             /**
              * @description Why the paper ballot is invalid.
@@ -15450,7 +15542,7 @@ export interface components {
             duplicate: number;
             /**
              * Format: int64
-             * @description Papers that were printed but not issued.
+             * @description Paper ballots that were printed but not issued.
              */
             unused: number;
             /**
@@ -15463,16 +15555,16 @@ export interface components {
         };
         /** @description The outcome of recording a returned envelope. */
         PaperReceived: {
-            /** @description The parts of `room`. */
+            /** @description The same flat as `room`, as a structured address. */
             address: components["schemas"]["Address"];
             /**
-             * @description Why the paper is not valid.
+             * @description Why the paper ballot is not valid.
              * @enum {string}
              */
             because?: "unsigned" | "not_the_voter" | "torn" | "spoiled" | "other" | "late" | "replaced" | "voted_electronically" | "voted_on_paper";
             /**
-             * @description `valid` (the paper is counted), `void` (it is not counted) or `duplicate` (the envelope
-             *     stays sealed).
+             * @description `valid` (the paper ballot is counted), `void` (it is not counted) or `duplicate` (the
+             *     envelope stays sealed).
              * @enum {string}
              */
             fate: "valid" | "void" | "duplicate";
@@ -15481,7 +15573,7 @@ export interface components {
              * @description The voter's number on the roll.
              */
             number: number;
-            /** @description Whether the paper is counted instead of the voter's electronic ballot. */
+            /** @description Whether the paper ballot is counted instead of the voter's electronic ballot. */
             replaces_ballot: boolean;
             room: string;
             /** @description What the teller has to do with the envelope. */
@@ -15495,12 +15587,12 @@ export interface components {
             by: string;
             reason: string;
         };
-        /** @description Identifies the scan of the count sheet by its digest. */
+        /** @description Identifies the scan of the tally sheet by its digest. */
         PaperScan: {
             /** @description SHA-256 of the scan, hexadecimal. */
             scan: string;
         };
-        /** @description A sealed sheet. */
+        /** @description A sealed tally sheet. */
         PaperSealed: {
             /** @description The hexadecimal SHA-256 of `paper.json`, as recorded in the public log. */
             sheet: string;
@@ -15550,13 +15642,13 @@ export interface components {
              *     agree.
              */
             entered: components["schemas"]["PaperTeller"][];
-            /** @description The number of invalid returned papers for each reason. */
+            /** @description The number of invalid returned paper ballots for each reason. */
             reasons: {
                 [key: string]: number;
             };
             /**
              * Format: int64
-             * @description The current round of counting, from 1.
+             * @description The current round of counting, starting at 1.
              */
             round: number;
             /** @description SHA-256 of the scan of the signed sheet, hexadecimal. */
@@ -15569,7 +15661,7 @@ export interface components {
             /** @description Whether so few people voted on paper that the totals may reveal a choice. */
             shows_choices: boolean;
         };
-        /** @description Issued papers. */
+        /** @description Issued paper ballots. */
         PapersIssued: {
             papers: components["schemas"]["PaperIssued"][];
         };
@@ -15639,7 +15731,10 @@ export interface components {
         };
         /** @description A petition (联名), without the signers' names. */
         Petition: {
-            /** @description The id of the newest public poll that answers it, unless that was cancelled. */
+            /**
+             * @description The id of the newest public poll held in response to the petition, unless that poll was
+             *     cancelled.
+             */
             answering_poll?: string;
             /**
              * @description Whether the area in `signed` is only a lower bound: it is rounded down to a whole percent of
@@ -15647,28 +15742,29 @@ export interface components {
              */
             area_is_rounded: boolean;
             /**
-             * @description Whether the area in `signed` leaves out the areas that only the roll knows. It does for
-             *     everybody but supervisors, until the petition is handed in with the support of a threshold.
-             *     Otherwise an initiator could look up any neighbour's area.
+             * @description Whether the area in `signed` excludes areas that are known only from the roll. These are
+             *     hidden from everybody except supervisors until the petition reaches a threshold and is
+             *     submitted. Otherwise an initiator could look up any neighbour's area.
              */
             area_is_withheld: boolean;
             /**
-             * @description The id of the newest poll that was to answer it and was cancelled, while there is no
+             * @description The id of the newest cancelled poll for this petition. Present only if there is no
              *     `answering_poll`.
              */
             cancelled_poll?: string;
             /**
              * Format: date-time
-             * @description When the petition expires, unless it is handed in earlier.
+             * @description When the petition expires, unless it is submitted earlier.
              */
             closes_at: string;
             /**
              * Format: int64
-             * @description How many days `voting_day`, or else today, lies after `due`. Missing if it does not, and if
-             *     there is no `voting_day` and a supervisor has marked the duty as done.
+             * @description The number of days from `due` to `voting_day`, or to today if there is no `voting_day`.
+             *     Missing if the vote is not late, or if there is no `voting_day` and a supervisor has marked
+             *     the duty as done.
              */
             days_late?: number;
-            /** @description SHA-256 of the table that was handed in. */
+            /** @description SHA-256 of the table that was submitted. */
             digest?: string;
             due?: components["schemas"]["DueDay"];
             /** @description The number and area of all owners when the petition began. */
@@ -15676,8 +15772,8 @@ export interface components {
             /** Format: date-time */
             handed_in_at?: string;
             /**
-             * @description False if the estate had no roll when the petition began. All figures are then self-declared
-             *     and unverified (未核对).
+             * @description False if the community had no roll when the petition began. All figures are then
+             *     self-declared and unverified (未核对).
              */
             has_roll: boolean;
             id: string;
@@ -15687,15 +15783,18 @@ export interface components {
             opened_at: string;
             /**
              * @description Whether the threshold is reached. Present only together with `signed`. A threshold whose
-             *     `citation.basis` is not `L` does not keep the petition from being handed in.
+             *     `citation.basis` is not `L` does not keep the petition from being submitted.
              */
             reached?: boolean;
             /**
-             * @description The number and area of the signers. Until the petition is handed in, only the initiator and
+             * @description The number and area of the signers. Until the petition is submitted, only the initiator and
              *     supervisors get it, because changes in the total area would reveal who signed.
              */
             signed?: components["schemas"]["Counted"];
-            /** @description Present once it is handed in, unless that was under a program before 0.4.0. */
+            /**
+             * @description The signed tally. Present once the petition is submitted, unless that happened before
+             *     version 0.4.0.
+             */
             signed_end?: components["schemas"]["ListSignedEnd"];
             /**
              * Format: int64
@@ -15715,8 +15814,8 @@ export interface components {
             threshold: components["schemas"]["PetitionThreshold"];
             /**
              * Format: date
-             * @description The first day of the voting of `answering_poll`, once it is announced. Missing while its
-             *     start is delayed.
+             * @description The first voting day of `answering_poll`, once it is announced. Missing while the start is
+             *     delayed.
              */
             voting_day?: string;
         };
@@ -15734,12 +15833,12 @@ export interface components {
         /** @description A petition with the signers' names. */
         PetitionDetails: {
             /**
-             * @description The recount against the newest roll. The initiator gets it only after handing in the
+             * @description The recount against the newest roll. The initiator gets it only after submitting the
              *     petition, because it could otherwise be used to find out who is on the roll.
              */
             check?: components["schemas"]["PetitionCheck"];
             /**
-             * @description The table that was handed in, as CSV. The petition's `digest` is the SHA-256 of its UTF-8
+             * @description The table that was submitted, as CSV. The petition's `digest` is the SHA-256 of its UTF-8
              *     bytes. The initiator does not get it if a signature's area is withheld.
              */
             csv?: string;
@@ -15747,13 +15846,13 @@ export interface components {
             doubtful_withdrawals: components["schemas"]["DoubtfulWithdrawal"][];
             /** @description Whether the caller can download `evidence.zip`. */
             has_evidence: boolean;
-            /** @description Whether the estate has a supervisor, who can see the petition in the staff pages. */
+            /** @description Whether the community has a supervisor, who can see the petition in the staff console. */
             has_supervisor: boolean;
             petition: components["schemas"]["Petition"];
             readers: components["schemas"]["PetitionReader"][];
             /** @description The valid signatures, in order of arrival. */
             signatures: components["schemas"]["PetitionSignature"][];
-            /** @description Where to take the table. Missing if the estate belongs to no street office. */
+            /** @description The office to submit the signatures to. Missing if the community has no subdistrict office. */
             street_office?: components["schemas"]["SupervisingOffice"];
         };
         /** @description The pass of a signer or of an initiator. */
@@ -15784,19 +15883,22 @@ export interface components {
              * @description When the owner signed.
              */
             at: string;
-            /** @description Whether such a number withdrew it, and the initiator entered it again. */
+            /**
+             * @description Whether the initiator re-entered the signature after it was withdrawn from a recently
+             *     changed phone number.
+             */
             entered_again: boolean;
             /**
-             * @description Whether it was made by phone, with a number that the staff changed in the 90 days before the
-             *     petition.
+             * @description Whether it was made by phone, with a phone number that staff changed in the 90 days before
+             *     the petition.
              */
             from_changed_number: boolean;
             id: string;
             /** @description Whether the initiator may remove this signature. */
             may_strike: boolean;
             /**
-             * @description The names of all right holders. While the petition's `area_is_withheld` is true, the name
-             *     that was typed.
+             * @description The names of all right holders, or only the name that was entered if the petition's
+             *     `area_is_withheld` is true.
              */
             name: string;
             /**
@@ -15805,14 +15907,14 @@ export interface components {
              */
             on_roll?: boolean;
             /**
-             * @description All flats of the voter. While the petition's `area_is_withheld` is true, the flat that was
-             *     typed.
+             * @description All of the voter's flats, or only the flat that was entered if the petition's
+             *     `area_is_withheld` is true.
              */
             units: components["schemas"]["Address"][];
             /** @enum {string} */
             way: "phone" | "door" | "paper" | "mandate";
         };
-        /** @description The current threshold for one kind of petition in this estate. */
+        /** @description The current threshold for one kind of petition in this community. */
         PetitionTerms: {
             /** @enum {string} */
             kind: "meeting" | "recall" | "first_meeting";
@@ -15846,7 +15948,7 @@ export interface components {
         Petitioner: {
             /**
              * Format: int64
-             * @description Only if the estate has no roll: the area that the person owns, in 0.01 m².
+             * @description Only if the community has no roll: the area that the person owns, in 0.01 m².
              */
             area?: number | null;
             /**
@@ -15855,7 +15957,7 @@ export interface components {
              */
             name: string;
             /**
-             * @description Only if the estate has no roll: the mobile number that receives the code. Otherwise it is
+             * @description Only if the community has no roll: the mobile number that receives the code. Otherwise it is
              *     ignored.
              */
             phone?: string | null;
@@ -15898,9 +16000,9 @@ export interface components {
             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
             /**
              * Format: date
-             * @description The last day of the publication, nomination or voting period. For `filed`, the filing
-             *     deadline. Missing if it has passed. Owners can stand while the roll is on display, so for
-             *     `nominating` it can be before `from`.
+             * @description The last day of the publication, nomination or voting period. For `filed`, this is the
+             *     filing deadline. Missing if the day has passed. For `nominating`, it can be before `from`,
+             *     because nominations are also accepted while the roll is on display.
              */
             until?: string;
         };
@@ -15995,19 +16097,19 @@ export interface components {
         } | {
             /**
              * Format: int64
-             * @description What the matter costs the owners together, in fen.
+             * @description The total cost of the proposal to the owners, in fen.
              */
             amount?: number;
             annexes?: components["schemas"]["Annex"][];
-            /** @description What applies: `meaning`, with defaults for anything that was not stated. */
+            /** @description The same as `meaning`, with defaults filled in for missing fields. */
             effective_meaning?: components["schemas"]["ItemMeaning"];
             /**
-             * @description The majority required among participants, both by people and by area. `ordinary`: more
-             *     than half; `special`: at least three quarters.
+             * @description The majority required among participants, both by number of voters and by area.
+             *     `ordinary`: more than half; `special`: at least three quarters.
              * @enum {string}
              */
             majority: "ordinary" | "special";
-            /** @description What was stated about the item. */
+            /** @description The item's effect, as explicitly set by staff. */
             meaning?: components["schemas"]["ItemMeaning"];
             /**
              * @description The subject: one of the nine listed in 民法典 article 278.
@@ -16023,14 +16125,15 @@ export interface components {
             annexes?: components["schemas"]["Annex"][];
             /** @description The headings under which the offers are compared. */
             columns: string[];
-            /** @description What applies: `meaning`, with defaults for anything that was not stated. */
+            /** @description The same as `meaning`, with defaults filled in for missing fields. */
             effective_meaning?: components["schemas"]["ItemMeaning"];
             /**
-             * @description The majority that an offer needs among participants, both by people and by area.
+             * @description The majority that an offer needs among participants, both by number of voters and by
+             *     area.
              * @enum {string}
              */
             majority: "ordinary" | "special";
-            /** @description What was stated about the item. */
+            /** @description The item's effect, as explicitly set by staff. */
             meaning?: components["schemas"]["ItemMeaning"];
             /**
              * @description The offers in the order entered. From the announcement on, they are in the order drawn
@@ -16086,20 +16189,21 @@ export interface components {
         /** @description The timeline of a poll. */
         PollRoad: {
             /**
-             * @description Whether the published result leaves questions open that `begin-again` would ask, and no
-             *     later poll does.
+             * @description Whether the published result has undecided questions that no later poll covers. Use
+             *     `begin-again` to put them to a new vote.
              */
             can_repeat?: boolean;
-            /** @description The progress of the count. Present only after the voting. */
+            /** @description The progress of the count. Present only after voting ends. */
             counting?: components["schemas"]["CountingNow"];
             /**
              * Format: date
-             * @description After a late notice: the day after its period, on which the chair can begin the voting.
+             * @description If the meeting notice was posted late, the first day after the notice period. The chair can
+             *     open voting on that day.
              */
             expected_start?: string;
             /**
-             * @description What the opening can name as `extend_until`: the end after one more day, after two, and so
-             *     on. Present only while the poll is announced, and if its rules allow an extension.
+             * @description Possible values for the opening's `extend_until`, in steps of one day. Present only while
+             *     the poll is announced, and only if its rules allow an extension.
              */
             extension_ends?: string[];
             /** @description The next step. Missing if no further step needs a decision by the preparatory group. */
@@ -16114,11 +16218,11 @@ export interface components {
              *     the announcement.
              */
             proposed_voting?: components["schemas"]["ProposedVoting"];
-            /** @description The id of the later poll that asks such a question. */
+            /** @description The id of the later poll that repeats an undecided question from this one. */
             repeated_by?: string;
             /**
-             * @description Whether the voting has not begun at its announced time, or will not begin by itself because
-             *     its notice was late.
+             * @description Whether voting failed to open at the announced time, or will not open automatically because
+             *     the meeting notice was posted late.
              */
             start_delayed?: boolean;
             /**
@@ -16128,14 +16232,11 @@ export interface components {
             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
             /** @description All states that this poll passes through, in order. */
             stops: components["schemas"]["RoadStop"][];
-            /**
-             * @description The current turnout and the turnout required for a valid vote. Present only during the
-             *     voting.
-             */
+            /** @description The current turnout and the turnout required for a valid vote. Present only during voting. */
             voting?: components["schemas"]["VotingNow"];
             /**
-             * @description Warnings that block no step, including warnings about overdue duties. Only the chair,
-             *     members and supervisors get them.
+             * @description Non-blocking warnings, including those about overdue duties. Only the chair, members and
+             *     supervisors can see them.
              */
             warnings: components["schemas"]["StepWarning"][];
         };
@@ -16151,9 +16252,9 @@ export interface components {
         };
         /** @description The public data of a poll. */
         PollStands: {
-            /** @description The annexes of the whole poll. */
+            /** @description The attachments of the whole poll. */
             annexes?: components["schemas"]["Annex"][];
-            /** @description The id of the poll whose arrangements this one took over. */
+            /** @description The id of the poll from which this poll's settings were copied. */
             began_from?: string;
             /** @description The reason why the poll was cancelled. */
             cancelled?: string;
@@ -16174,7 +16275,10 @@ export interface components {
              *     nothing to file.
              */
             decided_nothing?: boolean;
-            /** @description The buildings and stairs that decide alone. Missing if the whole estate decides. */
+            /**
+             * @description The buildings and stairwells that the poll is limited to. Missing if the whole community
+             *     votes.
+             */
             extent?: components["schemas"]["ExtentPart"][];
             /** @description If this is a run-off, the id of the first round. */
             follows?: string;
@@ -16186,9 +16290,9 @@ export interface components {
             late: components["schemas"]["LateShown"][];
             meeting?: components["schemas"]["MeetingAnnounced"];
             /**
-             * @description The seed of the lot that ordered the offers: the poll's id and the millisecond of the
-             *     announcement. Offers are sorted by the SHA-256 of `yepiao/draw/v1|SEED|NAME`. Missing before
-             *     the announcement, or if there are no offers.
+             * @description The seed used to shuffle the offers, which consists of the poll's id and the announcement
+             *     time in milliseconds. Offers are sorted by the SHA-256 of `yepiao/draw/v1|SEED|NAME`.
+             *     Missing before the announcement, or if there are no offers.
              */
             offer_seed?: string;
             /** @description Legal periods that the chair overrode. */
@@ -16198,7 +16302,8 @@ export interface components {
             /** @description Legal periods that have begun. */
             periods: components["schemas"]["PeriodShown"][];
             /**
-             * @description The role that runs the poll in the name of a convener for whom it does not speak (代录).
+             * @description The role that runs the poll on the convener's behalf (代录), if it does not represent the
+             *     convener.
              * @enum {string}
              */
             relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
@@ -16225,17 +16330,17 @@ export interface components {
             text: string;
             title: string;
         };
-        /** @description The statement of a time stamp. The service has not checked the authority's signature. */
+        /** @description The contents of a time stamp. The service has not verified the authority's signature. */
         PollTimeStamp: {
             /** @description SHA-256 of the file, hexadecimal. */
             digest: string;
             /**
              * Format: date-time
-             * @description The authority's time.
+             * @description The time certified by the time-stamping authority.
              */
             time: string;
         };
-        /** @description The time stamps that a poll has got so far. */
+        /** @description The time stamps issued for a poll so far. */
         PollTimeStamps: {
             /** @description The stamp of `certificate.jws`. */
             certificate?: components["schemas"]["PollTimeStamp"];
@@ -16245,8 +16350,8 @@ export interface components {
         /** @description The caller's pending tasks in a poll. */
         PollWork: {
             /**
-             * @description Whether the count has left every question undecided. Such a poll becomes final too, but has
-             *     nothing to file.
+             * @description Whether the count has left every question undecided. Such a poll still becomes final, but
+             *     there is no result to file.
              */
             decided_nothing?: boolean;
             /**
@@ -16328,17 +16433,17 @@ export interface components {
         /** @description The caller's name and phone number. */
         Profile: {
             /**
-             * @description To change `phone` while the second factor is on: the code that `POST /api/v1/me/codes` sent
-             *     to the old number, if there is one. It is never in a reply.
+             * @description The code that `POST /api/v1/me/codes` sent to the old number. It is required to replace an
+             *     existing `phone` while two-factor authentication is enabled, and is never returned.
              */
             code?: string;
             /** @description The name that colleagues see. */
             name: string;
-            /** @description Likewise, the code that it sent to the new number. */
+            /** @description Like `code`, but sent to the new number. */
             new_phone_code?: string;
             /**
-             * @description A mobile number. Leave it out to have none stored, which is refused while the second factor
-             *     is on.
+             * @description A mobile number. Omit it to remove the stored number, which is not allowed while two-factor
+             *     authentication is enabled.
              */
             phone?: string;
         };
@@ -16355,10 +16460,10 @@ export interface components {
             /** Format: date-time */
             opens: string;
         };
-        /** @description What a proxy may do, and until when. */
+        /** @description The scope and expiry of a proxy's authority. */
         ProxyAuthority: {
             instructed: boolean;
-            /** @description The positions of the items on which the agent may vote, from 0. */
+            /** @description The positions of the items on which the agent may vote, starting at 0. */
             items: number[];
             /** Format: date-time */
             until: string;
@@ -16373,30 +16478,33 @@ export interface components {
             notice: string;
         };
         PublicCommittee: {
-            /** @description Missing if no committee is recorded for the estate. */
+            /** @description Missing if no committee is recorded for the community. */
             term?: components["schemas"]["PublicTerm"];
         };
-        /** @description The overview at the top of an estate's public page. */
+        /** @description The overview at the top of a community's public page. */
         PublicEstate: {
             address: string;
-            /** @description The number of buildings on the newest roll. Missing without a roll. */
+            /** @description The number of buildings on the newest roll. Missing if there is no roll. */
             buildings?: number;
             id: string;
             last_accounts?: components["schemas"]["LastAccounts"];
-            /** @description The restores of the last year, oldest first. Missing if there was none. */
+            /**
+             * @description The periods lost to backup restores in the last year, oldest first. Missing if there were
+             *     none.
+             */
             lost_periods?: components["schemas"]["LostPeriod"][];
             name: string;
             /**
              * Format: int64
-             * @description The number of owners on the newest roll. Missing without a roll.
+             * @description The number of owners on the newest roll. Missing if there is no roll.
              */
             owners?: number;
             /**
              * Format: date
-             * @description The day by which the staff answer a change of number that is asked for now.
+             * @description The deadline for staff to answer a phone number change that is requested now.
              */
             phone_change_due?: string;
-            /** @description The estate's public polls, newest first. */
+            /** @description The community's public polls, newest first. */
             polls: components["schemas"]["EstatePoll"][];
         };
         /** @description The public view of an issue. */
@@ -16413,13 +16521,12 @@ export interface components {
             due: string;
             /**
              * Format: date
-             * @description The deadline that the issue had when it was raised. Present only if the staff have changed
-             *     it.
+             * @description The deadline that the issue had when it was raised. Present only if staff have changed it.
              */
             first_due?: string;
             /** @description The meetings, named lists and polls that resulted from the issue. */
             links: components["schemas"]["IssueLink"][];
-            /** @description The id of the named list, if the issue is an objection to one. */
+            /** @description The id of the consultation, if the issue is an objection to one. */
             list?: string;
             /** Format: int64 */
             number: number;
@@ -16430,25 +16537,25 @@ export interface components {
              */
             party?: "party_branch" | "residents_committee" | "owners_committee" | "property_company";
             /**
-             * @description Whether it still waits for its answer after `first_due`. Moving the deadline does not end
-             *     that.
+             * @description Whether the issue is still unanswered after `first_due`. Extending the deadline does not
+             *     reset this flag.
              */
             past_first_due: boolean;
             /** @description Progress reports and answers, oldest first. */
             replies: components["schemas"]["IssueReply"][];
             /**
-             * @description `new` until the staff accept the issue. An objection to a list is unresolved until it is
+             * @description `new` until staff accept the issue. An objection to a consultation is unresolved until it is
              *     `closed`.
              * @enum {string}
              */
             state: "new" | "open" | "closed";
-            /** @description A summary written by the staff. Missing while the issue is `new`. */
+            /** @description A summary written by staff. Missing while the issue is `new`. */
             summary?: string;
-            /** @description Present if the staff have replaced the summary. */
+            /** @description Present if staff have replaced the summary. */
             summary_replaced?: components["schemas"]["TakeDownMark"];
             /**
              * Format: date-time
-             * @description When the objector withdrew the objection. It is then `closed`, and lacks `summary` and
+             * @description When the objection was withdrawn. A withdrawn objection is `closed`, and has no `summary` or
              *     `party` if it was never accepted.
              */
             withdrawn_at?: string;
@@ -16469,13 +16576,12 @@ export interface components {
                 due: string;
                 /**
                  * Format: date
-                 * @description The deadline that the issue had when it was raised. Present only if the staff have changed
-                 *     it.
+                 * @description The deadline that the issue had when it was raised. Present only if staff have changed it.
                  */
                 first_due?: string;
                 /** @description The meetings, named lists and polls that resulted from the issue. */
                 links: components["schemas"]["IssueLink"][];
-                /** @description The id of the named list, if the issue is an objection to one. */
+                /** @description The id of the consultation, if the issue is an objection to one. */
                 list?: string;
                 /** Format: int64 */
                 number: number;
@@ -16486,25 +16592,25 @@ export interface components {
                  */
                 party?: "party_branch" | "residents_committee" | "owners_committee" | "property_company";
                 /**
-                 * @description Whether it still waits for its answer after `first_due`. Moving the deadline does not end
-                 *     that.
+                 * @description Whether the issue is still unanswered after `first_due`. Extending the deadline does not
+                 *     reset this flag.
                  */
                 past_first_due: boolean;
                 /** @description Progress reports and answers, oldest first. */
                 replies: components["schemas"]["IssueReply"][];
                 /**
-                 * @description `new` until the staff accept the issue. An objection to a list is unresolved until it is
+                 * @description `new` until staff accept the issue. An objection to a consultation is unresolved until it is
                  *     `closed`.
                  * @enum {string}
                  */
                 state: "new" | "open" | "closed";
-                /** @description A summary written by the staff. Missing while the issue is `new`. */
+                /** @description A summary written by staff. Missing while the issue is `new`. */
                 summary?: string;
-                /** @description Present if the staff have replaced the summary. */
+                /** @description Present if staff have replaced the summary. */
                 summary_replaced?: components["schemas"]["TakeDownMark"];
                 /**
                  * Format: date-time
-                 * @description When the objector withdrew the objection. It is then `closed`, and lacks `summary` and
+                 * @description When the objection was withdrawn. A withdrawn objection is `closed`, and has no `summary` or
                  *     `party` if it was never accepted.
                  */
                 withdrawn_at?: string;
@@ -16557,25 +16663,26 @@ export interface components {
             places: string[];
             poll: string;
             /**
-             * @description Present if the estate's staff signed the notice as another body, or beside one (代录).
+             * @description Present if the community's staff signed the notice on behalf of another organisation, or
+             *     jointly with one (代录).
              * @enum {string}
              */
             relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
             window?: components["schemas"]["Days"];
         };
-        /** @description The public view of an estate's petitions. */
+        /** @description The public view of a community's petitions. */
         PublicPetitions: {
             /**
-             * @description Whether the estate has a roll. If not, the initiator declares the estate's totals, and each
-             *     signer declares a phone number and an area.
+             * @description Whether the community has a roll. If not, the initiator declares the community's totals, and
+             *     each signer declares a phone number and an area.
              */
             has_roll: boolean;
-            /** @description The petitions that were handed in, newest first. Petitions without a roll are not listed. */
+            /** @description The petitions that were submitted, newest first. Petitions without a roll are not listed. */
             items: components["schemas"]["Petition"][];
             kinds: components["schemas"]["PetitionTerms"][];
             /**
              * Format: int32
-             * @description The number of days during which a petition can be signed and handed in.
+             * @description The number of days during which a petition can be signed and submitted.
              */
             open_days: number;
         };
@@ -16583,15 +16690,16 @@ export interface components {
         PublicPoll: components["schemas"]["PollStands"] & {
             /**
              * Format: int64
-             * @description How many voters get their codes at a phone number that the staff changed or first gave in
-             *     the 90 days before the roll was frozen. Missing if there are none.
+             * @description The number of voters whose verification codes go to a phone number that staff added or
+             *     changed in the 90 days before the roll was frozen. Missing if there are none.
              */
             changed_phones?: number;
             /** @description The name by which the community is commonly known. */
             community_name: string;
             /**
              * Format: date
-             * @description After a late notice: the day after its period, on which the chair can begin the voting.
+             * @description If the notice was posted late, the day after the notice period ends. The chair can open
+             *     voting on that day.
              */
             expected_start?: string;
             /**
@@ -16617,8 +16725,8 @@ export interface components {
              */
             lost_receipts?: number;
             /**
-             * @description Whether the time for voting has passed without its opening. The state stays `announced`
-             *     until the poll is cancelled.
+             * @description Whether the voting period ended before voting was opened. The state stays `announced` until
+             *     the poll is cancelled.
              */
             never_began?: boolean;
             /**
@@ -16629,7 +16737,7 @@ export interface components {
              */
             nomination_ends?: string;
             /**
-             * @description Who can download a record: anybody, the estate's staff and owners, or nobody.
+             * @description Who can download a record: anybody, the community's staff and owners, or nobody.
              * @enum {string}
              */
             record_access: "public" | "restricted" | "erased";
@@ -16640,7 +16748,7 @@ export interface components {
             record_public_until?: string;
             /** @description Whether the poll belongs to a rehearsal. Its community then has no public page. */
             rehearsal?: boolean;
-            /** @description The id of the later public poll that asks again what this one left undecided. */
+            /** @description The id of a later public poll that repeats this poll's undecided questions. */
             repeated_by?: string;
             /**
              * @description Lists every time the log was restored from a backup or a standby, even if no loss is known.
@@ -16652,20 +16760,20 @@ export interface components {
             /** @description Whether owners who are away can ask for their slip by SMS. */
             slip_by_sms?: boolean;
             /**
-             * @description Whether the voting has not begun at its announced time, or will not begin by itself because
-             *     its notice was late.
+             * @description Whether voting did not open at the announced time, or will not open automatically because
+             *     the notice was posted late.
              */
             start_delayed?: boolean;
             /**
-             * @description Whether owners can ask for a new slip or a paper ballot: from the making of the slips until
-             *     the voting ends.
+             * @description Whether owners can request a new slip or a paper ballot. This is possible from when the
+             *     slips are generated until voting ends.
              */
             takes_requests?: boolean;
         };
         PublicTerm: {
             /** @description The alternate members, in the order in which they fill vacancies. */
             alternates: components["schemas"]["PublicMember"][];
-            /** @description The membership changes that were posted on the estate's board, newest first. */
+            /** @description The membership changes that were posted on the community's board, newest first. */
             changes: components["schemas"]["PublicChange"][];
             /**
              * Format: date
@@ -16675,7 +16783,7 @@ export interface components {
             has_ended: boolean;
             /** @description Whether so few members remain that a new committee must be elected. */
             has_too_few: boolean;
-            /** @description The current members. The director comes first, then the deputy directors. */
+            /** @description The current members. The committee director comes first, then the deputy directors. */
             members: components["schemas"]["PublicMember"][];
             /**
              * @description The id of the poll that elected the committee. Missing if it was elected outside this
@@ -16687,8 +16795,8 @@ export interface components {
             /** Format: date */
             starts_on: string;
             /**
-             * @description Whether the committee gave itself this term, more time or a member, and no supervisor has
-             *     confirmed that (未经街道确认).
+             * @description Whether the committee itself entered this term, extended it or added a member, without
+             *     confirmation from a supervisor (未经街道确认).
              */
             unconfirmed: boolean;
         };
@@ -16705,14 +16813,14 @@ export interface components {
              */
             purpose: string;
         };
-        /** @description When a text was put back (恢复), and in which role. */
+        /** @description When a text was restored (恢复), and by which role. */
         PutBack: {
             /** Format: date-time */
             at: string;
             /** @enum {string} */
             by: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
         };
-        /** @description A row beside a question. */
+        /** @description A row that is shown with a question. */
         QuestionRow: components["schemas"]["At"] & {
             /** Format: int64 */
             area_centi_m2?: number | null;
@@ -16720,11 +16828,11 @@ export interface components {
             found: string;
             /** @description The ID numbers, always masked. */
             id_numbers: string;
-            /** @description The owners, or what stands in their place. */
+            /** @description The owners' names, or whatever text the name cell contains. */
             names: string;
             /** @description The file's own remarks about the row, from any column. */
             remarks: string;
-            /** @description Parts that are not known are empty. */
+            /** @description The unit's address. Unknown parts are empty. */
             unit: components["schemas"]["Address"];
         };
         /** @description The number and secret of an issue that was just raised. */
@@ -16764,7 +16872,7 @@ export interface components {
             tracker: string;
         };
         /**
-         * @description The reply to a request for a code. It does not reveal whether the roll has a phone number for
+         * @description The response to a request for a code. It does not reveal whether the roll has a phone number for
          *     this person.
          */
         RecordCodeSent: {
@@ -16773,7 +16881,7 @@ export interface components {
             /** Format: date-time */
             expires_at: string;
         };
-        /** @description A pass that lets an owner download one poll's record. */
+        /** @description A token that lets an owner download one poll's record. */
         RecordPass: {
             /** Format: date-time */
             expires_at: string;
@@ -16824,7 +16932,10 @@ export interface components {
              */
             reason: string;
         };
-        /** @description A signer whose entries are marked 代录, with the role that the mark names. */
+        /**
+         * @description A signer on whose behalf the caller would post (代录), and the caller's role as shown on the
+         *     entry.
+         */
         RelayedSigner: {
             /** @enum {string} */
             by: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
@@ -16857,12 +16968,12 @@ export interface components {
              */
             release: string;
         };
-        /** @description What a browser's cookie gives. */
+        /** @description The result of signing in with an initiator's cookie. */
         RememberedInitiator: {
-            /** @description Missing if the browser has opened no petition. */
+            /** @description The initiator's pass. Missing if no petition was opened in this browser. */
             pass?: components["schemas"]["PetitionPass"];
         };
-        /** @description The owners in a browser's cookie, at most four, the newest first. */
+        /** @description The owners stored in a browser's cookie (at most four), newest first. */
         RememberedOwners: {
             ended: components["schemas"]["EndedSignIn"][];
             owners: components["schemas"]["OwnerPass"][];
@@ -16874,7 +16985,7 @@ export interface components {
              * @description The number of voters who asked for a reminder.
              */
             requested: number;
-            /** @description The reminders sent to the voters of a stair, oldest first. */
+            /** @description The reminders sent to the voters of a stairwell, oldest first. */
             stairs: components["schemas"]["StairReminder"][];
         };
         /** @description A new proof of possession for a session whose voter was identified. */
@@ -16934,7 +17045,7 @@ export interface components {
         };
         /** @description The result of a revocation. */
         RevokedChecks: {
-            /** @description How many checks this request ended. */
+            /** @description The number of checks that were revoked. */
             count: number;
         };
         /** @description A state on the timeline. */
@@ -16968,14 +17079,14 @@ export interface components {
             with_parking: components["schemas"]["Votes"];
             without_parking: components["schemas"]["Votes"];
         };
-        /** @description What a change of the roll would do to the owners. */
+        /** @description The effects that a roll change would have on owners. */
         RollEffects: {
-            /** @description How many right holders' numbers for SMS would be given, changed or removed. */
+            /** @description The number of right holders whose SMS number would be added, changed or removed. */
             changed_phones: number;
             /**
              * Format: int64
-             * @description How many answers in running surveys and signed votes would stop counting, because their
-             *     signer loses the flat.
+             * @description The number of responses in open surveys and recorded votes that would stop counting, because
+             *     the signer would no longer own the flat.
              */
             lapsing_lines: number;
         };
@@ -17029,21 +17140,22 @@ export interface components {
             /** Format: date-time */
             published_at: string;
         };
-        /** @description The units of one stair that give a vote. */
+        /** @description A summary of the units with voting rights in one stairwell. */
         RollStair: {
             /** Format: int64 */
             area_centi_m2: number;
             building: string;
-            /** @description Empty for the units of a building that belong to no stair. */
+            /** @description The stairwell's name. Empty for units that are not in a stairwell. */
             stair: string;
-            /** @description The numbers of their voters. Count each number once to get the voters of several stairs. */
+            /** @description The voter numbers for these units. Remove duplicates when you combine several stairwells. */
             voters: number[];
         };
-        /** @description All stairs. */
+        /** @description All stairwells. */
         RollStairs: {
             /**
              * Format: int64
-             * @description An extent with fewer voters than this gets a warning, because its totals can show choices.
+             * @description A poll with fewer voters than this gets a warning, because its totals can reveal individual
+             *     choices.
              */
             few_voters: number;
             items: components["schemas"]["RollStair"][];
@@ -17116,7 +17228,10 @@ export interface components {
         RollVoter: {
             /** Format: int64 */
             area_centi_m2: number;
-            /** @description Whether the owner is unknown and has to register before voting. `name` then says so too. */
+            /**
+             * @description Whether the owner is unknown and has to register before voting. If so, `name` is a
+             *     placeholder.
+             */
             is_owner_unknown?: boolean;
             /** @description The masked name, such as `王**`. Multiple names are joined with `、`. */
             name: string;
@@ -17226,7 +17341,7 @@ export interface components {
             id: string;
             name: string;
         };
-        /** @description A named list that is under way. */
+        /** @description A consultation that is under way. */
         RunningList: {
             id: string;
             /**
@@ -17234,45 +17349,45 @@ export interface components {
              * @enum {string}
              */
             kind: "opinion" | "comments" | "petition" | "signed_vote";
-            /** @description How many answers have come and when it ends, in a line. */
+            /** @description A one-line summary of the response count and the deadline. */
             note: components["schemas"]["Words"];
             title: string;
         };
-        /** @description A meeting of the committee that is still to be held. */
+        /** @description An upcoming committee meeting. */
         RunningMeeting: {
             id: string;
-            /** @description Its hour and place. */
+            /** @description The time and place of the meeting. */
             note: string;
-            /** @description Whether its agenda is posted. */
+            /** @description A label that says whether the agenda has been posted. */
             tag: components["schemas"]["Words"];
-            /** @description The title, with its day. */
+            /** @description The title, including the date. */
             title: string;
         };
         /** @description A poll that is under way. */
         RunningPoll: {
             id: string;
-            /** @description Whether the preparatory group convenes it. */
+            /** @description Whether the poll is convened by the preparatory group. */
             is_first: boolean;
-            /** @description What it waits for, in a line. */
+            /** @description A one-line description of what the poll is waiting for. */
             note: components["schemas"]["Words"];
-            /** @description The id of the petition that it answers. */
+            /** @description The id of the petition that led to the poll. */
             petition?: string;
-            /** @description How many of its `stages` it has reached. */
+            /** @description The poll's current stage number, out of `stages`. */
             stage: number;
             stages: number;
             /** @enum {string} */
             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
-            /** @description Its state in a word or two. */
+            /** @description A short status label. */
             tag: components["schemas"]["Words"];
-            /** @description The title, with the buildings that vote if they are not the whole estate. */
+            /** @description The title, followed by the participating buildings if only part of the community votes. */
             title: string;
-            /** @description Present only during the voting, and not for auditors. */
+            /** @description Present only during voting, and not for auditors. */
             turnout?: components["schemas"]["RunningTurnout"];
         };
         /** @description The turnout of a poll that is open. */
         RunningTurnout: {
             entitled: components["schemas"]["Counted"];
-            /** @description The least that makes the vote valid. */
+            /** @description The minimum turnout for a valid vote. */
             needed: components["schemas"]["Counted"];
             took_part: components["schemas"]["Counted"];
         };
@@ -17331,24 +17446,28 @@ export interface components {
             /** @description The code or characters that the voter typed. */
             typed: string;
         };
-        /** @description The state of the second factor. */
+        /** @description The status of two-factor authentication. */
         SecondFactorState: {
             /**
              * Format: int64
-             * @description How many accounts have no phone. While it is on, each names one at its next sign-in.
+             * @description The number of accounts without a phone number. If two-factor authentication is enabled, they
+             *     must provide one at their next sign-in.
              */
             accounts_without_phone: number;
-            /** @description Whether staff need a code on a browser that is new to their account. */
+            /** @description Whether staff need a code to sign in from a new browser. */
             is_on: boolean;
-            /** @description Why no code can be sent with the service's settings, and what to do. Missing if one can. */
+            /**
+             * @description The configuration problem that prevents sending codes, and how to fix it. Missing if codes
+             *     can be sent.
+             */
             obstacle?: components["schemas"]["Words"];
             /**
-             * @description The logins that a program has used with a password in the last 30 days, and that have no
-             *     token. At most 50.
+             * @description The logins of up to 50 accounts that have no token, but that an API client has used with a
+             *     password in the last 30 days.
              */
             programs: string[];
         };
-        /** @description Turns the second factor on or off. */
+        /** @description A request to enable or disable two-factor authentication. */
         SecondFactorSwitch: {
             /** @description The code from `POST /api/v1/me/codes`. It is not needed if nothing changes. */
             code?: string | null;
@@ -17450,49 +17569,55 @@ export interface components {
             /** @description Whether anybody can set the service's clock. */
             test_clock: boolean;
         };
-        /** @description Which years of holidays the service has. */
+        /** @description The years for which the service has holiday data. */
         ServiceHolidays: {
-            /** @description The years that an operator has entered and that are not over, earliest first. */
+            /** @description The current and future years that an operator has entered, earliest first. */
             entered: components["schemas"]["HolidayYear"][];
-            /** @description Whether it is time to enter that year: from the November before it on. */
+            /**
+             * @description Whether `missing_year` should be entered now. This is true from November of the previous
+             *     year.
+             */
             is_due: boolean;
             /**
              * Format: int32
-             * @description The first year, from the current one on, whose holidays the service lacks.
+             * @description The first current or future year without holiday data.
              */
             missing_year: number;
         };
-        /** @description What the whole service uses. */
+        /** @description Resource usage for the whole service. */
         ServiceUsage: {
             /**
              * Format: int64
-             * @description The size that the database may reach, in MiB, if one is set.
+             * @description The maximum database size in MiB, if one is set.
              */
             database_mib?: number;
             /**
              * Format: int64
-             * @description The quota of files of an estate that has none of its own, in MiB.
+             * @description The default storage quota per community, in MiB.
              */
             estate_mib: number;
             /**
              * Format: int64
-             * @description The room that the database has left. Missing if its disk cannot be measured and
+             * @description The free space available to the database. Missing if its disk cannot be measured and
              *     `database_mib` is not set.
              */
             free_bytes?: number;
             /** @description The month, such as `2027-03`. */
             month: string;
-            /** @description The limits that an operator has set. The others come from options. */
+            /**
+             * @description The limits that an operator has overridden. The others come from the service's
+             *     configuration.
+             */
             own_limits: ("sms_per_day" | "sms_per_estate" | "estate_mib" | "database_mib")[];
             /**
              * Format: int64
-             * @description The room that is kept for voting. Uploads are refused before they take it.
+             * @description The space reserved for voting. Uploads that would use it are refused.
              */
             reserved_bytes: number;
             /**
              * Format: int64
-             * @description All messages that the provider took in the month, with those of petitions and those of no
-             *     estate.
+             * @description The number of messages that the provider accepted in the month, including petition messages
+             *     and messages not tied to a community.
              */
             sent_in_month: number;
             /**
@@ -17502,10 +17627,10 @@ export interface components {
             sms_per_day: number;
             /**
              * Format: int64
-             * @description The daily limit of an estate that has none of its own.
+             * @description The default daily SMS limit per community.
              */
             sms_per_estate: number;
-            /** @description Today's messages, by part of the budget. More parts may be added later. */
+            /** @description Today's message counts by quota category. More categories may be added later. */
             today: components["schemas"]["ShareUsage"][];
         };
         /** @description A new or refreshed session. Its refresh token is in the `Set-Cookie` header. */
@@ -17527,11 +17652,11 @@ export interface components {
             /** @description The output of `yepiao trustee decrypt`, byte for byte. */
             share: string;
         };
-        /** @description Today's messages from one part of the budget. */
+        /** @description Today's message count for one quota category. */
         ShareUsage: {
             /**
              * Format: int64
-             * @description Missing if this part has no limit.
+             * @description The daily limit. Missing if this category is unlimited.
              */
             limit?: number;
             /** Format: int64 */
@@ -17539,11 +17664,11 @@ export interface components {
             /** @enum {string} */
             share: "voting_codes" | "warnings" | "notices" | "owner_codes" | "petitions" | "typed_codes" | "sign_in" | "operator";
         };
-        /** @description The amount of a matter or of an offer. */
+        /** @description The cost of a proposal or an offer. */
         SharedCost: {
             /**
              * Format: int64
-             * @description In fen.
+             * @description The total cost, in fen.
              */
             amount: number;
             /** @description The position of the question, from 0. */
@@ -17560,11 +17685,11 @@ export interface components {
         Shares: components["schemas"]["Page_UnitShare"] & {
             /**
              * Format: int64
-             * @description The area of all units of the extent, including parking spaces, in 0.01 m².
+             * @description The total area of all units in scope, including parking spaces, in 0.01 m².
              */
             area_centi_m2: number;
             costs: components["schemas"]["SharedCost"][];
-            /** @description The number of these units. */
+            /** @description The number of units in scope. */
             unit_count: number;
         };
         /** @description A worksheet that contains a roll. */
@@ -17628,31 +17753,38 @@ export interface components {
         };
         /** @description A login name and a password. */
         SignIn: {
-            /** @description The code from `POST /api/v1/sessions/codes`, or one that the operator made. */
+            /** @description The code from `POST /api/v1/sessions/codes`, or one issued by the operator. */
             code?: string | null;
             /** @description The login name. It is case-insensitive. */
             login: string;
             /**
              * Format: password
-             * @description The password, or a program's token from `POST /api/v1/me/tokens`.
+             * @description The password, or an API token from `POST /api/v1/me/tokens`.
              */
             password: string;
-            /** @description For an account without a phone: the number that got the code. It becomes the account's. */
+            /**
+             * @description The number that received the code, if the account has no phone number yet. It is saved to
+             *     the account.
+             */
             phone?: string | null;
-            /** @description Whether a second cookie spares this browser the code for 30 days. By default it does. */
+            /**
+             * @description Whether to set a second cookie that lets this browser skip the code for 30 days. The default
+             *     is true.
+             */
             remember?: boolean | null;
         };
-        /** @description Who asks for a code to sign in with. */
+        /** @description A request for a sign-in code. */
         SignInCodeRequest: {
             login: string;
             /** Format: password */
             password: string;
-            /** @description Where the code goes if the account has no phone. Otherwise it is ignored. */
+            /** @description The number to send the code to. It is ignored if the account already has a phone number. */
             phone?: string | null;
         };
         /**
-         * @description Why an owner is no longer remembered: the staff changed their number, the newest roll no longer
-         *     has them for the flat, or they were signed out. After an in-person check, `check` has details.
+         * @description The reason why a remembered sign-in ended: staff changed the owner's number, the newest roll no
+         *     longer lists them for the flat, or they were signed out. If they signed in through an in-person
+         *     check, see `check` for details.
          * @enum {string}
          */
         SignInEnd: "number_changed" | "roll_changed" | "signed_out";
@@ -17665,7 +17797,7 @@ export interface components {
         };
         /** @description A voter with the state of their slip. */
         SlipListed: {
-            /** @description The parts of `room`. */
+            /** @description The address in `room`, split into its components. */
             address: components["schemas"]["Address"];
             building: string;
             /** @description All delivery records of this voter, including earlier slips and records marked as wrong. */
@@ -17696,7 +17828,7 @@ export interface components {
             building: string;
             /** @description Masked name. */
             name: string;
-            /** @description The parts of each of `other_units`. */
+            /** @description The same units as `other_units`, as structured addresses. */
             other_addresses?: components["schemas"]["Address"][];
             /**
              * @description The voter's other units that count towards `area`, written like `3-2-501`. Missing if there
@@ -17748,8 +17880,8 @@ export interface components {
             stair: string;
         };
         /**
-         * @description Counts the voters of a stairwell (单元) by the state of their slip. The latest valid delivery
-         *     record sets that state.
+         * @description The number of voters in a stairwell (单元) by delivery status, according to each slip's latest
+         *     valid delivery record.
          */
         SlipsOfStair: {
             building: string;
@@ -17798,42 +17930,46 @@ export interface components {
             codes_only: boolean;
             /**
              * Format: int64
-             * @description How many old numbers of an estate are told in a day that imports, or corrections, have
-             *     replaced them. 0 if the provider or the registered templates cannot carry that notice.
+             * @description The daily limit per community on notifications to phone numbers that were replaced by
+             *     imports or by corrections. It is 0 if the provider or the registered templates do not
+             *     support these notifications.
              */
             phone_change_notices: number;
             /** @description The sender's name, shown in 【】 at the start of each message. */
             signature: string;
             /** @description Whether the message with a slip's serial number includes a link to the page for entering it. */
             slip_has_link: boolean;
-            /** @description Whether owners are told of the decision on a claim, a nomination or an objection to a poll. */
+            /** @description Whether owners are notified of decisions on claims, nominations and objections to a poll. */
             tells_decisions: boolean;
-            /** @description Whether owners are told of a reply to an issue or a request. */
+            /** @description Whether owners are notified of replies to issues and requests. */
             tells_replies: boolean;
         };
         /**
-         * @description Which one-time codes may not arrive now. They can still be asked for, and are sent if the fault
-         *     ends within their ten minutes.
+         * @description The kinds of one-time codes that are affected by an outage. Codes can still be requested, and
+         *     are sent if the outage ends within ten minutes.
          */
         SmsState: {
-            /** @description The codes for lists, petitions and issues. */
+            /** @description Whether codes for lists, petitions and issues are affected. */
             estate_codes_out: boolean;
-            /** @description The codes for a nomination and for the download of a record. */
+            /** @description Whether codes for nominations and record downloads are affected. */
             nomination_codes_out: boolean;
-            /** @description Whether the signature is not filed with some carrier, whose phones may then get no messages. */
+            /**
+             * @description Whether the sender signature is unregistered with a carrier. That carrier's customers may
+             *     not receive messages.
+             */
             signature_unfiled: boolean;
-            /** @description The codes with which owners vote. */
+            /** @description Whether voting codes are affected. */
             voting_codes_out: boolean;
         };
-        /** @description A code that is on its way by SMS. */
+        /** @description Confirms that a verification code was sent by SMS. */
         StaffCodeSent: {
             /** Format: date-time */
             expires_at: string;
-            /** @description The last four digits of the number that gets it. */
+            /** @description The last four digits of the recipient's phone number. */
             phone_end: string;
             /**
              * Format: date-time
-             * @description When another one can be asked for.
+             * @description The earliest time at which you can request another code.
              */
             resend_at: string;
         };
@@ -17857,20 +17993,20 @@ export interface components {
             building: string;
             stair: string;
         };
-        /** @description Turnout of all stairs that the caller may see. */
+        /** @description Turnout of all stairwells that the caller may see. */
         Stairs: {
             stairs: components["schemas"]["OfStair"][];
         };
         /**
-         * @description Whether the votes are `below`, `exactly` at or `above` the required majority, by people and by
-         *     area.
+         * @description Whether the votes are `below`, `exactly` at or `above` the required majority, by number of
+         *     voters and by area.
          */
         Standings: {
             area: string;
             people: string;
         };
         /**
-         * @description The number and total area of all owners, as declared by the initiator. Only for an estate
+         * @description The number and total area of all owners, as declared by the initiator. Only for a community
          *     without a roll.
          */
         StatedOwners: {
@@ -17913,7 +18049,7 @@ export interface components {
             /** @description The poll's schedule after the step. */
             plan: components["schemas"]["PlanStage"][];
             /**
-             * @description Present if the notice's signature gets the mark 代录.
+             * @description Present if the notice would be marked as entered on behalf of another organisation (代录).
              * @enum {string}
              */
             relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
@@ -18005,7 +18141,7 @@ export interface components {
              * @enum {string}
              */
             doubt?: "unknown_character" | "unknown_sequence" | "same_strokes" | "same_name";
-            /** @description In the proposed order: by strokes as far as they are known, and names without strokes last. */
+            /** @description The candidates in the proposed order. Names whose stroke count is unknown come last. */
             members: components["schemas"]["ToBePublished"][];
         };
         /** @description A candidate who was removed from the election after the announcement. */
@@ -18020,19 +18156,18 @@ export interface components {
             cause: string;
             /**
              * Format: int64
-             * @description The index of the log entry that records the removal's digest. Missing until the voting
-             *     begins.
+             * @description The index of the log entry that records the removal's digest. Missing until voting begins.
              */
             index?: number;
             /** @description The name as on the ballot. */
             name: string;
             reason?: string;
         };
-        /** @description A street office 街道 or a district 区. */
+        /** @description A subdistrict office 街道 or a district 区. */
         SupervisingOffice: {
-            /** @description Where it receives owners. */
+            /** @description The address at which owners can visit the office. */
             address?: string;
-            /** @description The id of a street office's district. */
+            /** @description The id of a subdistrict office's district. */
             district?: string;
             id: string;
             /** @enum {string} */
@@ -18077,20 +18212,23 @@ export interface components {
         };
         /** @description The result of a take-down. */
         TakeDownDone: {
-            /** @description The annexes that another entry, list or poll names too. They can still be opened there. */
+            /**
+             * @description The attachments that are still accessible because another entry, list or poll also uses
+             *     them.
+             */
             still_named: components["schemas"]["Annex"][];
         };
-        /** @description Says that a text was taken down (撤下) or replaced. Supervisors can read the original. */
+        /** @description A notice that a text was taken down (撤下) or replaced. Supervisors can read the original. */
         TakeDownMark: {
             /** Format: date-time */
             at: string;
             /**
-             * @description The role that did it. `staff` if that was not recorded.
+             * @description The role that took the text down, or `staff` if the role was not recorded.
              * @enum {string}
              */
             by: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
             /**
-             * @description Missing if none was given.
+             * @description The reason for the take-down, if one was given.
              * @enum {string}
              */
             ground?: "personal_data" | "abuse" | "other";
@@ -18099,19 +18237,20 @@ export interface components {
             /** @description The last time that a take-down of this text was undone. */
             put_back?: components["schemas"]["PutBack"];
             /**
-             * @description `files`: only the annexes. `text`: the text and the annexes. `everything`: a list's title
-             *     and questions too. `replaced`: a new text stands in its place.
+             * @description `files`: only the attachments. `text`: the text and the attachments. `everything`: also a
+             *     consultation's title and questions. `replaced`: the text was replaced with a new one.
              * @enum {string}
              */
             scope: "files" | "text" | "everything" | "replaced";
             /**
              * Format: date-time
-             * @description When `chair` and `member` leave `undoable_by`. Missing if they are not in it.
+             * @description When `chair` and `member` lose the right to undo the take-down. Missing if they are not in
+             *     `undoable_by`.
              */
             staff_undo_until?: string;
             /**
-             * @description The roles that can undo it now. A supervisor or operator who is also chair or member counts
-             *     as that.
+             * @description The roles that can currently undo the take-down. A supervisor or operator who is also the
+             *     chair or a member is treated as the chair or a member.
              */
             undoable_by: ("chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member")[];
             /** @description Whether it was undone, so that the text is public again. */
@@ -18133,7 +18272,7 @@ export interface components {
             frozen?: string;
             /** @description Everybody who has read this copy, including the caller. */
             readers: components["schemas"]["TakenDownReader"][];
-            /** @description Empty if none was given. */
+            /** @description The reason for the take-down. Empty if none was given. */
             reason: string;
             /** @description The name of the person who took it down. */
             taken_by: string;
@@ -18150,7 +18289,7 @@ export interface components {
         Taking: {
             /**
              * @description Whether units that are not in the file stay on the roll unchanged. Use it if the file covers
-             *     only part of the estate.
+             *     only part of the community.
              * @default false
              */
             keep_others: boolean;
@@ -18198,7 +18337,7 @@ export interface components {
         };
         /** @description A poll's team. */
         Team: {
-            /** @description The chair and the two colleagues, or an empty list if no team has been named. */
+            /** @description The chair and the two colleagues, or an empty list if no team has been appointed. */
             members: components["schemas"]["TeamMember"][];
         };
         /** @description A one-time link that gives a colleague all their roles. It is shown only once. */
@@ -18245,7 +18384,7 @@ export interface components {
              *     vacancies.
              */
             members: components["schemas"]["TermMember"][];
-            /** @description The id of the newest notice on the estate's board that lists the members. */
+            /** @description The id of the newest notice on the community's board that lists the members. */
             notice?: string;
             /**
              * Format: int64
@@ -18265,8 +18404,8 @@ export interface components {
             /** Format: date */
             starts_on: string;
             /**
-             * @description Whether the committee gave itself this term, more time or a member, and no supervisor has
-             *     confirmed that (未经街道确认).
+             * @description Whether the committee itself entered this term, extended it or added a member, without
+             *     confirmation from a supervisor (未经街道确认).
              */
             unconfirmed: boolean;
             /**
@@ -18328,7 +18467,7 @@ export interface components {
             photo?: string;
             /**
              * Format: date
-             * @description The day on which the member took the seat. Missing for an alternate, also after leaving.
+             * @description The day on which the member took the seat. Missing for current and former alternates.
              */
             seated_on?: string;
             /** @enum {string} */
@@ -18353,7 +18492,7 @@ export interface components {
         TermOutlook: {
             /** @description The legal source for the rule that a committee cannot decide anything after its term. */
             after_term: components["schemas"]["Citation"];
-            /** @description Whether the caller is one of them. */
+            /** @description Whether the caller would lose their role in a hand-over. */
             caller_leaves?: boolean;
             duties: components["schemas"]["TermDuty"][];
             /** @description Whether so few members are left that a whole committee has to be elected. */
@@ -18364,8 +18503,8 @@ export interface components {
              */
             leaving?: string[];
             /**
-             * @description Whether the caller typed the term's dates today, and so can correct them even if the term
-             *     has ended.
+             * @description Whether the caller entered the term's dates today, and can therefore correct them even if
+             *     the term has ended.
              */
             may_correct: boolean;
             /** @description Whether the supervisor may invite somebody from outside the committee as chair. */
@@ -18386,7 +18525,10 @@ export interface components {
             vacancies: number;
         };
         TermPoll: {
-            /** @description Those of them whom it binds today. A draft binds only for 30 days. */
+            /**
+             * @description The members in `recalled` who are currently restricted by the pending recall. A draft
+             *     restricts them for only 30 days.
+             */
             bound: string[];
             id: string;
             /** @enum {string} */
@@ -18395,20 +18537,20 @@ export interface components {
             recalled: string[];
             /**
              * Format: int32
-             * @description The number of seats that it elects. A by-election does not cover a seat that became vacant
-             *     later.
+             * @description The number of seats that the poll fills. A by-election does not cover seats that became
+             *     vacant later.
              */
             seats?: number;
             title: string;
         };
-        /** @description A change of the committee that waits for a second party. */
+        /** @description A committee change that is awaiting approval. */
         TermProposal: {
             /** @description The name and login of the account that would get a seat. */
             account?: string;
             id: string;
             /** @description Whether the caller can confirm it. */
             may_confirm: boolean;
-            /** @description Whether the caller can turn it down, or withdraw it as its author. */
+            /** @description Whether the caller can reject the proposal, or withdraw it as its author. */
             may_reject: boolean;
             /** @description The name of the person who entered it. */
             proposed_by: string;
@@ -18416,22 +18558,24 @@ export interface components {
             proposed_on: string;
             /** @description Whether it is a new committee that would replace the current one. */
             replaces_term: boolean;
-            /** @description What would change, in Chinese, with one paragraph on each line. */
+            /** @description A description of the change in Chinese, with one paragraph per line. */
             text: string;
             /**
              * Format: date
-             * @description The last day on which it can be confirmed. Missing if it is in force already, because the
-             *     estate had no supervisor. To confirm it then removes the term's mark `unconfirmed`.
+             * @description The last day on which the proposal can be confirmed. Missing if the change has already taken
+             *     effect because the community had no supervisor. In that case, confirming it clears the
+             *     term's `unconfirmed` flag.
              */
             until?: string;
             /**
-             * @description `chair`: a chair who is no caretaker, or the operator. `supervisor`: a supervisor; the
-             *     operator only if there is no other than the author.
+             * @description The role that must approve the change. `chair` means the operator or a chair who is not a
+             *     caretaker. `supervisor` means a supervisor, or the operator if there is no supervisor other
+             *     than the author.
              * @enum {string}
              */
             waits_for: "chair" | "member" | "supervisor" | "teller" | "canvasser" | "auditor";
         };
-        /** @description The changes of the current committee that wait for a second party. */
+        /** @description The changes to the current committee that are awaiting approval. */
         TermProposals: {
             /** @description Oldest first. */
             proposals: components["schemas"]["TermProposal"][];
@@ -18440,7 +18584,7 @@ export interface components {
         TermUpdate: {
             /** @description The ids of the members who are deputy directors (副主任). */
             deputies?: string[];
-            /** @description The id of the member who is the director (主任). */
+            /** @description The id of the member who is the committee director (主任). */
             director?: string | null;
             /** Format: date */
             ends_on: string;
@@ -18474,13 +18618,13 @@ export interface components {
             part: string;
             text: string;
         };
-        /** @description The text that is public again if a take-down is undone. */
+        /** @description The text that undoing a take-down would restore. */
         TextToPutBack: {
             annexes: components["schemas"]["Annex"][];
             text: string;
             title: string;
         };
-        /** @description Identifies a paper. */
+        /** @description Identifies a paper ballot. */
         ThePaper: {
             /** @example K7P4-92XD */
             serial: string;
@@ -18570,7 +18714,7 @@ export interface components {
             name: string;
             /**
              * Format: int64
-             * @description The trustee's number, from 1.
+             * @description The trustee's number, starting at 1.
              */
             place: number;
         };
@@ -18578,7 +18722,7 @@ export interface components {
         TrusteeLinks: {
             links: components["schemas"]["TrusteeLink"][];
         };
-        /** @description A message from a trustee's program. */
+        /** @description A key ceremony message from a trustee. */
         TrusteeMessage: {
             /** @description The exact text of the message. */
             message: string;
@@ -18596,7 +18740,7 @@ export interface components {
             name: string;
             /**
              * Format: int64
-             * @description The trustee's number, from 1.
+             * @description The trustee's number, starting at 1.
              */
             place: number;
             /**
@@ -18619,14 +18763,14 @@ export interface components {
         TrusteeSeat: {
             /**
              * Format: int64
-             * @description The trustee's number among the joint key's holders, from 1. Missing for a trustee with an
-             *     individual key.
+             * @description The trustee's number among the joint key's holders, starting at 1. Missing for a trustee
+             *     with an individual key.
              */
             member?: number;
             name: string;
             /**
              * Format: int64
-             * @description The trustee's number, from 1.
+             * @description The trustee's number, starting at 1.
              */
             place: number;
         };
@@ -18648,7 +18792,7 @@ export interface components {
         TrusteeView: {
             /**
              * Format: int64
-             * @description The trustee's number, from 1.
+             * @description The trustee's number, starting at 1.
              */
             place: number;
             /** @description The poll's id. */
@@ -18736,8 +18880,8 @@ export interface components {
             name: string;
             /**
              * Format: date-time
-             * @description When the staff last changed or first gave the number for SMS. Missing if it came with the
-             *     first roll, or if the caller is a canvasser.
+             * @description When staff last added or changed the SMS number. Missing if the number came from the first
+             *     roll, or if the caller is a canvasser.
              */
             phone_changed_at?: string;
             /** @description Phone numbers, with the preferred one first. Empty if the caller is a canvasser. */
@@ -18824,7 +18968,10 @@ export interface components {
              *     or a later refusal.
              */
             conflicts: boolean;
-            /** @description Present and true if it asks for a paper ballot, and one was handed to the voter since. */
+            /**
+             * @description Present and true if the voter asked for a paper ballot during this visit and has since
+             *     received one.
+             */
             got_paper?: boolean;
             has_photo: boolean;
             id: string;
@@ -18907,8 +19054,8 @@ export interface components {
             because?: string;
             /**
              * Format: int64
-             * @description Number of voters whose phone number the staff changed or first gave in the 90 days before
-             *     the freeze. It is public.
+             * @description The number of voters whose phone number was added or changed by staff in the 90 days before
+             *     the list was frozen. This figure is public.
              */
             changed_phones: number;
             /** Format: date-time */
@@ -18932,27 +19079,30 @@ export interface components {
             /** Format: int64 */
             people: number;
         };
-        /** @description The turnout during the voting. */
+        /** @description The turnout during voting. */
         VotingNow: {
             entitled: components["schemas"]["Counted"];
             /**
              * Format: date-time
-             * @description The latest end to which the voting can be extended. Missing if no extension is allowed, or
-             *     the only one was made.
+             * @description The latest time to which voting can be extended. Missing if extensions are not allowed or
+             *     voting has already been extended.
              */
             extend_until?: string;
             /** @description The minimum turnout for a valid vote: two thirds of the people and two thirds of the area. */
             needed: components["schemas"]["Counted"];
             took_part: components["schemas"]["Counted"];
         };
-        /** @description The year in which the owners would vote on a poll that is begun today, for its title. */
+        /**
+         * @description The year in which voting would take place for a poll created today. It is used in the poll's
+         *     title.
+         */
         VotingYears: {
             /** Format: int32 */
             election: number;
             /** Format: int32 */
             other: number;
         };
-        /** @description A voter who gets a paper. */
+        /** @description A voter who gets a paper ballot. */
         WantedPaper: {
             /**
              * Format: int64
@@ -19092,7 +19242,7 @@ export interface components {
                  *       "code": "too_large",
                  *       "instance": "urn:uuid:019f6871-73d2-74cb-a047-98c5c5199362",
                  *       "status": 413,
-                 *       "title": "The content is too large; send it in parts, or a smaller file",
+                 *       "title": "The upload is too large. Split it up, or choose a smaller file",
                  *       "type": "/problems/too_large"
                  *     }
                  */
@@ -19112,7 +19262,7 @@ export interface components {
                  *       "code": "forbidden",
                  *       "instance": "urn:uuid:019f6871-739f-7dad-b19a-92b37661c97f",
                  *       "status": 403,
-                 *       "title": "Your role may not do this; ask the chair",
+                 *       "title": "You do not have permission to do this. Ask the chair",
                  *       "type": "/problems/forbidden"
                  *     }
                  */
@@ -19132,7 +19282,7 @@ export interface components {
                  *       "code": "not_found",
                  *       "instance": "urn:uuid:019f6871-73aa-7d00-b3f8-e81e45c34127",
                  *       "status": 404,
-                 *       "title": "It is not there, or not for you to see; check the address, or sign in with another account",
+                 *       "title": "This was not found, or you do not have access to it. Check the address, or sign in with another account",
                  *       "type": "/problems/not_found"
                  *     }
                  */
@@ -19163,7 +19313,7 @@ export interface components {
                  *       "code": "stale",
                  *       "instance": "urn:uuid:019f6871-73bc-77f2-9e32-e18ec990b3e1",
                  *       "status": 412,
-                 *       "title": "Somebody else has just changed it; read it again",
+                 *       "title": "Someone else has just changed this. Reload and try again",
                  *       "type": "/problems/stale"
                  *     }
                  */
@@ -19183,7 +19333,7 @@ export interface components {
                  *       "code": "version_required",
                  *       "instance": "urn:uuid:019f6871-740c-757a-98d8-6ed94a6537e1",
                  *       "status": 428,
-                 *       "title": "Read it first, then send If-Match with its ETag",
+                 *       "title": "Fetch the resource first, then send its ETag in If-Match",
                  *       "type": "/problems/version_required"
                  *     }
                  */
@@ -19235,13 +19385,13 @@ export interface components {
                  *       "errors": [
                  *         {
                  *           "code": "empty",
-                 *           "detail": "This is empty; fill it in",
+                 *           "detail": "Please fill this in",
                  *           "pointer": "/name"
                  *         }
                  *       ],
                  *       "instance": "urn:uuid:019f6871-73f3-7d15-8486-ac35b7902f18",
                  *       "status": 422,
-                 *       "title": "Not every field is right",
+                 *       "title": "Some fields need correcting",
                  *       "type": "/problems/field_invalid"
                  *     }
                  */
@@ -19261,7 +19411,7 @@ export interface components {
                  *       "code": "not_json",
                  *       "instance": "urn:uuid:019f6871-73e1-7ba0-82a8-4596068c25e9",
                  *       "status": 415,
-                 *       "title": "The content has to be JSON (application/json)",
+                 *       "title": "The request body must be JSON (application/json)",
                  *       "type": "/problems/not_json"
                  *     }
                  */
@@ -19301,9 +19451,9 @@ export interface operations {
     communities_list: {
         parameters: {
             query?: {
-                /** @description Words of the name or the address. */
+                /** @description Search text for the community's name or address. */
                 q?: string;
-                /** @description Only those of the street office with this id. */
+                /** @description Returns only the communities of the subdistrict office with this id. */
                 office?: string;
                 /** @description The `next` value from the previous page. Omit it for the first page. */
                 cursor?: string;
@@ -19349,7 +19499,7 @@ export interface operations {
                             group_formed_on?: string;
                             id: string;
                             name: string;
-                            /** @description The id of its street office. */
+                            /** @description The id of its subdistrict office. */
                             office?: string;
                             /** @description For a rehearsal: the id of the real community. Missing otherwise. */
                             rehearsal_of?: string;
@@ -19399,7 +19549,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Entered */
+            /** @description Created */
             201: {
                 headers: {
                     ETag?: string;
@@ -19463,7 +19613,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The latest ETag */
                 "If-Match": string;
             };
             path: {
@@ -19608,17 +19758,17 @@ export interface operations {
                  *     names.
                  */
                 names?: boolean;
-                /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
+                /** @description The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
                 q?: string;
                 /** @description Only rows in this state: `look`, `change`, `all`. */
                 state?: string;
-                /** @description The order: `oldest`, `newest`; by default `oldest`. */
+                /** @description The sort order: `oldest`, `newest`. The default is `oldest`. */
                 order?: string;
-                /** @description Whether the answer has the number of all rows that fit. */
+                /** @description Whether to include the total number of matching rows. */
                 count?: boolean;
-                /** @description `next` of the previous page, with the same filter and order; omitted for the first page. */
+                /** @description The previous page's `next` value. Keep the same filter and order. Omit it for the first page. */
                 cursor?: string;
-                /** @description Most items on the page: 1 to 200, by default 50. */
+                /** @description The page size, from 1 to 200. Defaults to 50. */
                 limit?: number;
             };
             header?: never;
@@ -19630,14 +19780,14 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, oldest first; or all rows that fit as `.xlsx`, if `Accept` asks for it */
+            /** @description A page, oldest first; or all matching rows as `.xlsx`, if `Accept` asks for it */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": {
-                        /** @description The number of all matching rows, if `count=true` was sent. */
+                        /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
                         items: {
@@ -19746,24 +19896,24 @@ export interface operations {
                             origin?: "typed" | "meeting" | "term" | "result" | "setting";
                             /** @description For a poll's notice, the poll's id. Missing until the poll has a public page. */
                             poll?: string;
-                            /** @description Whether it is the notice of a poll's result, or a correction of that. */
+                            /** @description Whether this item announces or corrects a poll's result. */
                             poll_result: boolean;
                             /** @description For a poll's notice, the poll's title. Present with `poll`. */
                             poll_title?: string;
                             /** Format: date-time */
                             posted_at: string;
                             /**
-                             * @description The role that entered it in the name of another body (代录).
+                             * @description The role of the person who entered the item on behalf of another body (代录).
                              * @enum {string}
                              */
                             relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
-                            /** @description The body that signs a typed entry with `relayed_by`. */
+                            /** @description The signing body. Present only for a manually written entry that has `relayed_by`. */
                             signer?: string;
                             /** @enum {string} */
                             state: "posted" | "files_taken_down" | "taken_down";
-                            /** @description Empty if the entry was taken down, unless the service wrote it. */
+                            /** @description The title. Empty if the entry was taken down, unless the service generated it. */
                             title: string;
-                            /** @description Whether the staff typed an entry that reads like the result of a vote. */
+                            /** @description Whether this is a manually written entry that resembles the result of a vote. */
                             typed_result: boolean;
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
@@ -20016,17 +20166,17 @@ export interface operations {
     claims_list: {
         parameters: {
             query?: {
-                /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
+                /** @description The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
                 q?: string;
                 /** @description Only rows in this state: `open`, `confirmed`, `rejected`, `withdrawn`, `all`. */
                 state?: string;
-                /** @description The order: `oldest`, `newest`, `address`; by default `oldest`. */
+                /** @description The sort order: `oldest`, `newest`, `address`. The default is `oldest`. */
                 order?: string;
-                /** @description Whether the answer has the number of all rows that fit. */
+                /** @description Whether to include the total number of matching rows. */
                 count?: boolean;
-                /** @description `next` of the previous page, with the same filter and order; omitted for the first page. */
+                /** @description The previous page's `next` value. Keep the same filter and order. Omit it for the first page. */
                 cursor?: string;
-                /** @description Most items on the page: 1 to 200, by default 50. */
+                /** @description The page size, from 1 to 200. Defaults to 50. */
                 limit?: number;
             };
             header?: never;
@@ -20038,7 +20188,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, oldest first; or all rows that fit as `.xlsx`, if `Accept` asks for it */
+            /** @description A page, oldest first; or all matching rows as `.xlsx`, if `Accept` asks for it */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -20065,7 +20215,7 @@ export interface operations {
                      *     }
                      */
                     "application/json": {
-                        /** @description The number of all matching rows, if `count=true` was sent. */
+                        /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
                         items: {
@@ -20077,12 +20227,11 @@ export interface operations {
                             decided_at?: string;
                             /**
                              * Format: date
-                             * @description The day by which the claimant was promised an answer. Only a waiting change of number has
-                             *     one.
+                             * @description The deadline for the staff's reply. Present only for a pending phone number change.
                              */
                             due_on?: string;
                             id: string;
-                            /** @description Whether it asks for nothing but another phone number. */
+                            /** @description Whether the request only changes the phone number. */
                             is_phone_change: boolean;
                             /** @description The reference number that was given to the claimant. */
                             number: string;
@@ -20124,7 +20273,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The version read last, in quotation marks */
+                /** @description The latest version, in quotation marks */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -20184,8 +20333,8 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`claim_decided`](/problems/claim_decided): This registration was decided or taken back; register again if something is still wrong
-             *     - [`roll_contradicts`](/problems/roll_contradicts): The roll would contradict itself: one ID number with two names, or one unit with two areas or uses
+             * @description - [`claim_decided`](/problems/claim_decided): This registration has already been reviewed or withdrawn. If something is still wrong, register again
+             *     - [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses
              *     - [`title_document_missing`](/problems/title_document_missing): This flat's owner is unknown, so a title document is required. Ask for a photo, or see the original and enter its number
              */
             409: {
@@ -20323,7 +20472,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The version read last, in quotation marks */
+                /** @description The latest version, in quotation marks */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -20540,17 +20689,17 @@ export interface operations {
     voting_list_checks: {
         parameters: {
             query?: {
-                /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
+                /** @description The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
                 q?: string;
                 /** @description Only rows in this state: `valid`, `ended`, `all`. */
                 state?: string;
-                /** @description The order: `newest`, `unit`; by default `newest`. */
+                /** @description The sort order: `newest`, `unit`. The default is `newest`. */
                 order?: string;
-                /** @description Whether the answer has the number of all rows that fit. */
+                /** @description Whether to include the total number of matching rows. */
                 count?: boolean;
-                /** @description `next` of the previous page, with the same filter and order; omitted for the first page. */
+                /** @description The previous page's `next` value. Keep the same filter and order. Omit it for the first page. */
                 cursor?: string;
-                /** @description Most items on the page: 1 to 200, by default 50. */
+                /** @description The page size, from 1 to 200. Defaults to 50. */
                 limit?: number;
             };
             header?: never;
@@ -20562,14 +20711,14 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, newest first; or all rows that fit as `.xlsx`, if `Accept` asks for it */
+            /** @description A page, newest first; or all matching rows as `.xlsx`, if `Accept` asks for it */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": {
-                        /** @description The number of all matching rows, if `count=true` was sent. */
+                        /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
                         items: {
@@ -20732,9 +20881,9 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             /**
              * @description - Your account may not do this, usually because of its role (`forbidden`).
-             *     - [`not_superior`](/problems/not_superior): You may not give or take this role; ask the chair or the operator
-             *     - [`no_caretaker_needed`](/problems/no_caretaker_needed): Only the supervisor names a caretaker, and only if the term has ended, the next committee is being elected, too few members are left, nobody is chair, or the chair's recall is being voted on
-             *     - [`own_recall`](/problems/own_recall): Your own recall is being voted on, so you have no part in this. Leave it to the other members or the supervisor, who can attach your defence
+             *     - [`not_superior`](/problems/not_superior): You cannot grant or remove this role. Ask the chair or the operator
+             *     - [`no_caretaker_needed`](/problems/no_caretaker_needed): Only the supervisor can appoint a caretaker, and only if the term has ended, the next committee is being elected, too few members are left, there is no chair, or the chair's recall is being voted on
+             *     - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
              */
             403: {
                 headers: {
@@ -20751,8 +20900,8 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-             *     - [`conflict_of_interest`](/problems/conflict_of_interest): Staff of the property company or of a bidder may not be teller or canvasser; name somebody else
-             *     - [`buildings_for_canvassers`](/problems/buildings_for_canvassers): Only canvassers have buildings
+             *     - [`conflict_of_interest`](/problems/conflict_of_interest): Employees of the property company or a bidder cannot be tellers or canvassers. Choose someone else
+             *     - [`buildings_for_canvassers`](/problems/buildings_for_canvassers): Buildings can only be assigned to canvassers
              */
             422: {
                 headers: {
@@ -20799,7 +20948,7 @@ export interface operations {
     issues_list_issues: {
         parameters: {
             query?: {
-                /** @description The id of a named list. If given, only the objections to that list are returned. */
+                /** @description The id of a consultation. If given, only the objections to that consultation are returned. */
                 list?: string;
                 /** @description `true` lists only closed issues, `false` only the others. */
                 closed?: boolean;
@@ -21167,7 +21316,7 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
@@ -21201,7 +21350,7 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
@@ -21242,7 +21391,7 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
@@ -21273,7 +21422,7 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
@@ -21315,7 +21464,7 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
@@ -21348,7 +21497,7 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
@@ -21421,14 +21570,14 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A zip */
+            /** @description A ZIP archive */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -21448,8 +21597,8 @@ export interface operations {
         parameters: {
             query?: {
                 /**
-                 * @description Returns only the voters of this flat, or of this building, stair or room, in any spelling:
-                 *     `3-1-0501`, `三栋一单元`, `501`.
+                 * @description Returns only the voters of this flat, or of this building, stairwell or room, in any
+                 *     spelling: `3-1-0501`, `三栋一单元`, `501`.
                  */
                 q?: string;
             };
@@ -21457,7 +21606,7 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
@@ -21489,14 +21638,14 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description The lines */
+            /** @description The responses */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -21522,7 +21671,7 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
@@ -21533,7 +21682,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The line is stored */
+            /** @description The response is stored */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -21560,7 +21709,7 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
@@ -21593,7 +21742,7 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
@@ -21626,7 +21775,7 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
@@ -21659,7 +21808,7 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
@@ -21731,7 +21880,7 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
@@ -21764,7 +21913,7 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
@@ -21834,7 +21983,7 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
@@ -21864,7 +22013,7 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
@@ -21894,7 +22043,7 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
@@ -21955,7 +22104,7 @@ export interface operations {
                              */
                             state: "draft" | "called" | "held" | "posted" | "cancelled";
                             /**
-                             * @description The start time, in the estate's time zone.
+                             * @description The start time, in the community's time zone.
                              * @example 19:00
                              */
                             time: string;
@@ -22242,7 +22391,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A zip */
+            /** @description A ZIP archive */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -22481,17 +22630,17 @@ export interface operations {
     messages_list: {
         parameters: {
             query?: {
-                /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
+                /** @description The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
                 q?: string;
                 /** @description Only rows in this state: `waiting`, `sending`, `accepted`, `delivered`, `failed`, `all`. */
                 state?: string;
-                /** @description The order: `oldest`, `newest`; by default `oldest`. */
+                /** @description The sort order: `oldest`, `newest`. The default is `oldest`. */
                 order?: string;
-                /** @description Whether the answer has the number of all rows that fit. */
+                /** @description Whether to include the total number of matching rows. */
                 count?: boolean;
-                /** @description `next` of the previous page, with the same filter and order; omitted for the first page. */
+                /** @description The previous page's `next` value. Keep the same filter and order. Omit it for the first page. */
                 cursor?: string;
-                /** @description Most items on the page: 1 to 200, by default 50. */
+                /** @description The page size, from 1 to 200. Defaults to 50. */
                 limit?: number;
             };
             header?: never;
@@ -22503,14 +22652,14 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, oldest first; or all rows that fit as `.xlsx`, if `Accept` asks for it */
+            /** @description A page, oldest first; or all matching rows as `.xlsx`, if `Accept` asks for it */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": {
-                        /** @description The number of all matching rows, if `count=true` was sent. */
+                        /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
                         items: {
@@ -22759,7 +22908,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A zip */
+            /** @description A ZIP archive */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -22835,7 +22984,7 @@ export interface operations {
                             decided_nothing?: boolean;
                             id: string;
                             /**
-                             * @description Whether the time for voting has passed without its opening. The state stays `announced`
+                             * @description Whether the voting period passed without voting being opened. The state stays `announced`
                              *     until the poll is cancelled.
                              */
                             never_began?: boolean;
@@ -22844,7 +22993,7 @@ export interface operations {
                              * @enum {string}
                              */
                             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
-                            /** @description The title, followed by the extent if the poll has one. */
+                            /** @description The title, followed by the poll's scope if it covers only part of the community. */
                             title: string;
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
@@ -22948,7 +23097,7 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             /**
              * @description - Your account may not do this, usually because of its role (`forbidden`).
-             *     - [`own_recall`](/problems/own_recall): Your own recall is being voted on, so you have no part in this. Leave it to the other members or the supervisor, who can attach your defence
+             *     - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
              */
             403: {
                 headers: {
@@ -23042,7 +23191,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The last ETag you received */
                 "If-Match": string;
             };
             path: {
@@ -23086,7 +23235,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The last ETag you received */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -23210,7 +23359,7 @@ export interface operations {
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-08",
                      *           "name": {
-                     *             "en": "the publication of the roll",
+                     *             "en": "the roll display period",
                      *             "zh": "名册公示期"
                      *           },
                      *           "period": "roll",
@@ -23222,7 +23371,7 @@ export interface operations {
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-18",
                      *           "name": {
-                     *             "en": "the publication of the candidates",
+                     *             "en": "the candidate display period",
                      *             "zh": "候选人公示期"
                      *           },
                      *           "period": "candidates",
@@ -23234,7 +23383,7 @@ export interface operations {
                      *           "lacks_photos": true,
                      *           "last_day": "2026-07-06",
                      *           "name": {
-                     *             "en": "the notice of the meeting",
+                     *             "en": "the meeting notice period",
                      *             "zh": "会议公告期"
                      *           },
                      *           "period": "notice",
@@ -23246,7 +23395,7 @@ export interface operations {
                      *           "lacks_photos": false,
                      *           "last_day": "2026-07-16",
                      *           "name": {
-                     *             "en": "the voting",
+                     *             "en": "the voting period",
                      *             "zh": "投票期"
                      *           },
                      *           "period": "vote_window",
@@ -23283,7 +23432,7 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             /**
              * @description - Your account may not do this, usually because of its role (`forbidden`).
-             *     - [`own_recall`](/problems/own_recall): Your own recall is being voted on, so you have no part in this. Leave it to the other members or the supervisor, who can attach your defence
+             *     - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
              */
             403: {
                 headers: {
@@ -23297,26 +23446,26 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`too_late`](/problems/too_late), for example: It is too late.
-             *     - [`objections_unanswered`](/problems/objections_unanswered), for example: 3 objections have no answer; answer them first.
-             *     - [`newer_roll`](/problems/newer_roll): Another roll was taken after the published one
-             *     - [`not_nominated`](/problems/not_nominated), for example: The committee's candidates were not published; open nominations and publish them first.
+             * @description - [`too_late`](/problems/too_late), for example: It is too late for this step.
+             *     - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3).
+             *     - [`newer_roll`](/problems/newer_roll): A new roll has been imported since this one was published
+             *     - [`not_nominated`](/problems/not_nominated), for example: To elect a committee, first open nominations and publish the candidates.
              *     - [`candidates_changed`](/problems/candidates_changed): The candidates have changed since they were published: finish the reviews and publish them again
-             *     - [`nothing_asked`](/problems/nothing_asked): There are no items yet; write first what is to be decided
-             *     - [`not_small`](/problems/not_small): The roll has more households than the rules allow for so few seats; ask for more seats
-             *     - [`too_few_offers`](/problems/too_few_offers): A choice needs at least two offers: add them to the question, or ask for yes or no if there is only one
-             *     - [`package_unsound`](/problems/package_unsound): Something among items or candidates cannot be printed on a ballot; check the texts, then announce again
+             *     - [`nothing_asked`](/problems/nothing_asked): There is nothing to vote on yet. Add a question first
+             *     - [`not_small`](/problems/not_small): The rules require a larger committee for this many households. Add more seats
+             *     - [`too_few_offers`](/problems/too_few_offers): This question needs at least two options. Add another, or make it a yes-or-no question
+             *     - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again
              *     - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first
-             *     - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-             *     - [`term_ended`](/problems/term_ended): The committee's term has ended, so it can neither convene nor decide. The renewal group, the residents' committee or the street office convenes the next election; other matters need a caretaker, whom the supervisor invites. An election that was held elsewhere is entered by the supervisor or the caretaker; if there is no supervisor, ask the operator to invite one
-             *     - [`notice_not_posted`](/problems/notice_not_posted), for example: The notice of the meeting is not recorded as posted.
-             *     - [`period_runs`](/problems/period_runs), for example: Not before the publication of the roll has lasted to the end of 2026-04-15, unless a reason is given that becomes public.
-             *     - [`calendar`](/problems/calendar), for example: The rules lack the holidays of 2031, so the period cannot be computed. The State Council announces them in November 2030; then the operator enters them under “System”. A poll whose roll is published keeps its rules; the chair goes on with a reason that becomes public.
-             *     - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): This version of the roll counts parking otherwise than the poll's rules; take it again by the rules
-             *     - [`overlaps_undecided`](/problems/overlaps_undecided): Some voters share right holders, and nobody recorded yet why they are two; do that in the roll first
-             *     - [`extent_empty`](/problems/extent_empty): The roll no longer has a building or stair of the extent; choose the extent again under the questions
-             *     - [`poll_too_large`](/problems/poll_too_large): Too many voters for the record: a poll has at most 50,000, and fewer with very many items. Take fewer items, or hold several polls
-             *     - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have gaps in brackets; fill them in under “Change the questions”
+             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+             *     - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
+             *     - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted.
+             *     - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early.
+             *     - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue.
+             *     - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules
+             *     - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first
+             *     - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote
+             *     - [`poll_too_large`](/problems/poll_too_large): There are too many voters. The limit is 50,000, or lower if there are many questions. Remove some questions, or split this into several votes
+             *     - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have blanks in brackets. Fill them in under “Change the questions”
              */
             409: {
                 headers: {
@@ -23333,8 +23482,8 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-             *     - [`ends_before_beginning`](/problems/ends_before_beginning), for example: The voting must end after it begins.
-             *     - [`vote_window`](/problems/vote_window), for example: The voting lasts 5 to 60 days, unless a reason is given that becomes public.
+             *     - [`ends_before_beginning`](/problems/ends_before_beginning), for example: Voting must end after it begins.
+             *     - [`vote_window`](/problems/vote_window), for example: Voting must last 5 to 60 days, unless you publish a reason.
              *     - [`reason_missing`](/problems/reason_missing), for example: A reason is needed.
              *     - [`reason_text`](/problems/reason_text), for example: The reason is empty.
              */
@@ -23374,7 +23523,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The voter's page can go on */
+            /** @description Confirmed, so the voter can continue */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -23437,8 +23586,8 @@ export interface operations {
         parameters: {
             query?: {
                 /**
-                 * @description Whether to add a number to a title that owners have seen, so that the notice of the
-                 *     cancellation cannot be taken for the new poll's.
+                 * @description Whether to append a number to the title if owners have already seen it, so that they do not
+                 *     think the cancellation notice applies to the new poll.
                  */
                 new_title?: boolean;
             };
@@ -23480,7 +23629,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The last ETag you received */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -23805,7 +23954,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The last ETag you received */
                 "If-Match": string;
             };
             path: {
@@ -23855,8 +24004,8 @@ export interface operations {
                 /** @description The poll's id. */
                 poll: string;
                 /**
-                 * @description The folder's name: `boxes`, `offline`, `answer`, a mandate's `folder`, or the `key` of a
-                 *     checklist item.
+                 * @description The folder's name: `boxes`, `offline`, `answer`, an authorisation's `folder`, or the `key`
+                 *     of a checklist item.
                  */
                 folder: string;
             };
@@ -23893,8 +24042,8 @@ export interface operations {
                 /** @description The poll's id. */
                 poll: string;
                 /**
-                 * @description The folder's name: `boxes`, `offline`, `answer`, a mandate's `folder`, or the `key` of a
-                 *     checklist item.
+                 * @description The folder's name: `boxes`, `offline`, `answer`, an authorisation's `folder`, or the `key`
+                 *     of a checklist item.
                  */
                 folder: string;
             };
@@ -23907,7 +24056,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Kept */
+            /** @description Stored */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -24008,7 +24157,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description All doors */
+            /** @description All households */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -24029,7 +24178,7 @@ export interface operations {
             query?: {
                 /** @description Filters by building. Different forms of the name are accepted, such as `3` or `3号楼`. */
                 building?: string;
-                /** @description Filters by stair. */
+                /** @description Filters by stairwell. */
                 stair?: string;
             };
             header?: never;
@@ -24140,7 +24289,7 @@ export interface operations {
             query?: {
                 /** @description Filters by building. Different forms of the name are accepted, such as `3` or `3号楼`. */
                 building?: string;
-                /** @description Filters by stair. */
+                /** @description Filters by stairwell. */
                 stair?: string;
             };
             header?: never;
@@ -24176,7 +24325,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The poll's ETag read last */
+                /** @description The poll's latest ETag */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -24221,7 +24370,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The last ETag you received */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -24301,7 +24450,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A zip */
+            /** @description A ZIP archive */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -24404,7 +24553,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Kept */
+            /** @description Stored */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -24426,7 +24575,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The last ETag you received */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -24472,7 +24621,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The last ETag you received */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -24517,17 +24666,17 @@ export interface operations {
     papers_list_mandates: {
         parameters: {
             query?: {
-                /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
+                /** @description The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
                 q?: string;
                 /** @description Only rows in this state: `open`, `scan_missing`, `in_force`, `expired`, `used`, `withdrawn`, `all`. */
                 state?: string;
-                /** @description The order: `oldest`, `voter`; by default `oldest`. */
+                /** @description The sort order: `oldest`, `voter`. The default is `oldest`. */
                 order?: string;
-                /** @description Whether the answer has the number of all rows that fit. */
+                /** @description Whether to include the total number of matching rows. */
                 count?: boolean;
-                /** @description `next` of the previous page, with the same filter and order; omitted for the first page. */
+                /** @description The previous page's `next` value. Keep the same filter and order. Omit it for the first page. */
                 cursor?: string;
-                /** @description Most items on the page: 1 to 200, by default 50. */
+                /** @description The page size, from 1 to 200. Defaults to 50. */
                 limit?: number;
             };
             header?: never;
@@ -24541,18 +24690,18 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, oldest first; or all rows that fit as `.xlsx`, if `Accept` asks for it */
+            /** @description A page, oldest first; or all matching rows as `.xlsx`, if `Accept` asks for it */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": {
-                        /** @description The number of all matching rows, if `count=true` was sent. */
+                        /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
                         items: {
-                            /** @description The parts of `room`. */
+                            /** @description The same flat as `room`, as a structured address. */
                             address: components["schemas"]["Address"];
                             /**
                              * Format: int64
@@ -24560,7 +24709,7 @@ export interface operations {
                              */
                             area: number;
                             authority?: components["schemas"]["ProxyAuthority"];
-                            /** @description The folder that holds the mandate's scans, at `…/documents/{folder}`. */
+                            /** @description The folder that holds the authorisation's scans, at `…/documents/{folder}`. */
                             folder: string;
                             id: string;
                             /** @enum {string} */
@@ -24647,7 +24796,7 @@ export interface operations {
                 community: string;
                 /** @description The poll's id. */
                 poll: string;
-                /** @description The mandate's id. */
+                /** @description The authorisation's id. */
                 mandate: string;
             };
             cookie?: never;
@@ -24682,7 +24831,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The arrangements */
+            /** @description The inherited settings */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -24746,17 +24895,17 @@ export interface operations {
             query?: {
                 /** @description Whether to include the nominees' names. Access to the names is recorded in the audit log. */
                 names?: boolean;
-                /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
+                /** @description The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
                 q?: string;
                 /** @description Only rows in this state: `open`, `awaits_consent`, `in_review`, `accepted`, `rejected`, `withdrawn`, `all`. */
                 state?: string;
-                /** @description The order: `oldest`, `newest`; by default `oldest`. */
+                /** @description The sort order: `oldest`, `newest`. The default is `oldest`. */
                 order?: string;
-                /** @description Whether the answer has the number of all rows that fit. */
+                /** @description Whether to include the total number of matching rows. */
                 count?: boolean;
-                /** @description `next` of the previous page, with the same filter and order; omitted for the first page. */
+                /** @description The previous page's `next` value. Keep the same filter and order. Omit it for the first page. */
                 cursor?: string;
-                /** @description Most items on the page: 1 to 200, by default 50. */
+                /** @description The page size, from 1 to 200. Defaults to 50. */
                 limit?: number;
             };
             header?: never;
@@ -24770,14 +24919,14 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, oldest first; or all rows that fit as `.xlsx`, if `Accept` asks for it */
+            /** @description A page, oldest first; or all matching rows as `.xlsx`, if `Accept` asks for it */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": {
-                        /** @description The number of all matching rows, if `count=true` was sent. */
+                        /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
                         items: {
@@ -24863,17 +25012,17 @@ export interface operations {
     nominations_list_forms: {
         parameters: {
             query?: {
-                /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
+                /** @description The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
                 q?: string;
                 /** @description Only rows in this state: `open`, `ready`, `bulk`, `unmatched`, `duplicate`, `dismissed`, `all`. */
                 state?: string;
-                /** @description The order: `oldest`, `priority`; by default `oldest`. */
+                /** @description The sort order: `oldest`, `priority`. The default is `oldest`. */
                 order?: string;
-                /** @description Whether the answer has the number of all rows that fit. */
+                /** @description Whether to include the total number of matching rows. */
                 count?: boolean;
-                /** @description `next` of the previous page, with the same filter and order; omitted for the first page. */
+                /** @description The previous page's `next` value. Keep the same filter and order. Omit it for the first page. */
                 cursor?: string;
-                /** @description Most items on the page: 1 to 200, by default 50. */
+                /** @description The page size, from 1 to 200. Defaults to 50. */
                 limit?: number;
             };
             header?: never;
@@ -24887,14 +25036,14 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, oldest first; or all rows that fit as `.xlsx`, if `Accept` asks for it */
+            /** @description A page, oldest first; or all matching rows as `.xlsx`, if `Accept` asks for it */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": {
-                        /** @description The number of all matching rows, if `count=true` was sent. */
+                        /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
                         items: {
@@ -24902,9 +25051,13 @@ export interface operations {
                             address: components["schemas"]["Address"];
                             nomination: components["schemas"]["Nomination"];
                             /**
-                             * @description `ready`: the name and flat are on the roll. `bulk`: they are too, but the sender's IP
-                             *     address has sent many forms. `unmatched`: they are not. `duplicate`: this owner already has
-                             *     a nomination. `dismissed`: a reviewer has set the form aside.
+                             * @description The result of comparing the form with the roll.
+                             *
+                             *     - `ready`: the name and flat are on the roll.
+                             *     - `bulk`: they are on the roll, but many forms came from the same IP address.
+                             *     - `unmatched`: they are not on the roll.
+                             *     - `duplicate`: this owner already has a nomination.
+                             *     - `dismissed`: a reviewer has dismissed the form.
                              * @enum {string}
                              */
                             state: "ready" | "bulk" | "unmatched" | "duplicate" | "dismissed";
@@ -24931,7 +25084,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The version read last, in quotation marks */
+                /** @description The last version you read, in quotation marks */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -24979,7 +25132,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The version read last, in quotation marks */
+                /** @description The last version you read, in quotation marks */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -25106,7 +25259,7 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
-            /** @description - [`nomination_withdrawn`](/problems/nomination_withdrawn): This nomination was withdrawn; to stand all the same, nominate again */
+            /** @description - [`nomination_withdrawn`](/problems/nomination_withdrawn): This nomination was withdrawn. If you still want to stand, submit a new one */
             409: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -25126,7 +25279,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The version read last, in quotation marks */
+                /** @description The last version you read, in quotation marks */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -25174,7 +25327,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The version read last, in quotation marks */
+                /** @description The last version you read, in quotation marks */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -25258,7 +25411,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The version read last, in quotation marks */
+                /** @description The last version you read, in quotation marks */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -25306,7 +25459,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The version read last, in quotation marks */
+                /** @description The last version you read, in quotation marks */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -25348,7 +25501,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The version read last, in quotation marks */
+                /** @description The last version you read, in quotation marks */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -25399,19 +25552,19 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`nomination_closed`](/problems/nomination_closed): Nominations are neither made nor changed now; the call for candidates says when they are
-             *     - [`nomination_withdrawn`](/problems/nomination_withdrawn): This nomination was withdrawn; to stand all the same, nominate again
-             *     - [`no_consent`](/problems/no_consent): The nominee has not agreed yet; they have to agree first, or to sign the paper form
-             *     - [`not_identified`](/problems/not_identified): Nobody has checked who it is: by a code, or two people of the staff with a document
-             *     - [`not_in_group`](/problems/not_in_group): Only chair and members review; ask one of them
-             *     - [`nominated_already`](/problems/nominated_already): This person is nominated already; to correct the name or the form, withdraw that nomination first, then nominate again
-             *     - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who stands must give up that role first.
-             *     - [`reviewed_twice`](/problems/reviewed_twice): You have reviewed this nomination; another member has to, too
-             *     - [`reviewer_partial`](/problems/reviewer_partial): Whoever stands, or recommended the nominee, does not review; ask another member
-             *     - [`review_decided`](/problems/review_decided): The review is decided; nothing needs to be done
-             *     - [`reasons`](/problems/reasons): A rejection needs reasons, each once
-             *     - [`note`](/problems/note): This reason needs a note that says what was found
-             *     - [`sitting_member`](/problems/sitting_member): This is a sitting member, who cannot stand in a by-election: the seat would stay empty. Reject the nomination and say why. For a namesake, first enter that member's flat under “Committee”
+             * @description - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates
+             *     - [`nomination_withdrawn`](/problems/nomination_withdrawn): This nomination was withdrawn. If you still want to stand, submit a new one
+             *     - [`no_consent`](/problems/no_consent): The nominee must first accept the nomination or sign the paper form
+             *     - [`not_identified`](/problems/not_identified): The nominee's identity has not been checked. They need to enter an SMS code or show their ID to two staff members
+             *     - [`not_in_group`](/problems/not_in_group): Only the chair and members can review nominations
+             *     - [`nominated_already`](/problems/nominated_already): This person has already been nominated. To correct the details, withdraw that nomination and submit a new one
+             *     - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first.
+             *     - [`reviewed_twice`](/problems/reviewed_twice): You have already reviewed this nomination. A second member must review it too
+             *     - [`reviewer_partial`](/problems/reviewer_partial): You cannot review this nomination if you are a candidate or recommended the nominee. Ask another member
+             *     - [`review_decided`](/problems/review_decided): This review is already complete
+             *     - [`reasons`](/problems/reasons): Give at least one reason for the rejection, with no duplicates
+             *     - [`note`](/problems/note): Add a note explaining what you found
+             *     - [`sitting_member`](/problems/sitting_member): A sitting member cannot stand in a by-election. Reject the nomination and give the reason. If this is a different person with the same name, first enter the sitting member's flat under “Committee”
              *     - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first
              */
             409: {
@@ -25450,7 +25603,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The version read last, in quotation marks */
+                /** @description The last version you read, in quotation marks */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -25516,7 +25669,7 @@ export interface operations {
                     "application/json": {
                         /** @description The items, in a fixed order. */
                         items: {
-                            /** @description Whether posting it counts as delivering ballots to the flats that it lists (公告送达). */
+                            /** @description Whether posting this notice counts as delivering ballots to the flats that it lists (公告送达). */
                             delivery?: boolean;
                             /** @description SHA-256 of the frozen notice, hexadecimal; missing for a draft. */
                             digest?: string;
@@ -25656,7 +25809,7 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             /**
              * @description - The resource does not exist, or you may not know about it (`not_found`).
-             *     - [`not_counted`](/problems/not_counted): There is no result yet; come again after the count
+             *     - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count
              */
             404: {
                 headers: {
@@ -25669,8 +25822,8 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`notice_too_early`](/problems/notice_too_early): The poll has not come to what this notice would say; take the poll's next step first
-             *     - [`not_published`](/problems/not_published): It is not published yet; objections are possible afterwards
+             * @description - [`notice_too_early`](/problems/notice_too_early): It is too early to write this notice. Complete the next step under “Progress” first
+             *     - [`not_published`](/problems/not_published): You can only object once this has been published
              */
             409: {
                 headers: {
@@ -25686,7 +25839,7 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-             *     - [`no_such_notice`](/problems/no_such_notice): The notice to be corrected is none of this poll, or not frozen; one that is not frozen can be changed itself
+             *     - [`no_such_notice`](/problems/no_such_notice): You can only issue a correction for a final notice in this poll. If it is still a draft, edit it directly
              */
             422: {
                 headers: {
@@ -25739,7 +25892,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The last ETag you received */
                 "If-Match": string;
             };
             path: {
@@ -25888,7 +26041,7 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
-            /** @description - [`notice_frozen`](/problems/notice_frozen): The notice is frozen; mend a mistake by a correction */
+            /** @description - [`notice_frozen`](/problems/notice_frozen): This notice is final and cannot be edited. To fix a mistake, issue a correction */
             409: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -25912,7 +26065,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The last ETag you received */
                 "If-Match": string;
             };
             path: {
@@ -25947,7 +26100,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The last ETag you received */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -26050,9 +26203,9 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`notice_frozen`](/problems/notice_frozen): The notice is frozen; mend a mistake by a correction
-             *     - [`notice_twice`](/problems/notice_twice): The very same notice is frozen already; there is no need for another
-             *     - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have gaps in brackets; fill them in under “Change the questions”
+             * @description - [`notice_frozen`](/problems/notice_frozen): This notice is final and cannot be edited. To fix a mistake, issue a correction
+             *     - [`notice_twice`](/problems/notice_twice): An identical notice has already been finalised
+             *     - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have blanks in brackets. Fill them in under “Change the questions”
              */
             409: {
                 headers: {
@@ -26187,7 +26340,7 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             /**
              * @description - Your account may not do this, usually because of its role (`forbidden`).
-             *     - [`not_serving`](/problems/not_serving): You were not named for this poll; ask the chair to name you under “Staff and settings → Tellers and canvassers”, then reload this page
+             *     - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page
              */
             403: {
                 headers: {
@@ -26201,8 +26354,8 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`notice_not_frozen`](/problems/notice_not_frozen): Only a frozen notice can hang; freeze it first
-             *     - [`files_full`](/problems/files_full): There are enough files; remove one first
+             * @description - [`notice_not_frozen`](/problems/notice_not_frozen): Finalise the notice before you post it
+             *     - [`files_full`](/problems/files_full): You cannot add any more files. Remove one first
              */
             409: {
                 headers: {
@@ -26217,7 +26370,7 @@ export interface operations {
             413: components["responses"]["ContentTooLarge"];
             /**
              * @description - The body is not of a type that this operation accepts. If it should be JSON, the code is `not_json`.
-             *     - [`file_kind`](/problems/file_kind): Only photos (JPEG, PNG, WebP) are taken; papers may be PDF
+             *     - [`file_kind`](/problems/file_kind): Upload a JPEG, PNG or WebP photo. Supporting documents can also be PDFs
              */
             415: {
                 headers: {
@@ -26231,8 +26384,8 @@ export interface operations {
             };
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-             *     - [`file_unreadable`](/problems/file_unreadable): This picture cannot be read; take it again
-             *     - [`picture_too_large`](/problems/picture_too_large): This picture is too large: at most 40 million pixels; make it smaller
+             *     - [`file_unreadable`](/problems/file_unreadable): This picture cannot be read. Take it again
+             *     - [`picture_too_large`](/problems/picture_too_large): This picture is too large. Reduce it to 40 million pixels or fewer
              */
             422: {
                 headers: {
@@ -26246,8 +26399,8 @@ export interface operations {
             };
             429: components["responses"]["TooManyRequests"];
             /**
-             * @description - [`storage_quota`](/problems/storage_quota): This estate has used up its quota of files, and this one was not saved. Ask the operator to raise it under System, then send it again; owners can also take papers to the staff
-             *     - [`disk_full`](/problems/disk_full): The server's disk is nearly full, and what is left is kept for voting, so this file or signature was not saved. Tell the operator to make room, then send it again
+             * @description - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member
+             *     - [`disk_full`](/problems/disk_full): This file or signature was not saved because the server's remaining disk space is reserved for voting. Ask the operator to free up space, then try again
              */
             507: {
                 headers: {
@@ -26299,7 +26452,7 @@ export interface operations {
     notices_sheet: {
         parameters: {
             query?: {
-                /** @description `false` prints the notice without its annexes. */
+                /** @description `false` prints the notice without its attachments. */
                 annexes?: boolean;
             };
             header?: never;
@@ -26354,7 +26507,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Those that had no answer before */
+            /** @description The newly answered objections */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -26378,21 +26531,21 @@ export interface operations {
         parameters: {
             query?: {
                 /**
-                 * @description `true` lists only answered and withdrawn objections, `false` only those that wait for an
-                 *     answer.
+                 * @description Set to `true` to list only answered and withdrawn objections, or `false` to list only those
+                 *     awaiting an answer.
                  */
                 answered?: boolean;
-                /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
+                /** @description The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
                 q?: string;
                 /** @description Only rows in this state: `open`, `answered`, `all`. */
                 state?: string;
-                /** @description The order: `oldest`, `newest`; by default `oldest`. */
+                /** @description The sort order: `oldest`, `newest`. The default is `oldest`. */
                 order?: string;
-                /** @description Whether the answer has the number of all rows that fit. */
+                /** @description Whether to include the total number of matching rows. */
                 count?: boolean;
-                /** @description `next` of the previous page, with the same filter and order; omitted for the first page. */
+                /** @description The previous page's `next` value. Keep the same filter and order. Omit it for the first page. */
                 cursor?: string;
-                /** @description Most items on the page: 1 to 200, by default 50. */
+                /** @description The page size, from 1 to 200. Defaults to 50. */
                 limit?: number;
             };
             header?: never;
@@ -26406,18 +26559,18 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, oldest first; or all rows that fit as `.xlsx`, if `Accept` asks for it */
+            /** @description A page, oldest first; or all matching rows as `.xlsx`, if `Accept` asks for it */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": {
-                        /** @description The number of all matching rows, if `count=true` was sent. */
+                        /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
                         items: (components["schemas"]["ObjectionShown"] & {
-                            /** @description Whether it waits for its answer and the objector has added to the text. */
+                            /** @description Whether the objection is unanswered and the objector has added to its text. */
                             added_to: boolean;
                             /**
                              * @description Whether the objection came after the announcement. If so, the answer must state the people
@@ -26572,7 +26725,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The last ETag you received */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -26618,7 +26771,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The last ETag you received */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -26672,7 +26825,7 @@ export interface operations {
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-08",
                      *           "name": {
-                     *             "en": "the publication of the roll",
+                     *             "en": "the roll display period",
                      *             "zh": "名册公示期"
                      *           },
                      *           "period": "roll",
@@ -26709,7 +26862,7 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             /**
              * @description - Your account may not do this, usually because of its role (`forbidden`).
-             *     - [`own_recall`](/problems/own_recall): Your own recall is being voted on, so you have no part in this. Leave it to the other members or the supervisor, who can attach your defence
+             *     - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
              */
             403: {
                 headers: {
@@ -26723,14 +26876,14 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`nothing_to_elect`](/problems/nothing_to_elect): No item elects anybody; there has to be an election among the items first
-             *     - [`objections_unanswered`](/problems/objections_unanswered), for example: 3 objections have no answer; answer them first.
-             *     - [`roll_not_frozen`](/problems/roll_not_frozen), for example: The roll is not frozen; publish it first.
-             *     - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-             *     - [`term_ended`](/problems/term_ended): The committee's term has ended, so it can neither convene nor decide. The renewal group, the residents' committee or the street office convenes the next election; other matters need a caretaker, whom the supervisor invites. An election that was held elsewhere is entered by the supervisor or the caretaker; if there is no supervisor, ask the operator to invite one
-             *     - [`notice_not_posted`](/problems/notice_not_posted), for example: The notice of the meeting is not recorded as posted.
-             *     - [`period_runs`](/problems/period_runs), for example: Not before the publication of the roll has lasted to the end of 2026-04-15, unless a reason is given that becomes public.
-             *     - [`calendar`](/problems/calendar), for example: The rules lack the holidays of 2031, so the period cannot be computed. The State Council announces them in November 2030; then the operator enters them under “System”. A poll whose roll is published keeps its rules; the chair goes on with a reason that becomes public.
+             * @description - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations
+             *     - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3).
+             *     - [`roll_not_frozen`](/problems/roll_not_frozen), for example: Publish the roll first.
+             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+             *     - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
+             *     - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted.
+             *     - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early.
+             *     - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue.
              */
             409: {
                 headers: {
@@ -26844,12 +26997,12 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-             *     - [`opening_prepared`](/problems/opening_prepared): The opening is prepared, and what it binds stands; to change it, the poll has to be cancelled and begun anew
-             *     - [`voters_not_frozen`](/problems/voters_not_frozen): The voters are not frozen yet; the chair has to do that first
-             *     - [`trustees_missing`](/problems/trustees_missing): No trustees are named yet; the chair names them first
-             *     - [`points_missing`](/problems/points_missing): Voters have no credentials yet; import all public credentials of the authority first
-             *     - [`no_web_origin`](/problems/no_web_origin): The service has no public https address; the operator has to set one
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+             *     - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again
+             *     - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first
+             *     - [`trustees_missing`](/problems/trustees_missing): The chair needs to appoint the trustees first
+             *     - [`points_missing`](/problems/points_missing): Some voters have no credentials yet. Import all the files from the credential authority first
+             *     - [`no_web_origin`](/problems/no_web_origin): The service has no public https address. The operator must set one
              */
             409: {
                 headers: {
@@ -26865,7 +27018,7 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-             *     - [`extension_not_allowed`](/problems/extension_not_allowed): The rules allow no such extension
+             *     - [`extension_not_allowed`](/problems/extension_not_allowed): The rules do not allow this extension of the voting period
              */
             422: {
                 headers: {
@@ -26895,7 +27048,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The papers */
+            /** @description The paper ballots */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -27003,7 +27156,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The papers, to be counted again */
+            /** @description The paper ballots, to be counted again */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -27193,7 +27346,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The paper's voter */
+            /** @description The ballot and its voter */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -27234,7 +27387,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Issued, as their labels say */
+            /** @description The issued ballots, with the details on their labels */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -27257,17 +27410,17 @@ export interface operations {
     papers_list: {
         parameters: {
             query?: {
-                /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
+                /** @description The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
                 q?: string;
                 /** @description Only rows in this state: `open`, `unused`, `issued`, `handed_over`, `valid`, `void`, `duplicate`, `all`. */
                 state?: string;
-                /** @description The order: `printed`, `voter`; by default `printed`. */
+                /** @description The sort order: `printed`, `voter`. The default is `printed`. */
                 order?: string;
-                /** @description Whether the answer has the number of all rows that fit. */
+                /** @description Whether to include the total number of matching rows. */
                 count?: boolean;
-                /** @description `next` of the previous page, with the same filter and order; omitted for the first page. */
+                /** @description The previous page's `next` value. Keep the same filter and order. Omit it for the first page. */
                 cursor?: string;
-                /** @description Most items on the page: 1 to 200, by default 50. */
+                /** @description The page size, from 1 to 200. Defaults to 50. */
                 limit?: number;
             };
             header?: never;
@@ -27281,18 +27434,18 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, oldest first; or all rows that fit as `.xlsx`, if `Accept` asks for it */
+            /** @description A page, oldest first; or all matching rows as `.xlsx`, if `Accept` asks for it */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": {
-                        /** @description The number of all matching rows, if `count=true` was sent. */
+                        /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
                         items: {
-                            /** @description The parts of `room`. */
+                            /** @description The address in `room`, split into its components. */
                             address?: components["schemas"]["Address"];
                             /**
                              * @description Why the paper ballot is invalid.
@@ -27725,7 +27878,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The last ETag you received */
                 "If-Match": string;
             };
             path: {
@@ -27742,7 +27895,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description What would be the case afterwards */
+            /** @description The outcome that the step would have */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -27768,7 +27921,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The poll's version read last, in quotation marks */
+                /** @description The last poll version you read, in quotation marks */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -27885,7 +28038,7 @@ export interface operations {
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-08",
                      *           "name": {
-                     *             "en": "the publication of the roll",
+                     *             "en": "the roll display period",
                      *             "zh": "名册公示期"
                      *           },
                      *           "period": "roll",
@@ -27897,7 +28050,7 @@ export interface operations {
                      *           "lacks_photos": true,
                      *           "last_day": "2026-06-18",
                      *           "name": {
-                     *             "en": "the publication of the candidates",
+                     *             "en": "the candidate display period",
                      *             "zh": "候选人公示期"
                      *           },
                      *           "period": "candidates",
@@ -27934,7 +28087,7 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             /**
              * @description - Your account may not do this, usually because of its role (`forbidden`).
-             *     - [`own_recall`](/problems/own_recall): Your own recall is being voted on, so you have no part in this. Leave it to the other members or the supervisor, who can attach your defence
+             *     - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
              */
             403: {
                 headers: {
@@ -27948,18 +28101,18 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`nothing_to_elect`](/problems/nothing_to_elect): No item elects anybody; there has to be an election among the items first
-             *     - [`nominations_undecided`](/problems/nominations_undecided), for example: 3 nominations are not decided; review them first.
-             *     - [`no_candidates`](/problems/no_candidates), for example: There is no candidate yet. Owners have to stand and be accepted first.
-             *     - [`same_as_published`](/problems/same_as_published), for example: The same is published already.
-             *     - [`draw_missing`](/problems/draw_missing): There is no lot yet, or there are more candidates since; announce a lot and enter its seed first
-             *     - [`order_in_doubt`](/problems/order_in_doubt): The rule does not tell some names apart: say their order and why, or draw
-             *     - [`package_unsound`](/problems/package_unsound): Something among items or candidates cannot be printed on a ballot; check the texts, then announce again
-             *     - [`sitting_member`](/problems/sitting_member): This is a sitting member, who cannot stand in a by-election: the seat would stay empty. Reject the nomination and say why. For a namesake, first enter that member's flat under “Committee”
-             *     - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who stands must give up that role first.
+             * @description - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations
+             *     - [`nominations_undecided`](/problems/nominations_undecided), for example: Review the remaining nominations first (3).
+             *     - [`no_candidates`](/problems/no_candidates), for example: There are no candidates yet. At least one nomination must be approved first.
+             *     - [`same_as_published`](/problems/same_as_published), for example: Nothing has changed since this was published.
+             *     - [`draw_missing`](/problems/draw_missing): Lots have not been drawn for the current candidates. Announce a draw and enter its random number first
+             *     - [`order_in_doubt`](/problems/order_in_doubt): Some names cannot be sorted by stroke count. Set the order yourself and give a reason, or draw lots
+             *     - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again
+             *     - [`sitting_member`](/problems/sitting_member): A sitting member cannot stand in a by-election. Reject the nomination and give the reason. If this is a different person with the same name, first enter the sitting member's flat under “Committee”
+             *     - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first.
              *     - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first
-             *     - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-             *     - [`term_ended`](/problems/term_ended): The committee's term has ended, so it can neither convene nor decide. The renewal group, the residents' committee or the street office convenes the next election; other matters need a caretaker, whom the supervisor invites. An election that was held elsewhere is entered by the supervisor or the caretaker; if there is no supervisor, ask the operator to invite one
+             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+             *     - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
              */
             409: {
                 headers: {
@@ -27976,7 +28129,7 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-             *     - [`order_wrong`](/problems/order_wrong): The order has to have everybody once, and moves only those in doubt
+             *     - [`order_wrong`](/problems/order_wrong): List every candidate once. You can only reorder names that cannot be sorted by stroke count
              */
             422: {
                 headers: {
@@ -27997,7 +28150,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The last ETag you received */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -28111,7 +28264,7 @@ export interface operations {
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-08",
                      *           "name": {
-                     *             "en": "the publication of the roll",
+                     *             "en": "the roll display period",
                      *             "zh": "名册公示期"
                      *           },
                      *           "period": "roll",
@@ -28123,7 +28276,7 @@ export interface operations {
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-18",
                      *           "name": {
-                     *             "en": "the publication of the candidates",
+                     *             "en": "the candidate display period",
                      *             "zh": "候选人公示期"
                      *           },
                      *           "period": "candidates",
@@ -28135,7 +28288,7 @@ export interface operations {
                      *           "lacks_photos": false,
                      *           "last_day": "2026-07-06",
                      *           "name": {
-                     *             "en": "the notice of the meeting",
+                     *             "en": "the meeting notice period",
                      *             "zh": "会议公告期"
                      *           },
                      *           "period": "notice",
@@ -28147,7 +28300,7 @@ export interface operations {
                      *           "lacks_photos": false,
                      *           "last_day": "2026-07-16",
                      *           "name": {
-                     *             "en": "the voting",
+                     *             "en": "the voting period",
                      *             "zh": "投票期"
                      *           },
                      *           "period": "vote_window",
@@ -28159,7 +28312,7 @@ export interface operations {
                      *           "lacks_photos": false,
                      *           "last_day": "2026-07-20",
                      *           "name": {
-                     *             "en": "the time to publish the result",
+                     *             "en": "the period for publishing the result",
                      *             "zh": "结果公布期限"
                      *           },
                      *           "period": "result_publish",
@@ -28171,7 +28324,7 @@ export interface operations {
                      *           "lacks_photos": true,
                      *           "last_day": "2026-07-23",
                      *           "name": {
-                     *             "en": "the publication of the result",
+                     *             "en": "the result display period",
                      *             "zh": "结果公示期"
                      *           },
                      *           "period": "result_comment",
@@ -28183,7 +28336,7 @@ export interface operations {
                      *           "lacks_photos": false,
                      *           "last_day": "2026-08-17",
                      *           "name": {
-                     *             "en": "the time to file",
+                     *             "en": "the filing period",
                      *             "zh": "备案期限"
                      *           },
                      *           "period": "filing",
@@ -28221,8 +28374,8 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-             *     - [`objections_unanswered`](/problems/objections_unanswered), for example: 3 objections have no answer; answer them first.
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+             *     - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3).
              */
             409: {
                 headers: {
@@ -28245,7 +28398,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The last ETag you received */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -28291,7 +28444,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The last ETag you received */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -28349,7 +28502,7 @@ export interface operations {
                      *           "lacks_photos": true,
                      *           "last_day": "2026-06-08",
                      *           "name": {
-                     *             "en": "the publication of the roll",
+                     *             "en": "the roll display period",
                      *             "zh": "名册公示期"
                      *           },
                      *           "period": "roll",
@@ -28386,7 +28539,7 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             /**
              * @description - Your account may not do this, usually because of its role (`forbidden`).
-             *     - [`own_recall`](/problems/own_recall): Your own recall is being voted on, so you have no part in this. Leave it to the other members or the supervisor, who can attach your defence
+             *     - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
              */
             403: {
                 headers: {
@@ -28400,15 +28553,15 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`rows_waiting`](/problems/rows_waiting), for example: 3 rows of the roll wait for a decision.
-             *     - [`same_as_published`](/problems/same_as_published), for example: The same is published already.
-             *     - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-             *     - [`term_ended`](/problems/term_ended): The committee's term has ended, so it can neither convene nor decide. The renewal group, the residents' committee or the street office convenes the next election; other matters need a caretaker, whom the supervisor invites. An election that was held elsewhere is entered by the supervisor or the caretaker; if there is no supervisor, ask the operator to invite one
-             *     - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): This version of the roll counts parking otherwise than the poll's rules; take it again by the rules
-             *     - [`overlaps_undecided`](/problems/overlaps_undecided): Some voters share right holders, and nobody recorded yet why they are two; do that in the roll first
-             *     - [`extent_empty`](/problems/extent_empty): The roll no longer has a building or stair of the extent; choose the extent again under the questions
-             *     - [`poll_too_large`](/problems/poll_too_large): Too many voters for the record: a poll has at most 50,000, and fewer with very many items. Take fewer items, or hold several polls
-             *     - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have gaps in brackets; fill them in under “Change the questions”
+             * @description - [`rows_waiting`](/problems/rows_waiting), for example: Resolve the roll rows that still need review (3).
+             *     - [`same_as_published`](/problems/same_as_published), for example: Nothing has changed since this was published.
+             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+             *     - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
+             *     - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules
+             *     - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first
+             *     - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote
+             *     - [`poll_too_large`](/problems/poll_too_large): There are too many voters. The limit is 50,000, or lower if there are many questions. Remove some questions, or split this into several votes
+             *     - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have blanks in brackets. Fill them in under “Change the questions”
              */
             409: {
                 headers: {
@@ -28600,7 +28753,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The poll's ETag read last */
+                /** @description The poll's latest ETag */
                 "If-Match": string;
             };
             path: {
@@ -28617,7 +28770,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Chosen */
+            /** @description The updated poll */
             200: {
                 headers: {
                     ETag?: string;
@@ -28725,7 +28878,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, by building, stair and room */
+            /** @description A page, by building, stairwell and room */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -28746,9 +28899,12 @@ export interface operations {
     polls_print_shares: {
         parameters: {
             query?: {
-                /** @description The final sum in fen, at most the amount that was carried. The result must be final. */
+                /**
+                 * @description The final cost in fen, which must not exceed the approved amount. The poll's result must be
+                 *     final.
+                 */
                 final_sum?: number;
-                /** @description The position of the question that the sum belongs to, from 0. By default 0. */
+                /** @description The zero-based position of the question that the cost belongs to. Defaults to 0. */
                 item?: number;
             };
             header?: never;
@@ -28783,9 +28939,12 @@ export interface operations {
     polls_export_shares: {
         parameters: {
             query?: {
-                /** @description The final sum in fen, at most the amount that was carried. The result must be final. */
+                /**
+                 * @description The final cost in fen, which must not exceed the approved amount. The poll's result must be
+                 *     final.
+                 */
                 final_sum?: number;
-                /** @description The position of the question that the sum belongs to, from 0. By default 0. */
+                /** @description The zero-based position of the question that the cost belongs to. Defaults to 0. */
                 item?: number;
             };
             header?: never;
@@ -28863,7 +29022,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Numbers by stair */
+            /** @description The counts by stairwell */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -28929,17 +29088,17 @@ export interface operations {
                 stair?: string;
                 /** @description Whether to list only the slips that still have to be delivered. */
                 waiting?: boolean;
-                /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
+                /** @description The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
                 q?: string;
                 /** @description Only rows in this state: `open`, `waiting`, `handed_over`, `sent`, `served`, `not_sent`, `void`, `all`. */
                 state?: string;
-                /** @description The order: `voter`, `newest`; by default `voter`. */
+                /** @description The sort order: `voter`, `newest`. The default is `voter`. */
                 order?: string;
-                /** @description Whether the answer has the number of all rows that fit. */
+                /** @description Whether to include the total number of matching rows. */
                 count?: boolean;
-                /** @description `next` of the previous page, with the same filter and order; omitted for the first page. */
+                /** @description The previous page's `next` value. Keep the same filter and order. Omit it for the first page. */
                 cursor?: string;
-                /** @description Most items on the page: 1 to 200, by default 50. */
+                /** @description The page size, from 1 to 200. Defaults to 50. */
                 limit?: number;
             };
             header?: never;
@@ -28953,18 +29112,18 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, in the order of the roll; or all rows that fit as `.xlsx`, if `Accept` asks for it */
+            /** @description A page, in the order of the roll; or all matching rows as `.xlsx`, if `Accept` asks for it */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": {
-                        /** @description The number of all matching rows, if `count=true` was sent. */
+                        /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
                         items: {
-                            /** @description The parts of `room`. */
+                            /** @description The address in `room`, split into its components. */
                             address: components["schemas"]["Address"];
                             building: string;
                             /** @description All delivery records of this voter, including earlier slips and records marked as wrong. */
@@ -29166,10 +29325,10 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-             *     - [`voters_not_frozen`](/problems/voters_not_frozen): The voters are not frozen yet; the chair has to do that first
-             *     - [`no_slips`](/problems/no_slips): There is no slip to print here: they are void, or were sent by SMS; to print one, issue another first
-             *     - [`slip_sent`](/problems/slip_sent): This voter's slip was sent by SMS and is not printed; to print one, issue another first
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+             *     - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first
+             *     - [`no_slips`](/problems/no_slips): These slips are void or were sent by SMS. Issue replacements if you need to print them
+             *     - [`slip_sent`](/problems/slip_sent): This voter's slip was sent by SMS. Issue a replacement if you need to print it
              */
             409: {
                 headers: {
@@ -29248,7 +29407,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, ordered by account and office */
+            /** @description A page, ordered by account and role */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -29299,7 +29458,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Appointed, also if already before */
+            /** @description Appointed, or already held the role */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -29698,7 +29857,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Named; the links are shown once */
+            /** @description The trustees' links, which are shown only once */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -29733,9 +29892,9 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-             *     - [`opening_prepared`](/problems/opening_prepared): The opening is prepared, and what it binds stands; to change it, the poll has to be cancelled and begun anew
-             *     - [`trustees_began`](/problems/trustees_began): Trustees have begun; say so if they shall begin anew
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+             *     - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again
+             *     - [`trustees_began`](/problems/trustees_began): Some trustees have already started. Confirm that you want them to start again
              */
             409: {
                 headers: {
@@ -29751,8 +29910,8 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-             *     - [`name_twice`](/problems/name_twice): A name stands twice; add an office or a building to tell them apart
-             *     - [`threshold`](/problems/threshold): More than half of the members have to be needed, and not all
+             *     - [`name_twice`](/problems/name_twice): The same name appears twice. Add an organisation or building to tell them apart
+             *     - [`threshold`](/problems/threshold): The number of trustees needed to decrypt must be more than half, but not all of them
              */
             422: {
                 headers: {
@@ -29780,7 +29939,7 @@ export interface operations {
                 community: string;
                 /** @description The poll's id. */
                 poll: string;
-                /** @description The trustee's number, from 1. */
+                /** @description The trustee's number, starting at 1. */
                 place: number;
             };
             cookie?: never;
@@ -29886,7 +30045,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The door as it is now */
+            /** @description The updated household */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -29957,7 +30116,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The door as it is now */
+            /** @description The updated household */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -29978,17 +30137,17 @@ export interface operations {
     voting_list_requests: {
         parameters: {
             query?: {
-                /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
+                /** @description The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
                 q?: string;
                 /** @description Only rows in this state: `paper`, `slip`, `all`. */
                 state?: string;
-                /** @description The order: `oldest`, `newest`; by default `oldest`. */
+                /** @description The sort order: `oldest`, `newest`. The default is `oldest`. */
                 order?: string;
-                /** @description Whether the answer has the number of all rows that fit. */
+                /** @description Whether to include the total number of matching rows. */
                 count?: boolean;
-                /** @description `next` of the previous page, with the same filter and order; omitted for the first page. */
+                /** @description The previous page's `next` value. Keep the same filter and order. Omit it for the first page. */
                 cursor?: string;
-                /** @description Most items on the page: 1 to 200, by default 50. */
+                /** @description The page size, from 1 to 200. Defaults to 50. */
                 limit?: number;
             };
             header?: never;
@@ -30002,21 +30161,21 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, oldest first; or all rows that fit as `.xlsx`, if `Accept` asks for it */
+            /** @description A page, oldest first; or all matching rows as `.xlsx`, if `Accept` asks for it */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": {
-                        /** @description The number of all matching rows, if `count=true` was sent. */
+                        /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
                         items: {
                             building: string;
                             /**
                              * Format: date-time
-                             * @description By when the owner was told that somebody would come or call.
+                             * @description The time by which the owner was promised a visit or a call.
                              */
                             due: string;
                             id: string;
@@ -30032,7 +30191,10 @@ export interface operations {
                             since: string;
                             stair: string;
                             wants: components["schemas"]["VoterWants"];
-                            /** @description How the home wants to be helped. With `sms`, `post` and `proxy`, a phone number was left. */
+                            /**
+                             * @description The kinds of help that the household asked for. Requests for `sms`, `post` and `proxy`
+                             *     include a phone number.
+                             */
                             ways: ("slip" | "paper" | "sms" | "post" | "proxy")[];
                             /**
                              * @description Whether the request was made with the voter's slip. If not, anybody could have typed the
@@ -30212,8 +30374,8 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-             *     - [`voters_frozen`](/problems/voters_frozen): The voters are frozen already; nothing needs to be done
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+             *     - [`voters_frozen`](/problems/voters_frozen): The voter list is already locked
              */
             409: {
                 headers: {
@@ -30369,7 +30531,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The code */
+            /** @description The QR code */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -30383,12 +30545,12 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-             *     - [`voters_not_frozen`](/problems/voters_not_frozen): The voters are not frozen yet; the chair has to do that first
-             *     - [`no_slips`](/problems/no_slips): There is no slip to print here: they are void, or were sent by SMS; to print one, issue another first
-             *     - [`slip_sent`](/problems/slip_sent): This voter's slip was sent by SMS and is not printed; to print one, issue another first
-             *     - [`made_by_authority`](/problems/made_by_authority): The authority that makes the credentials prints the slips
-             *     - [`no_web_origin`](/problems/no_web_origin): The service has no public https address; the operator has to set one
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+             *     - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first
+             *     - [`no_slips`](/problems/no_slips): These slips are void or were sent by SMS. Issue replacements if you need to print them
+             *     - [`slip_sent`](/problems/slip_sent): This voter's slip was sent by SMS. Issue a replacement if you need to print it
+             *     - [`made_by_authority`](/problems/made_by_authority): The credential authority prints the slips for this poll
+             *     - [`no_web_origin`](/problems/no_web_origin): The service has no public https address. The operator must set one
              */
             409: {
                 headers: {
@@ -30465,7 +30627,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Void */
+            /** @description Voided */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -30541,7 +30703,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Begun */
+            /** @description Created */
             201: {
                 headers: {
                     ETag?: string;
@@ -30810,7 +30972,7 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
-            /** @description - [`too_many_imports`](/problems/too_many_imports): Too many imports wait; take or discard some first */
+            /** @description - [`too_many_imports`](/problems/too_many_imports): There are too many unfinished imports. Finish or discard some first */
             409: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -30823,7 +30985,7 @@ export interface operations {
             };
             /**
              * @description - The body is too large (`too_large`).
-             *     - [`roll_file_too_large`](/problems/roll_file_too_large): Too large for a roll (at most 16 MiB, 64 sheets, 100,000 lines in each); keep only the sheet with the roll
+             *     - [`roll_file_too_large`](/problems/roll_file_too_large): This file is too large. The limits are 16 MiB, 64 sheets and 100,000 rows per sheet. Keep only the sheet with the roll
              */
             413: {
                 headers: {
@@ -30839,8 +31001,8 @@ export interface operations {
             422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             /**
-             * @description - [`storage_quota`](/problems/storage_quota): This estate has used up its quota of files, and this one was not saved. Ask the operator to raise it under System, then send it again; owners can also take papers to the staff
-             *     - [`disk_full`](/problems/disk_full): The server's disk is nearly full, and what is left is kept for voting, so this file or signature was not saved. Tell the operator to make room, then send it again
+             * @description - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member
+             *     - [`disk_full`](/problems/disk_full): This file or signature was not saved because the server's remaining disk space is reserved for voting. Ask the operator to free up space, then try again
              */
             507: {
                 headers: {
@@ -30962,7 +31124,7 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
-            /** @description - [`too_many_imports`](/problems/too_many_imports): Too many imports wait; take or discard some first */
+            /** @description - [`too_many_imports`](/problems/too_many_imports): There are too many unfinished imports. Finish or discard some first */
             409: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -30975,7 +31137,7 @@ export interface operations {
             };
             /**
              * @description - The body is too large (`too_large`).
-             *     - [`roll_file_too_large`](/problems/roll_file_too_large): Too large for a roll (at most 16 MiB, 64 sheets, 100,000 lines in each); keep only the sheet with the roll
+             *     - [`roll_file_too_large`](/problems/roll_file_too_large): This file is too large. The limits are 16 MiB, 64 sheets and 100,000 rows per sheet. Keep only the sheet with the roll
              */
             413: {
                 headers: {
@@ -30991,12 +31153,12 @@ export interface operations {
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
              *     - [`roll_file_empty`](/problems/roll_file_empty): The file is empty
-             *     - [`roll_file_password`](/problems/roll_file_password): The workbook is protected by a password; open it, remove the password and save it again
-             *     - [`roll_file_xls`](/problems/roll_file_xls): This .xls is damaged or older than Excel 97; open it and save it as .xlsx
-             *     - [`roll_file_other_workbook`](/problems/roll_file_other_workbook): A workbook of another format (.xlsb, .ods, XML or a complex web page); open it in Excel or WPS and save it as .xlsx
-             *     - [`roll_file_unknown`](/problems/roll_file_unknown): No table can be read from this file; if the roll is a Word document, PDF or picture, copy or type it into Excel or WPS and save it as .xlsx
-             *     - [`roll_file_damaged`](/problems/roll_file_damaged): The workbook is damaged; open it and save it again
-             *     - [`roll_file_no_columns`](/problems/roll_file_no_columns): No line with column names found: at least room, area and owner; the template has them
+             *     - [`roll_file_password`](/problems/roll_file_password): The workbook is protected by a password. Open it, remove the password and save it again
+             *     - [`roll_file_xls`](/problems/roll_file_xls): This .xls is damaged or older than Excel 97. Open it and save it as .xlsx
+             *     - [`roll_file_other_workbook`](/problems/roll_file_other_workbook): This file format is not supported (.xlsb, .ods, XML or a complex web page). Open it in Excel or WPS and save it as .xlsx
+             *     - [`roll_file_unknown`](/problems/roll_file_unknown): No table can be read from this file. If the roll is a Word document, PDF or picture, copy or type it into Excel or WPS and save it as .xlsx
+             *     - [`roll_file_damaged`](/problems/roll_file_damaged): The workbook is damaged. Open it and save it again
+             *     - [`roll_file_no_columns`](/problems/roll_file_no_columns): No column headings were found. The file needs columns for flat, area and owner, as in the template
              */
             422: {
                 headers: {
@@ -31010,8 +31172,8 @@ export interface operations {
             };
             429: components["responses"]["TooManyRequests"];
             /**
-             * @description - [`storage_quota`](/problems/storage_quota): This estate has used up its quota of files, and this one was not saved. Ask the operator to raise it under System, then send it again; owners can also take papers to the staff
-             *     - [`disk_full`](/problems/disk_full): The server's disk is nearly full, and what is left is kept for voting, so this file or signature was not saved. Tell the operator to make room, then send it again
+             * @description - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member
+             *     - [`disk_full`](/problems/disk_full): This file or signature was not saved because the server's remaining disk space is reserved for voting. Ask the operator to free up space, then try again
              */
             507: {
                 headers: {
@@ -31061,7 +31223,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The latest ETag */
                 "If-Match": string;
             };
             path: {
@@ -31094,7 +31256,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The latest ETag */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -31114,7 +31276,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Taken */
+            /** @description Applied */
             201: {
                 headers: {
                     ETag?: string;
@@ -31179,7 +31341,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The latest ETag */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -31225,7 +31387,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The latest ETag */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -31273,7 +31435,7 @@ export interface operations {
                 /** @description The id of a cause. By default, the first cause that is about rows. */
                 cause?: string;
                 /**
-                 * @description How many of the cause's questions to pass over. If there are fewer, the last one is
+                 * @description The number of questions to skip. If this goes past the end, the cause's last question is
                  *     returned.
                  */
                 skip?: number;
@@ -31336,7 +31498,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, by building, stair and room */
+            /** @description A page, ordered by building, stairwell and room */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -31388,7 +31550,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The latest ETag */
                 "If-Match": string;
             };
             path: {
@@ -31450,7 +31612,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, by sheet and line */
+            /** @description A page, ordered by sheet and line */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -31519,7 +31681,7 @@ export interface operations {
                     "application/json": {
                         /** @description The items, in a fixed order. */
                         items: (components["schemas"]["At"] & {
-                            /** @description What was done with each row. */
+                            /** @description The actions that were applied to each row. */
                             actions: components["schemas"]["ActionMade"][];
                             /** @description The account that made the decision. */
                             by: string;
@@ -31555,7 +31717,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The latest ETag */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -31601,7 +31763,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The latest ETag */
                 "If-Match": string;
             };
             path: {
@@ -31699,7 +31861,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, by sheet and line */
+            /** @description A page, ordered by sheet and line */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -31775,7 +31937,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The latest ETag */
                 "If-Match": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -31846,12 +32008,12 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`rows_wait`](/problems/rows_wait): Rows wait for a person; decide them first
-             *     - [`import_ended`](/problems/import_ended): This import has ended; upload the file again
-             *     - [`roll_empty`](/problems/roll_empty): No row can be taken; look at what is wrong with each, mend the file and upload it again
-             *     - [`roll_moved`](/problems/roll_moved): The roll was changed after this file was uploaded (by a confirmed claim, say), and the file would undo that; look at the newest version first
-             *     - [`roll_contradicts`](/problems/roll_contradicts): The roll would contradict itself: one ID number with two names, or one unit with two areas or uses
-             *     - [`units_vanish`](/problems/units_vanish): The roll has units that this file lacks and that would be gone; look at them first
+             * @description - [`rows_wait`](/problems/rows_wait): Some rows still need review. Resolve them first
+             *     - [`import_ended`](/problems/import_ended): This import has already been completed or discarded. Upload the file again
+             *     - [`roll_empty`](/problems/roll_empty): None of the rows can be imported. Fix the problems shown, then upload the file again
+             *     - [`roll_moved`](/problems/roll_moved): The roll has changed since this file was uploaded, perhaps through an owner registration. Importing the file would undo those changes, so check the latest version first
+             *     - [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses
+             *     - [`units_vanish`](/problems/units_vanish): Some units on the roll are missing from this file and would be removed. Review them first
              */
             409: {
                 headers: {
@@ -31956,7 +32118,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description By building and stair; none if there is no roll */
+            /** @description By building and stairwell; none if there is no roll */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -31980,17 +32142,17 @@ export interface operations {
                  *     or `3号楼`.
                  */
                 building?: string;
-                /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
+                /** @description The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
                 q?: string;
                 /** @description Only rows in this state: `residential`, `shop`, `parking`, `storage`, `all`. */
                 state?: string;
-                /** @description The order: `address`, `largest`, `name`; by default `address`. */
+                /** @description The sort order: `address`, `largest`, `name`. The default is `address`. */
                 order?: string;
-                /** @description Whether the answer has the number of all rows that fit. */
+                /** @description Whether to include the total number of matching rows. */
                 count?: boolean;
-                /** @description `next` of the previous page, with the same filter and order; omitted for the first page. */
+                /** @description The previous page's `next` value. Keep the same filter and order. Omit it for the first page. */
                 cursor?: string;
-                /** @description Most items on the page: 1 to 200, by default 50. */
+                /** @description The page size, from 1 to 200. Defaults to 50. */
                 limit?: number;
             };
             header?: never;
@@ -32002,14 +32164,14 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, by building, stair and room; or all rows that fit as `.xlsx`, if `Accept` asks for it */
+            /** @description A page, ordered by building, stairwell and room; or all matching rows as `.xlsx`, if `Accept` asks for it */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": {
-                        /** @description The number of all matching rows, if `count=true` was sent. */
+                        /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
                         items: (components["schemas"]["Address"] & {
@@ -32289,7 +32451,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, by building, stair and room */
+            /** @description A page, ordered by building, stairwell and room */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -32492,17 +32654,17 @@ export interface operations {
     rolls_voters: {
         parameters: {
             query?: {
-                /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
+                /** @description The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
                 q?: string;
                 /** @description Only rows in this state: `several`, `one`, `all`. */
                 state?: string;
-                /** @description The order: `number`, `largest`, `most_units`; by default `number`. */
+                /** @description The sort order: `number`, `largest`, `most_units`. The default is `number`. */
                 order?: string;
-                /** @description Whether the answer has the number of all rows that fit. */
+                /** @description Whether to include the total number of matching rows. */
                 count?: boolean;
-                /** @description `next` of the previous page, with the same filter and order; omitted for the first page. */
+                /** @description The previous page's `next` value. Keep the same filter and order. Omit it for the first page. */
                 cursor?: string;
-                /** @description Most items on the page: 1 to 200, by default 50. */
+                /** @description The page size, from 1 to 200. Defaults to 50. */
                 limit?: number;
             };
             header?: never;
@@ -32516,20 +32678,23 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, ordered by number; or all rows that fit as `.xlsx`, if `Accept` asks for it */
+            /** @description A page, ordered by number; or all matching rows as `.xlsx`, if `Accept` asks for it */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": {
-                        /** @description The number of all matching rows, if `count=true` was sent. */
+                        /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
                         items: {
                             /** Format: int64 */
                             area_centi_m2: number;
-                            /** @description Whether the owner is unknown and has to register before voting. `name` then says so too. */
+                            /**
+                             * @description Whether the owner is unknown and has to register before voting. If so, `name` is a
+                             *     placeholder.
+                             */
                             is_owner_unknown?: boolean;
                             /** @description The masked name, such as `王**`. Multiple names are joined with `、`. */
                             name: string;
@@ -32600,7 +32765,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Forgotten */
+            /** @description Deleted */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -32814,7 +32979,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The version read last, in quotation marks */
+                /** @description The latest version, in quotation marks */
                 "If-Match": string;
             };
             path: {
@@ -32849,7 +33014,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The version read last, in quotation marks */
+                /** @description The latest version, in quotation marks */
                 "If-Match": string;
             };
             path: {
@@ -32943,10 +33108,7 @@ export interface operations {
                             subject: "entry" | "list" | "comment" | "petition" | "issue";
                             /** @description The id of the entry, list, petition or issue. */
                             subject_id: string;
-                            /**
-                             * @description The title or summary of the subject, as far as it is public. Empty for an entry whose text
-                             *     is down.
-                             */
+                            /** @description The subject's public title or summary. Empty for an entry whose text was taken down. */
                             title: string;
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
@@ -33112,7 +33274,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The text is back */
+            /** @description Restored */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -33234,7 +33396,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Turned down */
+            /** @description Rejected */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -33290,7 +33452,7 @@ export interface operations {
                              *     vacancies.
                              */
                             members: components["schemas"]["TermMember"][];
-                            /** @description The id of the newest notice on the estate's board that lists the members. */
+                            /** @description The id of the newest notice on the community's board that lists the members. */
                             notice?: string;
                             /**
                              * Format: int64
@@ -33310,8 +33472,8 @@ export interface operations {
                             /** Format: date */
                             starts_on: string;
                             /**
-                             * @description Whether the committee gave itself this term, more time or a member, and no supervisor has
-                             *     confirmed that (未经街道确认).
+                             * @description Whether the committee itself entered this term, extended it or added a member, without
+                             *     confirmation from a supervisor (未经街道确认).
                              */
                             unconfirmed: boolean;
                             /**
@@ -33363,7 +33525,7 @@ export interface operations {
                     "application/json": components["schemas"]["Term"];
                 };
             };
-            /** @description The term as before: the change waits for a second party */
+            /** @description The unchanged term, because the change needs a second approver */
             202: {
                 headers: {
                     ETag?: string;
@@ -33415,7 +33577,7 @@ export interface operations {
                     "application/json": components["schemas"]["Term"];
                 };
             };
-            /** @description The term as before: the change waits for a second party */
+            /** @description The unchanged term, because the change needs a second approver */
             202: {
                 headers: {
                     ETag?: string;
@@ -33469,7 +33631,7 @@ export interface operations {
                     "application/json": components["schemas"]["Term"];
                 };
             };
-            /** @description The term as before: the change waits for a second party */
+            /** @description The unchanged term, because the change needs a second approver */
             202: {
                 headers: {
                     ETag?: string;
@@ -33506,7 +33668,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The term as before: the change waits for a second party */
+            /** @description The unchanged term, because the change needs a second approver */
             202: {
                 headers: {
                     ETag?: string;
@@ -33665,7 +33827,7 @@ export interface operations {
                     "application/json": components["schemas"]["Term"];
                 };
             };
-            /** @description The term as before: the change waits for a second party */
+            /** @description The unchanged term, because the change needs a second approver */
             202: {
                 headers: {
                     ETag?: string;
@@ -33716,7 +33878,7 @@ export interface operations {
                     "application/json": components["schemas"]["Term"];
                 };
             };
-            /** @description The term as before: the change waits for a second party */
+            /** @description The unchanged term, because the change needs a second approver */
             202: {
                 headers: {
                     ETag?: string;
@@ -33784,7 +33946,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description Seconds since 1970; at most five minutes off */
+                /** @description Unix time in seconds, within five minutes of the server's clock */
                 "Yepiao-Timestamp": number;
                 /** @description Name of the key */
                 "Yepiao-Key": string;
@@ -33852,7 +34014,7 @@ export interface operations {
                 };
             };
             400: components["responses"]["BadRequest"];
-            /** @description - [`login_taken`](/problems/login_taken): Somebody else has this login; choose another */
+            /** @description - [`login_taken`](/problems/login_taken): This login is already taken. Choose another */
             409: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -33863,7 +34025,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description - [`invitation_worthless`](/problems/invitation_worthless): This link was used, withdrawn or is too old; ask for another */
+            /** @description - [`invitation_worthless`](/problems/invitation_worthless): This link has expired, been withdrawn or already been used. Ask for a new one */
             410: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -33878,8 +34040,8 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-             *     - [`invitation_of_other_kind`](/problems/invitation_of_other_kind): This link is for something else: one for newcomers makes an account, the others are used with the account that you have
-             *     - [`conflict_of_interest`](/problems/conflict_of_interest): Staff of the property company or of a bidder may not be teller or canvasser; name somebody else
+             *     - [`invitation_of_other_kind`](/problems/invitation_of_other_kind): This link cannot be used that way. If you were invited as a new staff member, create an account. For any other link, use your existing account
+             *     - [`conflict_of_interest`](/problems/conflict_of_interest): Employees of the property company or a bidder cannot be tellers or canvassers. Choose someone else
              */
             422: {
                 headers: {
@@ -34150,7 +34312,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The latest ETag */
                 "If-Match": string;
             };
             path?: never;
@@ -34237,16 +34399,16 @@ export interface operations {
                             at: string;
                             /** @description The beginning of the client's `User-Agent`. */
                             client?: string;
-                            /** @description Whether it opened the caller's session. */
+                            /** @description Whether this sign-in started the caller's current session. */
                             current: boolean;
                             /**
-                             * @description What happened. `password`, `code`, `known_browser` and `token` opened a session. More kinds
-                             *     may be added later.
+                             * @description The kind of event. `password`, `code`, `known_browser` and `token` are successful sign-ins.
+                             *     More kinds may be added later.
                              * @enum {string}
                              */
                             event: "password" | "code" | "known_browser" | "token" | "code_asked" | "wrong_password" | "wrong_code" | "revoked_token" | "locked" | "reset_link";
                             id: string;
-                            /** @description Missing if no account has the login that was typed. */
+                            /** @description The login name. Missing if it did not match any account. */
                             login?: string;
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
@@ -34288,13 +34450,13 @@ export interface operations {
                             /** Format: date-time */
                             created_at: string;
                             id: string;
-                            /** @description The login of its account. */
+                            /** @description The login of the account that owns the token. */
                             login: string;
-                            /** @description Which program has it. */
+                            /** @description The name of the API client that uses the token. */
                             name: string;
                             /**
                              * Format: date-time
-                             * @description When a program last signed in with it. Missing if none has.
+                             * @description When the token was last used to sign in. Missing if it has never been used.
                              */
                             used_at?: string;
                         }[];
@@ -34405,9 +34567,9 @@ export interface operations {
                     "application/json": {
                         /** @description The items, in a fixed order. */
                         items: {
-                            /** @description Where it receives owners. */
+                            /** @description The address at which owners can visit the office. */
                             address?: string;
-                            /** @description The id of a street office's district. */
+                            /** @description The id of a subdistrict office's district. */
                             district?: string;
                             id: string;
                             /** @enum {string} */
@@ -34497,7 +34659,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The ETag read last */
+                /** @description The latest ETag */
                 "If-Match": string;
             };
             path: {
@@ -34554,7 +34716,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Entered */
+            /** @description Created */
             201: {
                 headers: {
                     ETag?: string;
@@ -34699,17 +34861,17 @@ export interface operations {
     offices_list_overview: {
         parameters: {
             query?: {
-                /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
+                /** @description The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
                 q?: string;
                 /** @description Only rows in this state: `attention`, `overdue`, `waiting`, `voting`, `all`. */
                 state?: string;
-                /** @description The order: `oldest`, `urgency`; by default `oldest`. */
+                /** @description The sort order: `oldest`, `urgency`. The default is `oldest`. */
                 order?: string;
-                /** @description Whether the answer has the number of all rows that fit. */
+                /** @description Whether to include the total number of matching rows. */
                 count?: boolean;
-                /** @description `next` of the previous page, with the same filter and order; omitted for the first page. */
+                /** @description The previous page's `next` value. Keep the same filter and order. Omit it for the first page. */
                 cursor?: string;
-                /** @description Most items on the page: 1 to 200, by default 50. */
+                /** @description The page size, from 1 to 200. Defaults to 50. */
                 limit?: number;
             };
             header?: never;
@@ -34721,24 +34883,24 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page of estates; or all rows that fit as `.xlsx`, if `Accept` asks for it */
+            /** @description A page of communities; or all matching rows as `.xlsx`, if `Accept` asks for it */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": {
-                        /** @description The number of all matching rows, if `count=true` was sent. */
+                        /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
                         items: {
                             /**
-                             * @description The account of the chair who was appointed last. `POST …/staff/{account}/contact` gives the
-                             *     phone, and logs the look.
+                             * @description The account of the most recently appointed chair. `POST …/staff/{account}/contact` returns
+                             *     their phone number and logs the access.
                              */
                             chair?: string;
                             /**
-                             * @description Whether a chair has a valid invitation but has not joined yet. False if the estate has a
+                             * @description Whether a chair has a valid invitation but has not joined yet. False if the community has a
                              *     chair.
                              */
                             chair_invited: boolean;
@@ -34747,7 +34909,7 @@ export interface operations {
                             has_chair: boolean;
                             /** @description Whether there is a submitted petition that the supervisors have not marked as handled. */
                             has_petition: boolean;
-                            /** @description Whether a change of the committee waits for a supervisor to confirm it. Missing if not. */
+                            /** @description Whether a committee change is awaiting a supervisor's confirmation. Missing if false. */
                             has_term_proposal?: boolean;
                             name: string;
                             /** @description The next deadline that is not overdue. */
@@ -34775,12 +34937,12 @@ export interface operations {
                             poll?: components["schemas"]["OverviewPoll"];
                             /** @description The number of active polls. */
                             polls: number;
-                            /** @description The name of the estate's street office. */
+                            /** @description The name of the community's subdistrict office. */
                             street: string;
                             /**
-                             * @description The estate's tasks, most urgent first: its legal duties, what keeps a poll from opening or
-                             *     from its result, objections, issues, and a missing chair or roll.
-                             *     `GET /api/v1/communities/{community}/tasks` has all of them.
+                             * @description The community's main tasks, most urgent first. They cover legal duties, anything that blocks
+                             *     a poll's opening or result, objections, issues, and a missing chair or roll. For the full
+                             *     list, use `GET /api/v1/communities/{community}/tasks`.
                              */
                             tasks: components["schemas"]["EstateTask"][];
                             /**
@@ -34918,7 +35080,7 @@ export interface operations {
     offices_show_summary: {
         parameters: {
             query?: {
-                /** @description Whether to compute `figures` even if the office has more than 200 estates. */
+                /** @description Whether to compute `figures` even if the office has more than 200 communities. */
                 complete?: boolean;
             };
             header?: never;
@@ -35047,7 +35209,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             /**
              * @description - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
-             *     - [`owner_pass_ended`](/problems/owner_pass_ended): Your proof has expired; ask for a new code
+             *     - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Request a new code
              */
             401: {
                 headers: {
@@ -35061,7 +35223,7 @@ export interface operations {
             };
             /**
              * @description - The resource does not exist, or you may not know about it (`not_found`).
-             *     - [`claim_unknown`](/problems/claim_unknown): There is no such registration, or its secret is wrong
+             *     - [`claim_unknown`](/problems/claim_unknown): This registration was not found, or its secret is wrong
              */
             404: {
                 headers: {
@@ -35074,9 +35236,9 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`claim_decided`](/problems/claim_decided): This registration was decided or taken back; register again if something is still wrong
-             *     - [`claim_files_full`](/problems/claim_files_full): Too many files wait for review in this estate, and this one was not saved. Your registration stands; take the papers to the staff
-             *     - [`files_full`](/problems/files_full): There are enough files; remove one first
+             * @description - [`claim_decided`](/problems/claim_decided): This registration has already been reviewed or withdrawn. If something is still wrong, register again
+             *     - [`claim_files_full`](/problems/claim_files_full): Your registration was received, but this file was not saved because too many are waiting for review. Please take your documents to a staff member
+             *     - [`files_full`](/problems/files_full): You cannot add any more files. Remove one first
              */
             409: {
                 headers: {
@@ -35091,7 +35253,7 @@ export interface operations {
             413: components["responses"]["ContentTooLarge"];
             /**
              * @description - The body is not of a type that this operation accepts. If it should be JSON, the code is `not_json`.
-             *     - [`file_kind`](/problems/file_kind): Only photos (JPEG, PNG, WebP) are taken; papers may be PDF
+             *     - [`file_kind`](/problems/file_kind): Upload a JPEG, PNG or WebP photo. Supporting documents can also be PDFs
              */
             415: {
                 headers: {
@@ -35105,8 +35267,8 @@ export interface operations {
             };
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-             *     - [`file_unreadable`](/problems/file_unreadable): This picture cannot be read; take it again
-             *     - [`picture_too_large`](/problems/picture_too_large): This picture is too large: at most 40 million pixels; make it smaller
+             *     - [`file_unreadable`](/problems/file_unreadable): This picture cannot be read. Take it again
+             *     - [`picture_too_large`](/problems/picture_too_large): This picture is too large. Reduce it to 40 million pixels or fewer
              */
             422: {
                 headers: {
@@ -35120,7 +35282,7 @@ export interface operations {
             };
             /**
              * @description - You reached a rate limit (`too_many_requests`). Wait for `Retry-After`.
-             *     - [`upload_quota`](/problems/upload_quota): Too many files came from this network today, and this one was not saved. Use another network, try tomorrow, or take the papers to the staff
+             *     - [`upload_quota`](/problems/upload_quota): This file was not saved because too many were uploaded from this network today. Use another network, try tomorrow, or take your documents to a staff member
              */
             429: {
                 headers: {
@@ -35133,8 +35295,8 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`storage_quota`](/problems/storage_quota): This estate has used up its quota of files, and this one was not saved. Ask the operator to raise it under System, then send it again; owners can also take papers to the staff
-             *     - [`disk_full`](/problems/disk_full): The server's disk is nearly full, and what is left is kept for voting, so this file or signature was not saved. Tell the operator to make room, then send it again
+             * @description - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member
+             *     - [`disk_full`](/problems/disk_full): This file or signature was not saved because the server's remaining disk space is reserved for voting. Ask the operator to free up space, then try again
              */
             507: {
                 headers: {
@@ -35231,7 +35393,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The estate */
+            /** @description The community */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -35292,24 +35454,24 @@ export interface operations {
                             origin?: "typed" | "meeting" | "term" | "result" | "setting";
                             /** @description For a poll's notice, the poll's id. Missing until the poll has a public page. */
                             poll?: string;
-                            /** @description Whether it is the notice of a poll's result, or a correction of that. */
+                            /** @description Whether this item announces or corrects a poll's result. */
                             poll_result: boolean;
                             /** @description For a poll's notice, the poll's title. Present with `poll`. */
                             poll_title?: string;
                             /** Format: date-time */
                             posted_at: string;
                             /**
-                             * @description The role that entered it in the name of another body (代录).
+                             * @description The role of the person who entered the item on behalf of another body (代录).
                              * @enum {string}
                              */
                             relayed_by?: "chair" | "member" | "supervisor" | "operator" | "staff" | "director" | "committee_member";
-                            /** @description The body that signs a typed entry with `relayed_by`. */
+                            /** @description The signing body. Present only for a manually written entry that has `relayed_by`. */
                             signer?: string;
                             /** @enum {string} */
                             state: "posted" | "files_taken_down" | "taken_down";
-                            /** @description Empty if the entry was taken down, unless the service wrote it. */
+                            /** @description The title. Empty if the entry was taken down, unless the service generated it. */
                             title: string;
-                            /** @description Whether the staff typed an entry that reads like the result of a vote. */
+                            /** @description Whether this is a manually written entry that resembles the result of a vote. */
                             typed_result: boolean;
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
@@ -35336,7 +35498,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The signed head */
+            /** @description The signed checkpoint */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -35464,7 +35626,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A zip */
+            /** @description A ZIP archive */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -35559,7 +35721,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, by building, stair and room */
+            /** @description A page, ordered by building, stairwell and room */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -35650,7 +35812,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             /**
              * @description - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
-             *     - [`owner_pass_ended`](/problems/owner_pass_ended): Your proof has expired; ask for a new code
+             *     - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Request a new code
              */
             401: {
                 headers: {
@@ -35663,7 +35825,7 @@ export interface operations {
                 };
             };
             404: components["responses"]["NotFound"];
-            /** @description - [`claims_full`](/problems/claims_full): Too many registrations wait; turn to the staff */
+            /** @description - [`claims_full`](/problems/claims_full): Too many registrations are waiting for review. Please contact a staff member */
             409: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -35758,7 +35920,10 @@ export interface operations {
     public_list_flats: {
         parameters: {
             query?: {
-                /** @description One of `buildings`, spelled as there. It is empty where the roll names no building. */
+                /**
+                 * @description A value from `buildings`, spelled exactly the same. Use an empty string for units that have
+                 *     no building on the roll.
+                 */
                 building?: string;
             };
             header?: never;
@@ -35969,7 +36134,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A zip */
+            /** @description A ZIP archive */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -36001,7 +36166,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Handed in */
+            /** @description Submitted */
             204: {
                 headers: {
                     [name: string]: unknown;
@@ -36174,8 +36339,8 @@ export interface operations {
         parameters: {
             query?: {
                 /**
-                 * @description The id of a named list, to get the objections to it. If omitted, the estate's general issues
-                 *     are returned.
+                 * @description The id of a consultation, to get the objections to it. If omitted, the community's general
+                 *     issues are returned.
                  */
                 list?: string;
                 /** @description The `next` value from the previous page. Omit it for the first page. */
@@ -36388,7 +36553,7 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
@@ -36462,7 +36627,7 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
@@ -36490,14 +36655,14 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
         };
         requestBody?: never;
         responses: {
-            /** @description A zip */
+            /** @description A ZIP archive */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -36521,7 +36686,7 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
@@ -36555,7 +36720,7 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
@@ -36592,7 +36757,7 @@ export interface operations {
             path: {
                 /** @description The community's id. */
                 community: string;
-                /** @description The list's id. */
+                /** @description The consultation's id. */
                 list: string;
             };
             cookie?: never;
@@ -36800,7 +36965,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The issues, with your own words */
+            /** @description The issues, including your original text */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -36857,7 +37022,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The owner's pass */
+                /** @description The owner token */
                 "Yepiao-Secret": string;
             };
             path: {
@@ -36868,7 +37033,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The objections, with your own words */
+            /** @description The objections, including their full text */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -37334,7 +37499,7 @@ export interface operations {
                             decided_nothing?: boolean;
                             id: string;
                             /**
-                             * @description Whether the time for voting has passed without its opening. The state stays `announced`
+                             * @description Whether the voting period passed without voting being opened. The state stays `announced`
                              *     until the poll is cancelled.
                              */
                             never_began?: boolean;
@@ -37343,7 +37508,7 @@ export interface operations {
                              * @enum {string}
                              */
                             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
-                            /** @description The title, followed by the extent if the poll has one. */
+                            /** @description The title, followed by the poll's scope if it covers only part of the community. */
                             title: string;
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
@@ -37373,7 +37538,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The hashes in the receipt's place */
+            /** @description The stored hashes for the receipt */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -37418,7 +37583,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The nomination's secret, or its nominee's pass */
+                /** @description The nomination's secret, or the nominee's owner token */
                 "Yepiao-Secret": string;
             };
             path: {
@@ -37449,9 +37614,9 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The nomination's secret, or its nominee's pass */
+                /** @description The nomination's secret, or the nominee's owner token */
                 "Yepiao-Secret": string;
-                /** @description The version read last, in quotation marks */
+                /** @description The last version you read, in quotation marks */
                 "If-Match": string;
             };
             path: {
@@ -37543,7 +37708,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The code's id and limits */
+            /** @description The challenge and its time limits */
             202: {
                 headers: {
                     [name: string]: unknown;
@@ -37562,7 +37727,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The nomination's secret, or its nominee's pass */
+                /** @description The nomination's secret, or the nominee's owner token */
                 "Yepiao-Secret": string;
             };
             path: {
@@ -37602,7 +37767,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The nomination's secret, or its nominee's pass */
+                /** @description The nomination's secret, or the nominee's owner token */
                 "Yepiao-Secret": string;
             };
             path: {
@@ -37681,7 +37846,7 @@ export interface operations {
     public_notice_print: {
         parameters: {
             query?: {
-                /** @description `false` prints the notice without its annexes. */
+                /** @description `false` prints the notice without its attachments. */
                 annexes?: boolean;
             };
             header?: never;
@@ -37893,7 +38058,7 @@ export interface operations {
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-08",
                      *           "name": {
-                     *             "en": "the publication of the roll",
+                     *             "en": "the roll display period",
                      *             "zh": "名册公示期"
                      *           },
                      *           "period": "roll",
@@ -37905,7 +38070,7 @@ export interface operations {
                      *           "lacks_photos": false,
                      *           "last_day": "2026-06-18",
                      *           "name": {
-                     *             "en": "the publication of the candidates",
+                     *             "en": "the candidate display period",
                      *             "zh": "候选人公示期"
                      *           },
                      *           "period": "candidates",
@@ -37917,7 +38082,7 @@ export interface operations {
                      *           "lacks_photos": false,
                      *           "last_day": "2026-07-06",
                      *           "name": {
-                     *             "en": "the notice of the meeting",
+                     *             "en": "the meeting notice period",
                      *             "zh": "会议公告期"
                      *           },
                      *           "period": "notice",
@@ -37929,7 +38094,7 @@ export interface operations {
                      *           "lacks_photos": false,
                      *           "last_day": "2026-07-16",
                      *           "name": {
-                     *             "en": "the voting",
+                     *             "en": "the voting period",
                      *             "zh": "投票期"
                      *           },
                      *           "period": "vote_window",
@@ -38093,7 +38258,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             /**
              * @description - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
-             *     - [`cast_session_ended`](/problems/cast_session_ended): The session has ended; scan the slip again
+             *     - [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again
              */
             401: {
                 headers: {
@@ -38106,8 +38271,8 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`ballot_of_another`](/problems/ballot_of_another): The ballot was not made with your slip; scan your own slip and vote again
-             *     - [`not_recognised`](/problems/not_recognised): Confirm who you are first
+             * @description - [`ballot_of_another`](/problems/ballot_of_another): This ballot does not match your slip. Scan your own slip and vote again
+             *     - [`not_recognised`](/problems/not_recognised): Please verify your identity first
              */
             403: {
                 headers: {
@@ -38121,12 +38286,12 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`cast_in_flight`](/problems/cast_in_flight): Your ballot is being taken; wait a moment
-             *     - [`voted_already`](/problems/voted_already): You have voted; the rules allow no more
-             *     - [`voted_on_paper`](/problems/voted_on_paper): There is a paper ballot already; no electronic one can be cast
-             *     - [`voting_ended`](/problems/voting_ended): The voting has ended
-             *     - [`voting_elsewhere`](/problems/voting_elsewhere): By the local rules electronic votes are cast on the official platform; paper can be had here
-             *     - [`not_open_yet`](/problems/not_open_yet): The voting has not begun; the notice of the meeting says when it does
+             * @description - [`cast_in_flight`](/problems/cast_in_flight): Your ballot is being processed. Please wait a moment
+             *     - [`voted_already`](/problems/voted_already): You have already voted, and the rules do not allow you to vote again
+             *     - [`voted_on_paper`](/problems/voted_on_paper): You have already voted on paper, so you cannot vote online
+             *     - [`voting_ended`](/problems/voting_ended): Voting has ended
+             *     - [`voting_elsewhere`](/problems/voting_elsewhere): Local rules require online votes to be cast on the official platform. You can request a paper ballot here
+             *     - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
              *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
              */
             409: {
@@ -38140,8 +38305,8 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`erased`](/problems/erased): The period of retention is over and these data are erased; results and certificates stay public
-             *     - [`slip_void`](/problems/slip_void): This slip was replaced; use the new one, or ask the staff if none came
+             * @description - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
+             *     - [`slip_void`](/problems/slip_void): This slip was replaced. Use the new one, or ask a staff member if you have not received it
              */
             410: {
                 headers: {
@@ -38157,7 +38322,7 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-             *     - [`ballot_false`](/problems/ballot_false): The ballot did not pass its checks and was not taken; open the slip again
+             *     - [`ballot_false`](/problems/ballot_false): Your ballot could not be verified and was not accepted. Scan your slip and vote again
              */
             422: {
                 headers: {
@@ -38170,7 +38335,7 @@ export interface operations {
                 };
             };
             429: components["responses"]["TooManyRequests"];
-            /** @description - [`restored`](/problems/restored): The service had a failure, and its log is being checked: no vote and no envelope can be entered now; try again later. The staff can keep a paper ballot until then */
+            /** @description - [`restored`](/problems/restored): Voting and envelope entry are paused while records are checked after a server failure. Try again later, or leave a paper ballot with a staff member */
             503: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -38223,7 +38388,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The lots */
+            /** @description The draws */
             200: {
                 headers: {
                     ETag?: string;
@@ -38324,8 +38489,8 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             /**
-             * @description - [`not_proven`](/problems/not_proven): The slip's credential does not fit; scan the slip's code again
-             *     - [`slip_unknown`](/problems/slip_unknown): The slip's number does not fit; look at the slip again
+             * @description - [`not_proven`](/problems/not_proven): This QR code is not valid. Scan the code on your slip again
+             *     - [`slip_unknown`](/problems/slip_unknown): This number is wrong. Check the number on your slip
              */
             403: {
                 headers: {
@@ -38339,7 +38504,7 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`not_open_yet`](/problems/not_open_yet): The voting has not begun; the notice of the meeting says when it does
+             * @description - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
              *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
              */
             409: {
@@ -38353,9 +38518,9 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`challenge_worthless`](/problems/challenge_worthless): That took too long; try again
-             *     - [`slip_void`](/problems/slip_void): This slip was replaced; use the new one, or ask the staff if none came
-             *     - [`erased`](/problems/erased): The period of retention is over and these data are erased; results and certificates stay public
+             * @description - [`challenge_worthless`](/problems/challenge_worthless): That took too long. Try again
+             *     - [`slip_void`](/problems/slip_void): This slip was replaced. Use the new one, or ask a staff member if you have not received it
+             *     - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
              */
             410: {
                 headers: {
@@ -38390,7 +38555,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Recognised */
+            /** @description Identity confirmed */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -38448,7 +38613,7 @@ export interface operations {
                 };
             };
             400: components["responses"]["BadRequest"];
-            /** @description - [`cast_session_ended`](/problems/cast_session_ended): The session has ended; scan the slip again */
+            /** @description - [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again */
             401: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -38461,11 +38626,11 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`voter_has_no_phone`](/problems/voter_has_no_phone): The roll of this poll has no phone of yours; a member of the staff can confirm you by your document
-             *     - [`level_not_allowed`](/problems/level_not_allowed): This poll does not take that as a proof of who you are; use a way that the voting page offers, or ask the staff
-             *     - [`witness_only`](/problems/witness_only): For this owner (a company, the developer, or without an ID number on the roll) a member of the staff has to look at the documents
+             * @description - [`voter_has_no_phone`](/problems/voter_has_no_phone): Your phone number is not on the roll for this poll. Show your ID to a staff member instead
+             *     - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member
+             *     - [`witness_only`](/problems/witness_only): Companies, the developer and owners with no ID number on the roll must show their documents to a staff member
              *     - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved
-             *     - [`not_open_yet`](/problems/not_open_yet): The voting has not begun; the notice of the meeting says when it does
+             *     - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
              *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
              */
             409: {
@@ -38479,8 +38644,8 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`erased`](/problems/erased): The period of retention is over and these data are erased; results and certificates stay public
-             *     - [`slip_void`](/problems/slip_void): This slip was replaced; use the new one, or ask the staff if none came
+             * @description - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
+             *     - [`slip_void`](/problems/slip_void): This slip was replaced. Use the new one, or ask a staff member if you have not received it
              */
             410: {
                 headers: {
@@ -38497,9 +38662,9 @@ export interface operations {
             422: components["responses"]["UnprocessableContent"];
             /**
              * @description - You reached a rate limit (`too_many_requests`). Wait for `Retry-After`.
-             *     - [`code_too_soon`](/problems/code_too_soon): A code was sent a moment ago; wait, or ask the staff
-             *     - [`phone_busy`](/problems/phone_busy): This phone has got too many codes, and the carrier passes on no more for a while; if you are in a hurry, ask the staff
-             *     - [`sms_budget_spent`](/problems/sms_budget_spent): Today's SMS budget is spent, and no code was sent. Ask the staff to have the operator raise it, or try tomorrow
+             *     - [`code_too_soon`](/problems/code_too_soon): A code has just been sent. If it does not arrive soon, ask a staff member
+             *     - [`phone_busy`](/problems/phone_busy): Too many codes have been sent to this phone. Try again later, or ask a staff member if it is urgent
+             *     - [`sms_budget_spent`](/problems/sms_budget_spent): No code was sent because today's SMS limit has been reached. Ask a staff member to have it raised, or try again tomorrow
              */
             429: {
                 headers: {
@@ -38538,7 +38703,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Recognised */
+            /** @description Identity confirmed */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -38556,7 +38721,7 @@ export interface operations {
                 };
             };
             400: components["responses"]["BadRequest"];
-            /** @description - [`cast_session_ended`](/problems/cast_session_ended): The session has ended; scan the slip again */
+            /** @description - [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again */
             401: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -38567,7 +38732,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description - [`another_person`](/problems/another_person): Name and document are not those of the owner on this slip; the owner has to do it, or a member of the staff confirms */
+            /** @description - [`another_person`](/problems/another_person): The name and ID do not match the owner on this slip. The owner must verify their own identity, or show their ID to a staff member */
             403: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -38580,10 +38745,10 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`level_not_allowed`](/problems/level_not_allowed): This poll does not take that as a proof of who you are; use a way that the voting page offers, or ask the staff
-             *     - [`witness_only`](/problems/witness_only): For this owner (a company, the developer, or without an ID number on the roll) a member of the staff has to look at the documents
+             * @description - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member
+             *     - [`witness_only`](/problems/witness_only): Companies, the developer and owners with no ID number on the roll must show their documents to a staff member
              *     - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved
-             *     - [`not_open_yet`](/problems/not_open_yet): The voting has not begun; the notice of the meeting says when it does
+             *     - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
              *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
              */
             409: {
@@ -38597,9 +38762,9 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`erased`](/problems/erased): The period of retention is over and these data are erased; results and certificates stay public
-             *     - [`slip_void`](/problems/slip_void): This slip was replaced; use the new one, or ask the staff if none came
-             *     - [`code_worthless`](/problems/code_worthless): The code is no longer good; ask for another
+             * @description - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
+             *     - [`slip_void`](/problems/slip_void): This slip was replaced. Use the new one, or ask a staff member if you have not received it
+             *     - [`code_worthless`](/problems/code_worthless): This code is no longer valid. Request a new one
              */
             410: {
                 headers: {
@@ -38615,7 +38780,7 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-             *     - [`code_wrong`](/problems/code_wrong): That is not the code; look again
+             *     - [`code_wrong`](/problems/code_wrong): That code is wrong. Check it and try again
              */
             422: {
                 headers: {
@@ -38629,7 +38794,7 @@ export interface operations {
             };
             /**
              * @description - You reached a rate limit (`too_many_requests`). Wait for `Retry-After`.
-             *     - [`locked`](/problems/locked): Too many attempts; try again later
+             *     - [`locked`](/problems/locked): Too many attempts. Try again later
              */
             429: {
                 headers: {
@@ -38694,7 +38859,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description Planned */
+            /** @description Scheduled */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -38802,7 +38967,7 @@ export interface operations {
             };
             /**
              * @description - The resource does not exist, or you may not know about it (`not_found`).
-             *     - [`not_counted`](/problems/not_counted): There is no result yet; come again after the count
+             *     - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count
              */
             404: {
                 headers: {
@@ -38873,7 +39038,7 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`not_open_yet`](/problems/not_open_yet): The voting has not begun; the notice of the meeting says when it does
+             * @description - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
              *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
              */
             409: {
@@ -38886,7 +39051,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description - [`erased`](/problems/erased): The period of retention is over and these data are erased; results and certificates stay public */
+            /** @description - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public */
             410: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -39021,7 +39186,7 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`not_open_yet`](/problems/not_open_yet): The voting has not begun; the notice of the meeting says when it does
+             * @description - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
              *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
              */
             409: {
@@ -39034,7 +39199,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description - [`erased`](/problems/erased): The period of retention is over and these data are erased; results and certificates stay public */
+            /** @description - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public */
             410: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -39108,7 +39273,7 @@ export interface operations {
                     "application/json": {
                         /** @description The items, in a fixed order. */
                         items: {
-                            /** @description The entry's canonical JSON. Missing until the voting has ended. */
+                            /** @description The entry's canonical JSON. Missing until voting has ended. */
                             entry?: string;
                             /** @description The entry's hash in the Merkle tree. */
                             hash: string;
@@ -39131,7 +39296,7 @@ export interface operations {
     log_inclusion: {
         parameters: {
             query: {
-                /** @description Index of the entry, from 0. */
+                /** @description Index of the entry, starting at 0. */
                 index: number;
                 /** @description Number of entries in the checkpoint. */
                 size: number;
@@ -39165,7 +39330,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             /**
              * @description - The resource does not exist, or you may not know about it (`not_found`).
-             *     - [`not_in_log`](/problems/not_in_log): The log has no such entry; check its number or your tracker
+             *     - [`not_in_log`](/problems/not_in_log): This entry is not in the public log. Check the entry number or your tracker
              */
             404: {
                 headers: {
@@ -39178,7 +39343,7 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`not_open_yet`](/problems/not_open_yet): The voting has not begun; the notice of the meeting says when it does
+             * @description - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
              *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
              */
             409: {
@@ -39191,7 +39356,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description - [`erased`](/problems/erased): The period of retention is over and these data are erased; results and certificates stay public */
+            /** @description - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public */
             410: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -39232,7 +39397,7 @@ export interface operations {
                     "application/json": components["schemas"]["LostReceipt"];
                 };
             };
-            /** @description Kept until the log goes on after a restore */
+            /** @description Stored until the log is resumed after a restore */
             202: {
                 headers: {
                     [name: string]: unknown;
@@ -39321,12 +39486,12 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`nomination_closed`](/problems/nomination_closed): Nominations are neither made nor changed now; the call for candidates says when they are
-             *     - [`nothing_to_elect`](/problems/nothing_to_elect): No item elects anybody; there has to be an election among the items first
-             *     - [`only_the_tied`](/problems/only_the_tied): A re-vote is among the tied; nobody else is nominated
-             *     - [`nominated_already`](/problems/nominated_already): This person is nominated already; to correct the name or the form, withdraw that nomination first, then nominate again
-             *     - [`candidate_touches_ballots`](/problems/candidate_touches_ballots): A candidate may not be teller or canvasser of this poll.
-             *     - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who stands must give up that role first.
+             * @description - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates
+             *     - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations
+             *     - [`only_the_tied`](/problems/only_the_tied): Only the tied candidates can stand in a tie-break vote
+             *     - [`nominated_already`](/problems/nominated_already): This person has already been nominated. To correct the details, withdraw that nomination and submit a new one
+             *     - [`candidate_touches_ballots`](/problems/candidate_touches_ballots): A candidate cannot be a teller or canvasser in the same vote.
+             *     - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first.
              */
             409: {
                 headers: {
@@ -39338,7 +39503,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description - [`code_worthless`](/problems/code_worthless): The code is no longer good; ask for another */
+            /** @description - [`code_worthless`](/problems/code_worthless): This code is no longer valid. Request a new one */
             410: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -39353,7 +39518,7 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-             *     - [`code_wrong`](/problems/code_wrong): That is not the code; look again
+             *     - [`code_wrong`](/problems/code_wrong): That code is wrong. Check it and try again
              */
             422: {
                 headers: {
@@ -39398,7 +39563,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The code's id and limits */
+            /** @description The challenge and its time limits */
             202: {
                 headers: {
                     [name: string]: unknown;
@@ -39417,9 +39582,9 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`nomination_closed`](/problems/nomination_closed): Nominations are neither made nor changed now; the call for candidates says when they are
-             *     - [`nothing_to_elect`](/problems/nothing_to_elect): No item elects anybody; there has to be an election among the items first
-             *     - [`only_the_tied`](/problems/only_the_tied): A re-vote is among the tied; nobody else is nominated
+             * @description - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates
+             *     - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations
+             *     - [`only_the_tied`](/problems/only_the_tied): Only the tied candidates can stand in a tie-break vote
              */
             409: {
                 headers: {
@@ -39436,9 +39601,9 @@ export interface operations {
             422: components["responses"]["UnprocessableContent"];
             /**
              * @description - You reached a rate limit (`too_many_requests`). Wait for `Retry-After`.
-             *     - [`code_too_soon`](/problems/code_too_soon): A code was sent a moment ago; wait, or ask the staff
-             *     - [`phone_busy`](/problems/phone_busy): This phone has got too many codes, and the carrier passes on no more for a while; if you are in a hurry, ask the staff
-             *     - [`sms_budget_spent`](/problems/sms_budget_spent): Today's SMS budget is spent, and no code was sent. Ask the staff to have the operator raise it, or try tomorrow
+             *     - [`code_too_soon`](/problems/code_too_soon): A code has just been sent. If it does not arrive soon, ask a staff member
+             *     - [`phone_busy`](/problems/phone_busy): Too many codes have been sent to this phone. Try again later, or ask a staff member if it is urgent
+             *     - [`sms_budget_spent`](/problems/sms_budget_spent): No code was sent because today's SMS limit has been reached. Ask a staff member to have it raised, or try again tomorrow
              */
             429: {
                 headers: {
@@ -39472,7 +39637,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The code's id and limits */
+            /** @description The challenge and its time limits */
             202: {
                 headers: {
                     [name: string]: unknown;
@@ -39531,7 +39696,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The owner's pass; a remembered one will do */
+                /** @description The owner token, which may come from a remembered sign-in */
                 "Yepiao-Secret": string;
             };
             path: {
@@ -39562,7 +39727,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The owner's pass */
+                /** @description The owner token */
                 "Yepiao-Secret": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -39625,7 +39790,7 @@ export interface operations {
                     "application/json": {
                         /** @description The items, in a fixed order. */
                         items: {
-                            /** @description Whether posting it counts as delivering ballots to the flats that it lists (公告送达). */
+                            /** @description Whether posting this notice counts as delivering ballots to the flats that it lists (公告送达). */
                             delivery?: boolean;
                             /** @description SHA-256 of the frozen notice, hexadecimal; missing for a draft. */
                             digest?: string;
@@ -39694,8 +39859,8 @@ export interface operations {
                             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
                             /**
                              * Format: date-time
-                             * @description When the objector withdrew it. It then needs no answer. Missing again if it gets one all the
-                             *     same.
+                             * @description When the objection was withdrawn. A withdrawn objection needs no answer. If staff answer it
+                             *     anyway, this field is omitted.
                              */
                             withdrawn_at?: string;
                         }[];
@@ -39715,7 +39880,7 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
-                /** @description An owner's pass, to raise it as that owner */
+                /** @description An owner token, to object as a signed-in owner */
                 "Yepiao-Secret"?: string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -39755,7 +39920,7 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
-                /** @description The owner's pass */
+                /** @description The owner token */
                 "Yepiao-Secret": string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -39870,7 +40035,7 @@ export interface operations {
             };
             /**
              * @description - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
-             *     - [`owner_pass_ended`](/problems/owner_pass_ended): Your proof has expired; ask for a new code
+             *     - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Request a new code
              */
             401: {
                 headers: {
@@ -39883,8 +40048,8 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`owner_code_needed`](/problems/owner_code_needed): This takes a new code, to confirm that it is you
-             *     - [`former_owner`](/problems/former_owner): Today's roll does not have you for this flat; if that is wrong, register as an owner or ask the committee
+             * @description - [`owner_code_needed`](/problems/owner_code_needed): Please request a new code to confirm your identity
+             *     - [`former_owner`](/problems/former_owner): You are not listed as an owner of this flat. If that is wrong, register as an owner or contact the committee
              */
             403: {
                 headers: {
@@ -39898,8 +40063,8 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`record_not_public`](/problems/record_not_public): The record is no longer public. Owners can download it under Files on the public page once they have proved who they are, or ask the estate's staff; result and certificate stay public
-             *     - [`erased`](/problems/erased): The period of retention is over and these data are erased; results and certificates stay public
+             * @description - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member
+             *     - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
              */
             410: {
                 headers: {
@@ -40066,7 +40231,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A zip */
+            /** @description A ZIP archive */
             200: {
                 headers: {
                     ETag?: string;
@@ -40088,7 +40253,7 @@ export interface operations {
             };
             /**
              * @description - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
-             *     - [`owner_pass_ended`](/problems/owner_pass_ended): Your proof has expired; ask for a new code
+             *     - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Request a new code
              */
             401: {
                 headers: {
@@ -40101,8 +40266,8 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`owner_code_needed`](/problems/owner_code_needed): This takes a new code, to confirm that it is you
-             *     - [`former_owner`](/problems/former_owner): Today's roll does not have you for this flat; if that is wrong, register as an owner or ask the committee
+             * @description - [`owner_code_needed`](/problems/owner_code_needed): Please request a new code to confirm your identity
+             *     - [`former_owner`](/problems/former_owner): You are not listed as an owner of this flat. If that is wrong, register as an owner or contact the committee
              */
             403: {
                 headers: {
@@ -40116,7 +40281,7 @@ export interface operations {
             };
             /**
              * @description - The resource does not exist, or you may not know about it (`not_found`).
-             *     - [`record_not_ready`](/problems/record_not_ready): What is to be checked and signed is not ready yet; come again later
+             *     - [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later
              */
             404: {
                 headers: {
@@ -40140,8 +40305,8 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`record_not_public`](/problems/record_not_public): The record is no longer public. Owners can download it under Files on the public page once they have proved who they are, or ask the estate's staff; result and certificate stay public
-             *     - [`erased`](/problems/erased): The period of retention is over and these data are erased; results and certificates stay public
+             * @description - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member
+             *     - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
              */
             410: {
                 headers: {
@@ -40154,7 +40319,7 @@ export interface operations {
                 };
             };
             429: components["responses"]["TooManyRequests"];
-            /** @description - [`restored`](/problems/restored): The service had a failure, and its log is being checked: no vote and no envelope can be entered now; try again later. The staff can keep a paper ballot until then */
+            /** @description - [`restored`](/problems/restored): Voting and envelope entry are paused while records are checked after a server failure. Try again later, or leave a paper ballot with a staff member */
             503: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -40184,7 +40349,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The code's id */
+            /** @description The challenge and its expiry */
             202: {
                 headers: {
                     [name: string]: unknown;
@@ -40218,7 +40383,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The pass */
+            /** @description The download token */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -40677,7 +40842,7 @@ export interface operations {
             };
             /**
              * @description - The resource does not exist, or you may not know about it (`not_found`).
-             *     - [`not_counted`](/problems/not_counted): There is no result yet; come again after the count
+             *     - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count
              */
             404: {
                 headers: {
@@ -40750,7 +40915,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, by building, stair and room */
+            /** @description A page, by building, stairwell and room */
             200: {
                 headers: {
                     ETag?: string;
@@ -40844,7 +41009,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page, by building, stair and room */
+            /** @description A page, by building, stairwell and room */
             200: {
                 headers: {
                     ETag?: string;
@@ -40936,7 +41101,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The lot */
+            /** @description The draw */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -40995,7 +41160,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The trackers that begin so */
+            /** @description The matching trackers */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -41385,10 +41550,10 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             /**
-             * @description - [`step_too_early`](/problems/step_too_early): This round has not come; others have to hand in first
-             *     - [`opening_prepared`](/problems/opening_prepared): The opening is prepared, and what it binds stands; to change it, the poll has to be cancelled and begun anew
-             *     - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-             *     - [`message_given`](/problems/message_given): Another message of this round was handed in and stands; if it was wrong, ask the chair to name the trustees anew
+             * @description - [`step_too_early`](/problems/step_too_early): This round of key creation has not started. Wait for the other trustees to finish
+             *     - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again
+             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+             *     - [`message_given`](/problems/message_given): You have already completed this round and cannot change it. If you made a mistake, ask the chair to appoint the trustees again
              */
             409: {
                 headers: {
@@ -41400,7 +41565,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description - [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee's link is not good; ask the chair for another */
+            /** @description - [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee link is not valid. Ask the chair for a new one */
             410: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -41437,7 +41602,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The count with them */
+            /** @description The updated progress */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -41483,7 +41648,7 @@ export interface operations {
                 };
             };
             400: components["responses"]["BadRequest"];
-            /** @description - [`record_not_ready`](/problems/record_not_ready): What is to be checked and signed is not ready yet; come again later */
+            /** @description - [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later */
             404: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -41495,10 +41660,10 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`too_few_signed`](/problems/too_few_signed): Too few trustees have signed; nothing is decrypted until others have
-             *     - [`shares_complete`](/problems/shares_complete): Enough trustees have done their part; nothing more is needed
-             *     - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-             *     - [`message_given`](/problems/message_given): Another message of this round was handed in and stands; if it was wrong, ask the chair to name the trustees anew
+             * @description - [`too_few_signed`](/problems/too_few_signed): More trustees must sign before the totals can be decrypted
+             *     - [`shares_complete`](/problems/shares_complete): Enough trustees have done their part. Nothing more is needed
+             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+             *     - [`message_given`](/problems/message_given): You have already completed this round and cannot change it. If you made a mistake, ask the chair to appoint the trustees again
              */
             409: {
                 headers: {
@@ -41510,7 +41675,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description - [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee's link is not good; ask the chair for another */
+            /** @description - [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee link is not valid. Ask the chair for a new one */
             410: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -41547,7 +41712,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The count with it */
+            /** @description The updated progress */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -41590,7 +41755,7 @@ export interface operations {
                 };
             };
             400: components["responses"]["BadRequest"];
-            /** @description - [`record_not_ready`](/problems/record_not_ready): What is to be checked and signed is not ready yet; come again later */
+            /** @description - [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later */
             404: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -41602,8 +41767,8 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: Not possible while the poll is at: draft. Look at its next step.
-             *     - [`message_given`](/problems/message_given): Another message of this round was handed in and stands; if it was wrong, ask the chair to name the trustees anew
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+             *     - [`message_given`](/problems/message_given): You have already completed this round and cannot change it. If you made a mistake, ask the chair to appoint the trustees again
              */
             409: {
                 headers: {
@@ -41615,7 +41780,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description - [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee's link is not good; ask the chair for another */
+            /** @description - [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee link is not valid. Ask the chair for a new one */
             410: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -41724,8 +41889,8 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             /**
-             * @description - [`sign_in_failed`](/problems/sign_in_failed): Login or password is wrong; if you forgot it, ask the chair for a link to set a new password
-             *     - [`token_revoked`](/problems/token_revoked): This token was revoked; make another under My account at the desk
+             * @description - [`sign_in_failed`](/problems/sign_in_failed): The login or password is wrong. If you forgot your password, ask the chair for a reset link
+             *     - [`token_revoked`](/problems/token_revoked): This API token was revoked. Create a new one under “My account”
              */
             401: {
                 headers: {
@@ -41738,8 +41903,8 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`sign_in_code_required`](/problems/sign_in_code_required): This also takes a code from an SMS; a program uses a token instead, which is made under My account at the desk
-             *     - [`phone_required`](/problems/phone_required): Codes go to a phone; first give your account a mobile number of mainland China
+             * @description - [`sign_in_code_required`](/problems/sign_in_code_required): Enter the code sent to you by SMS. API clients should use an API token instead, which you can create under “My account”
+             *     - [`phone_required`](/problems/phone_required): To receive codes, first add a mainland China mobile number to your account
              */
             403: {
                 headers: {
@@ -41751,7 +41916,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description - [`code_worthless`](/problems/code_worthless): The code is no longer good; ask for another */
+            /** @description - [`code_worthless`](/problems/code_worthless): This code is no longer valid. Request a new one */
             410: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -41766,7 +41931,7 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-             *     - [`code_wrong`](/problems/code_wrong): That is not the code; look again
+             *     - [`code_wrong`](/problems/code_wrong): That code is wrong. Check it and try again
              */
             422: {
                 headers: {
@@ -41780,7 +41945,7 @@ export interface operations {
             };
             /**
              * @description - You reached a rate limit (`too_many_requests`). Wait for `Retry-After`.
-             *     - [`locked`](/problems/locked): Too many attempts; try again later
+             *     - [`locked`](/problems/locked): Too many attempts. Try again later
              */
             429: {
                 headers: {
@@ -41853,7 +42018,7 @@ export interface operations {
             header: {
                 /** @description Always `refresh`. Pages of other sites cannot send this header */
                 "Yepiao-Session": string;
-                /** @description A random text that stays the same until an answer has arrived. With it, a request whose answer was lost can be repeated */
+                /** @description A random string. Reuse it to retry a request whose response was lost */
                 "Yepiao-Attempt"?: string;
             };
             path?: never;
@@ -41861,7 +42026,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Continued */
+            /** @description Refreshed */
             201: {
                 headers: {
                     [name: string]: unknown;
@@ -42138,16 +42303,16 @@ export interface operations {
                             at: string;
                             /** @description The beginning of the client's `User-Agent`. */
                             client?: string;
-                            /** @description Whether it opened the caller's session. */
+                            /** @description Whether this sign-in started the caller's current session. */
                             current: boolean;
                             /**
-                             * @description What happened. `password`, `code`, `known_browser` and `token` opened a session. More kinds
-                             *     may be added later.
+                             * @description The kind of event. `password`, `code`, `known_browser` and `token` are successful sign-ins.
+                             *     More kinds may be added later.
                              * @enum {string}
                              */
                             event: "password" | "code" | "known_browser" | "token" | "code_asked" | "wrong_password" | "wrong_code" | "revoked_token" | "locked" | "reset_link";
                             id: string;
-                            /** @description Missing if no account has the login that was typed. */
+                            /** @description The login name. Missing if it did not match any account. */
                             login?: string;
                         }[];
                         /** @description `cursor` for the next page; missing on the last page. */
@@ -42224,13 +42389,13 @@ export interface operations {
                             /** Format: date-time */
                             created_at: string;
                             id: string;
-                            /** @description The login of its account. */
+                            /** @description The login of the account that owns the token. */
                             login: string;
-                            /** @description Which program has it. */
+                            /** @description The name of the API client that uses the token. */
                             name: string;
                             /**
                              * Format: date-time
-                             * @description When a program last signed in with it. Missing if none has.
+                             * @description When the token was last used to sign in. Missing if it has never been used.
                              */
                             used_at?: string;
                         }[];
@@ -42250,7 +42415,7 @@ export interface operations {
     system_show_usage: {
         parameters: {
             query?: {
-                /** @description A month in China, such as `2027-03`; by default the current one. */
+                /** @description A month in China Standard Time, such as `2027-03`. The default is the current month. */
                 month?: string;
             };
             header?: never;
@@ -42259,7 +42424,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description Use and limits */
+            /** @description Usage and limits */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -42279,17 +42444,17 @@ export interface operations {
     system_list_estate_usage: {
         parameters: {
             query?: {
-                /** @description A month in China, such as `2027-03`; by default the current one. */
+                /** @description A month in China Standard Time, such as `2027-03`. The default is the current month. */
                 month?: string;
-                /** @description Words to search for: an address in any spelling (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
+                /** @description The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
                 q?: string;
-                /** @description The order: `oldest`, `messages`, `storage`; by default `oldest`. */
+                /** @description The sort order: `oldest`, `messages`, `storage`. The default is `oldest`. */
                 order?: string;
-                /** @description Whether the answer has the number of all rows that fit. */
+                /** @description Whether to include the total number of matching rows. */
                 count?: boolean;
-                /** @description `next` of the previous page, with the same filter and order; omitted for the first page. */
+                /** @description The previous page's `next` value. Keep the same filter and order. Omit it for the first page. */
                 cursor?: string;
-                /** @description Most items on the page: 1 to 200, by default 50. */
+                /** @description The page size, from 1 to 200. Defaults to 50. */
                 limit?: number;
             };
             header?: never;
@@ -42298,21 +42463,21 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description A page of estates; or all rows that fit as `.xlsx`, if `Accept` asks for it */
+            /** @description A page of communities; or all matching rows as `.xlsx`, if `Accept` asks for it */
             200: {
                 headers: {
                     [name: string]: unknown;
                 };
                 content: {
                     "application/json": {
-                        /** @description The number of all matching rows, if `count=true` was sent. */
+                        /** @description The total number of matching rows, if `count=true` was sent. */
                         count?: number;
                         /** @description The items, in the requested order. */
                         items: {
                             /** @description The community's id. */
                             id: string;
                             name: string;
-                            /** @description The limits that were set for this estate alone. */
+                            /** @description The limits that were set for this community alone. */
                             own_limits: ("sms_per_day" | "sms_per_estate" | "estate_mib" | "database_mib")[];
                             /** Format: int64 */
                             quota_bytes: number;
@@ -42322,7 +42487,7 @@ export interface operations {
                             sent_today: number;
                             /**
                              * Format: int64
-                             * @description The estate's daily limit.
+                             * @description The community's daily limit.
                              */
                             sms_per_day: number;
                             /**
@@ -42418,7 +42583,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The service runs */
+            /** @description The service is running */
             200: {
                 headers: {
                     [name: string]: unknown;
