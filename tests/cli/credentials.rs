@@ -255,7 +255,7 @@ fn printing_slips_requires_confirming_the_url_on_the_notice() {
         (
             vec!["--weborigin", "https://vote.examp1e", "--uuid", UUID],
             1,
-            "the notice says https://vote.examp1e, the list https://vote.example",
+            "the notice says https://vote.examp1e, but the list says https://vote.example",
         ),
         (
             vec!["--weborigin", "https://vote.example", "--uuid", "2u7ms3ENMoqM4QLuhWD1Ad"],

@@ -238,7 +238,7 @@ fn accepts_a_note_as_a_link_and_rejects_unusable_input() {
     for (arguments, complaint) in [
         (["--receipt", "words"], "not a receipt or checkpoint"),
         (["--receipt", "picture.png"], "scan the QR code"),
-        (["--against", "kept"], "--against: not for"),
+        (["--against", "kept"], "--against: not supported for"),
     ] {
         let (code, text) = folder.verify(&[&arguments[..], &["--lang", "en"]].concat());
         assert_eq!(code, 2);

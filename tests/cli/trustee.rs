@@ -227,7 +227,7 @@ fn three_people_make_one_key_by_passing_files() {
     let first = workspace.begin(2).assert_success();
     assert!(first.contains("Round 1: 1-certificate-2.json is ready"), "{first}");
     assert!(
-        first.contains("Still missing in table: 1-certificate-1.json, 1-certificate-3.json."),
+        first.contains("Still missing from table: 1-certificate-1.json, 1-certificate-3.json."),
         "{first}"
     );
     assert_eq!(fs::metadata(workspace.at("2.key")).unwrap().mode() & 0o777, 0o600);
@@ -434,7 +434,8 @@ fn quorum_of_trustees_decrypts_the_tally() {
     }
 
     // A signature for another tally and a modified partial decryption are both rejected.
-    add(SECOND, "mixed.zip", &signed).refused(2, "officer.sig: signs another statement");
+    add(SECOND, "mixed.zip", &signed)
+        .refused(2, "officer.sig: this signature is for a different statement");
     let part = workspace.text("2.part");
     let place = part.find("\"response\":\"").unwrap() + 12;
     let digit = if &part[place..=place] == "1" { "2" } else { "1" };

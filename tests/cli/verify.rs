@@ -345,7 +345,7 @@ fn unreadable_files_are_reported_as_unusable() {
     symlink(at("mini.bel"), at("good")).unwrap();
 
     let mut cases = vec![
-        ("folder", "文件夹", "a folder"),
+        ("folder", "文件夹", "this folder is not an unpacked record"),
         ("a", "没有尽头", "symbolic link loop"),
         ("broken", "不在了", "broken symbolic link"),
         ("none", "没有这个文件", "no such file"),

@@ -71,7 +71,7 @@ fn warns_when_totals_reveal_individual_choices() {
         "6 of 8 owners (75%) have a unique floor area",
         "For at least 6 of the 6 who voted by phone, at least one choice could be deduced from the totals",
         "Voting lasted 0 days and 0 hours, but the rules require 5 to 60 days",
-        "not cosigned by jiedao.example.cn/w1",
+        "did not cosign the checkpoint: jiedao.example.cn/w1",
         "Item 1, against: chosen by 1 (electronic); the area identifies the home",
     ] {
         assert!(en.contains(&strip_whitespace(words)), "{words}\n{en}");

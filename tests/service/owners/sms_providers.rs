@@ -976,7 +976,7 @@ fn a_wrong_setting_is_explained_in_both_languages() {
             "cannot be read",
         ),
         (&real, mock("aliyun", "--sms-calls 0"), "1 到 256", "from 1 to 256"),
-        (&real, mock("aliyun", ""), "11 位", "11 digits"),
+        (&real, mock("aliyun", ""), "11 位", "11-digit"),
     ] {
         for (lang, expected) in [("zh", zh), ("en", en)] {
             let printed = run(lang, &["admin", "sms-test"], secrets, &options).expect_error();

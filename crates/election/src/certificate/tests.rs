@@ -409,7 +409,7 @@ fn reports_missing_and_extra_fields() {
     let added = differs(&|value| {
         fields(value, &|fields| drop(fields.insert("note".into(), json!("通过"))));
     });
-    assert_eq!(added, "note: the record says nothing, the certificate \"通过\"");
+    assert_eq!(added, "note: the record says nothing, but the certificate says \"通过\"");
     assert!(
         differs(&|value| drop(value["items"].as_array_mut().unwrap().pop()))
             .starts_with("items[2]: ")

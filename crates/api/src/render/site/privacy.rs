@@ -84,7 +84,7 @@ const PROCESSING: [Text; 8] = [
     ],
     [
         "勾选“记住这部手机”，浏览器会把您的房号和姓名在 Cookie 里存 180 天，在“我家”退出就删除。发起联名的浏览器，把这份联名的编号存 210 天。",
-        "If you tick “Remember this phone”, your browser keeps your flat and name in a cookie for 180 days, or until you sign out in “My home”. If you start a petition, your browser stores its ID for 210 days.",
+        "If you tick “Remember this phone”, your browser keeps your flat and name in a cookie for 180 days, or until you sign out in “My Home”. If you start a petition, your browser stores its ID for 210 days.",
     ],
     [
         "不想用手机，可以向工作人员要纸质选票，一样有效。",

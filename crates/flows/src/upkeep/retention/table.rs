@@ -401,7 +401,7 @@ pub const DATA_KINDS: &[DataKind] = &[
     DataKind {
         description: [
             "议事厅的问题、对记名表决等的异议：姓名、房号、联系方式、原文和补充、照片，以及供本人在“我家”找到它的摘要",
-            "an issue, or an objection to a consultation: name, flat, contact, text, additions, photos, a keyed hash for “My home”",
+            "an issue, or an objection to a consultation: name, flat, contact, text, additions, photos, a keyed hash for “My Home”",
         ],
         purpose: [
             "办理和答复；只公开摘要和答复",
