@@ -297,7 +297,40 @@ fn editing_a_forged_form_does_not_stop_its_withdrawal(server: &Server) {
     assert_eq!(confirmed.ok(200)["standing"], "withdrawn");
 }
 
+fn a_rejected_forgery_does_not_block_the_owners_paper_form(server: &Server) {
+    let election = Election::nominating(server);
+    let forged = enter_paper_form(&election, &election.chair, "107", "孙七");
+    let rejection = json!({ "verdict": "reject", "reasons": ["untrue_statement"], "note": "冒名" });
+    for member in &election.members {
+        election.does(member, &forged, "reviews", &rejection).ok(200);
+    }
+
+    let owner = enter_paper_form(&election, &election.members[0], "107", "孙七");
+    election.does(&election.chair, &forged, "reopen", &json!({})).ok(200);
+    accept_twice(&election, &owner);
+
+    assert_eq!(read_details(&election, &forged)["nomination"]["standing"], "withdrawn");
+    publish(&election);
+    assert_eq!(election.names(), ["孙七"]);
+}
+
+fn reviewers_are_warned_when_an_owner_has_another_submission(server: &Server) {
+    let election = Election::nominating(server);
+    let paper = enter_paper_form(&election, &election.chair, "107", "孙七");
+    send(&election, "101", "孙七");
+    assert_eq!(read_details(&election, &paper)["has_other_submission"], Value::Null);
+
+    let online = send(&election, "107", "孙七");
+    assert_eq!(read_details(&election, &paper)["has_other_submission"], true);
+    assert_eq!(read_details(&election, &online)["has_other_submission"], true);
+
+    dismiss(&election, &online, "重复").ok(200);
+    assert_eq!(read_details(&election, &paper)["has_other_submission"], true);
+}
+
 stories!(
+    a_rejected_forgery_does_not_block_the_owners_paper_form,
+    reviewers_are_warned_when_an_owner_has_another_submission,
     editing_a_forged_form_does_not_stop_its_withdrawal,
     a_forged_nomination_does_not_block_the_real_owner,
     a_nomination_form_is_accepted_after_two_reviewers_verify_its_sender,

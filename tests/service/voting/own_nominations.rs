@@ -132,10 +132,40 @@ fn a_nomination_from_a_changed_phone_number_does_not_block_the_owners_form(serve
     for member in &election.members {
         election.does(member, &owner, "reviews", &review).ok(200);
     }
-    assert_eq!(read_own(server, &election, &pass).ok(200)["number"], owner.number);
+    assert_eq!(read_own(server, &election, &pass).ok(200)["number"], owner.number.replace('-', ""));
+}
+
+fn an_owner_with_a_changed_phone_number_cannot_be_accepted_twice(server: &Server) {
+    let election = Election::nominating(server);
+    let changed = Owner { phone: "13904319999", ..ZHANG };
+    submit(server, &election.community, &of("1-1-101", changed.name, changed.phone));
+    confirm_phone_change(&election);
+    let pass = sign_in(server, &election, changed.room, changed.name, changed.phone);
+    let nominate = || {
+        let own = submit_own_nomination(server, &election, &pass, &form()).ok(201);
+        let number = own["number"].as_str().unwrap();
+        let path = format!("{}/nominations?q={number}", election.path());
+        let found = election.chair.get(&path).ok(200);
+        Nominee::of(&json!({ "id": found["items"][0]["id"], "number": number, "secret": "" }))
+    };
+
+    let first = nominate();
+    let rejection = json!({ "verdict": "reject", "reasons": ["owes_property_fee"] });
+    for member in &election.members {
+        election.does(member, &first, "reviews", &rejection).ok(200);
+    }
+    election.accept(&nominate());
+
+    let review = json!({ "verdict": "accept" });
+    election.does(&election.chair, &first, "reopen", &json!({})).ok(200);
+    election.does(&election.members[0], &first, "reviews", &review).ok(200);
+    election
+        .does(&election.members[1], &first, "reviews", &review)
+        .problem(409, "nominated_already");
 }
 
 stories!(
+    an_owner_with_a_changed_phone_number_cannot_be_accepted_twice,
     a_nomination_from_a_changed_phone_number_does_not_block_the_owners_form,
     a_remembered_owner_needs_an_sms_code_to_submit_or_withdraw_a_nomination,
     a_recommended_owner_can_consent_without_the_link,

@@ -538,8 +538,8 @@ refusals! {
             409,
             "nominated_already",
             [
-                "这个人已经报过名；要改姓名或内容，请先撤回原来的报名，再重新报名",
-                "This person has already been nominated. To correct the details, withdraw that nomination and submit a new one"
+                "这个人已经报过名；要重新报名，请本人先退出原来的报名。原来那份是冒名的，请告诉审查的工作人员",
+                "This person has already been nominated and must withdraw before applying again. If that nomination is forged, tell the reviewers"
             ]
         ),
         NominationWithdrawn => (

@@ -194,6 +194,11 @@ struct NominationDetails {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     form_state: Option<nominations::FormState>,
+    /// Present and `true` if the same owner has another nomination or unchecked form. One of them
+    /// may be forged, so ask the owner which is theirs.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    has_other_submission: Option<bool>,
 }
 
 /// The query parameter for including the nominees' names in a list.
@@ -343,6 +348,7 @@ fn show_nomination(call: Call, path: PathParams<NominationPath>) -> PendingAnswe
             seat: details.seat,
             doubt: details.doubt,
             form_state: details.form_state,
+            has_other_submission: details.has_other_submission.then_some(true),
         };
         Ok(reply::with_version(reply::json(200, &view)?, version))
     })

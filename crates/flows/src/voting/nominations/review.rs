@@ -19,7 +19,7 @@ use crate::accounts::audit::{self, Action};
 use crate::base::files::{self, Kind, Owner};
 use crate::owners::{messages, phone_changes};
 use crate::voting::nominations::admission::{FormState, admit, classify_form};
-use crate::voting::nominations::duplicates::withdraw_superseded;
+use crate::voting::nominations::duplicates::{self, check_accepted_once, withdraw_superseded};
 use crate::voting::nominations::eligibility::{RollDoubt, find_doubt, trace};
 use crate::voting::nominations::entry::{lock, lock_nomination_or_form};
 use crate::voting::nominations::offices::{
@@ -65,6 +65,7 @@ pub struct NominationDetails {
     pub seat: Option<SeatRemark>,
     pub doubt: Option<RollDoubt>,
     pub form_state: Option<FormState>,
+    pub has_other_submission: bool,
     pub photos: Vec<File>,
     pub phone_changed_at: Option<Millis>,
 }
@@ -120,9 +121,11 @@ pub fn get_details(
     let doubt = find_doubt(ctx, &poll, &stored)?;
     let nominations = nomination::all(ctx.conn, &poll.row.id)?;
     let form_state = classify_form(ctx, &poll, &stored, &nominations)?;
+    let has_other_submission = duplicates::has_other_submission(ctx, &poll, &stored, &nominations)?;
 
     Ok(NominationDetails {
         form_state,
+        has_other_submission,
         stored,
         doubt,
         offices,
@@ -233,6 +236,7 @@ pub fn review(
     let previous_status = stored.row.standing;
     let phone = content.phone.clone();
     stored.save_content(ctx, content)?;
+    check_accepted_once(ctx, &poll, &stored)?;
     withdraw_superseded(ctx, &poll, &stored)?;
 
     let decision = match stored.row.standing {

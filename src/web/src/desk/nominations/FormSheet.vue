@@ -31,6 +31,7 @@ const formatRoles = (roles: readonly string[]): string =>
 
 /** The points that a reviewer should ask the nominee about. */
 const remarks = computed(() => [
+  ...(details.has_other_submission ? [say(T.otherSubmission)] : []),
   ...(details.seat ? [say(SEAT_REMARKS[details.seat])] : []),
   ...(nominee.phone_changed_at ? [say(T.phoneWasChanged)] : []),
   ...(details.offices.length > 0 ? [say(T.holds) + formatRoles(details.offices)] : []),

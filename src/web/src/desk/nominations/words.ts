@@ -101,6 +101,10 @@ export const T = {
     '工作人员改过本人的手机号，请另外核对是不是本人。',
     'Staff changed this person’s phone number. Confirm their identity another way.',
   ),
+  otherSubmission: said(
+    '这位业主名下还有别的报名或报名表，可能有人冒名。请把这一份给本人看，问清哪一份是本人交的。不是本人交的，不要通过。',
+    'There is another nomination or form in this owner’s name, so one may be forged. Show this one to the owner and ask which is theirs. Accept only that one.',
+  ),
   saysYes: said('本人写明：', 'Stated on the form: '),
   holds: said('本人现在担任工作，要先退出才能参选：', 'Must give up this role before standing: '),
   sameName: said(
@@ -111,8 +115,8 @@ export const T = {
   identity: said('1 核对本人', '1 Identity'),
   byCode: said('本人手机收到过验证码，不用再看证件。', 'Identity was confirmed by SMS code, so no document is needed.'),
   byDocument: said(
-    '两位审查的同事，都要看本人和证件原件。',
-    'Both reviewers must see the person and their original ID document.',
+    '要有两位同事看过本人和证件原件，才能通过。录入报名表时看过的也算。',
+    'Two staff members must see the person and their original ID before acceptance. A check made when entering the form counts.',
   ),
   sawIt: said('看过证件的：', 'Document seen by: '),
   nobodySaw: said('还没有同事看过证件。', 'Nobody has checked the nominee’s ID yet.'),
@@ -138,7 +142,7 @@ export const T = {
   rejectInPerson: said('看过本人和证件，不通过', 'I saw the person and their ID: reject'),
   reject: said('不符合，不通过', 'No, reject'),
   reasons: said('为什么不通过？本人能看到这些原因。', 'Why not? The nominee sees these reasons.'),
-  note: said('查到了什么（只有同事看到，可以不填）', 'What you found (optional; only colleagues see it)'),
+  note: said('查到了什么（只有同事看到）', 'What you found (only colleagues see it)'),
   noteHint: said(
     '例如：居委会 6 月 3 日书面答复，情况属实。',
     'For example: the residents’ committee confirmed this in writing on 3 June.',
