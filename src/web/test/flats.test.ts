@@ -12,6 +12,12 @@ it('the browser splits only purely numeric addresses', () => {
   ]);
 });
 
+it('a flat is suggested when it is typed as the English screens show it', () => {
+  const typed = 'Building 3, Stairwell 2, Flat 501';
+  expect(matchBuildings(typed, ['2', '3'])).toEqual(['3']);
+  expect(suggest(typed)).toEqual(['2-501']);
+});
+
 it('a building is matched by its whole number or its name', () => {
   const buildings = ['3', '30', '二期3栋', '车位'];
   expect(['3-2', '三号楼2单元', '二期3栋5', '车位B', '4'].map((typed) => matchBuildings(typed, buildings))).toEqual([

@@ -196,9 +196,28 @@ fn merge_floor(pieces: &mut Vec<Piece>) {
     }
 }
 
+/// Rewrites an address as the English screens show it, so `building 3, flat 501` becomes `3栋 501`.
+fn translate_english_labels(folded: &str) -> String {
+    let mut text = String::new();
+    let mut pending_suffix: Option<&str> = None;
+    for chunk in folded.split_inclusive([' ', ',']) {
+        match chunk.trim_end_matches([' ', ',']) {
+            "building" => pending_suffix = Some("栋 "),
+            "stairwell" => pending_suffix = Some("单元 "),
+            "flat" => pending_suffix = Some(" "),
+            "" => text.push_str(chunk),
+            word => match pending_suffix.take() {
+                Some(suffix) => text.extend([word, suffix]),
+                None => text.push_str(chunk),
+            },
+        }
+    }
+    text
+}
+
 /// Like [`split`], but skips any leading street and community name.
 fn split_without_community(text: &str) -> Vec<Piece> {
-    let text = fold(text);
+    let text = translate_english_labels(&fold(text));
     let rests = place::ESTATE
         .iter()
         .filter(|end| **end != "苑")

@@ -57,6 +57,20 @@ fn finds_names_in_any_script_or_case_and_among_other_names() {
 }
 
 #[test]
+fn finds_a_flat_typed_as_the_english_screens_show_it() {
+    for (typed, flat) in [
+        ("Building 1, Stairwell 3, Flat 502", unit("1", "3", "502")),
+        ("building 1 stairwell 3 flat 502", unit("1", "3", "502")),
+        ("Flat 1-3-502", unit("1", "3", "502")),
+        ("Building 1, Flat 502", unit("1", "", "502")),
+    ] {
+        assert!(address::exact_addresses(&unit("", "", typed)).contains(&flat), "{typed}");
+        assert!(Search::new(typed).is_unit(&flat), "{typed}");
+        assert!(!Search::new(typed).is_unit(&unit("3", "1", "502")), "{typed}");
+    }
+}
+
+#[test]
 fn different_spellings_of_a_flat_count_once() {
     let mut counted = flat::CountedFlats::default();
     assert!(counted.insert(&unit("3", "2", "501"), "杜春生"));

@@ -125,7 +125,7 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
             .collect(),
         codes: list_codes(report, digest, lang),
         main_code: report.digests.get(CERTIFICATE).map(|digest| {
-            let advice = lang.pick("开头应与结果公告上的相同", "compare with the result notice");
+            let advice = lang.pick("开头应与纸质公告上的相同", "compare with the paper notice");
             Code::from_digest(lang.pick("结果校验码", "Result code"), *digest, advice)
         }),
         commands,

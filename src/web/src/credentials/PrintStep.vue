@@ -36,7 +36,12 @@ const renewal = computed(() =>
 
 const search = ref('');
 const found = computed(() => {
-  const typed = search.value.normalize('NFKC').trim();
+  // Slips store "Building 1, Stairwell 3, Flat 502" as 1-3-502.
+  const typed = search.value
+    .normalize('NFKC')
+    .trim()
+    .replace(/^(?:building|flat)\s+/i, '')
+    .replace(/[,\s]+(?:stairwell|flat)\s+/gi, '-');
   const serial = readSerial(search.value);
   const matches = typed
     ? slips.value

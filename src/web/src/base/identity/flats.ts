@@ -10,6 +10,7 @@ const listNumbers = (text: string): string[] =>
     text
       .normalize('NFKC')
       .toLowerCase()
+      .replace(/building|stairwell|flat/g, ' ')
       .match(/[a-z]+|\d+/g) ?? []
   ).map((part) => part.replace(/^0+(?=\d)/, ''));
 const toNumberKey = (...texts: string[]): string => texts.flatMap(listNumbers).join('-');

@@ -39,7 +39,7 @@ const others = ask(async () => {
   <section v-if="others.value?.length" class="card">
     <h2>{{ say(HEADING) }}</h2>
     <p v-for="{ id, title, tag } in others.value" :key="id">
-      <span class="tag">{{ say(tag) }}</span>
+      <span class="tag" :style="{ marginBottom: '8px' }">{{ say(tag) }}</span>
       <a class="button" :href="`/p/${id}`" lang="zh-CN">{{ title }}</a>
     </p>
     <p class="small soft">{{ say(SEPARATE_SLIPS) }}</p>

@@ -26,7 +26,7 @@ export const SCREENS: readonly Screen[] = [
   {
     path: 'items/ballot',
     of: 'poll',
-    name: said('业主看到的选票', 'The ballot as owners see it'),
+    name: said('业主看到的选票', 'Ballot contents'),
     roles: ['chair', 'member', 'supervisor', 'auditor'],
     load: () => import('./BallotScreen.vue'),
   },

@@ -118,10 +118,10 @@ export const T = {
   addWhat: said('要表决什么？', 'What is to be decided?'),
   oneElection: said('一次表决只能选举一次', 'A poll can include only one election'),
 
-  ballotHeading: said('业主看到的选票', 'The ballot as owners see it'),
+  ballotHeading: said('业主看到的选票', 'Ballot contents'),
   ballotNote: said(
     '手机上一次显示一项，顺序和文字就是这样。纸质选票的内容相同。',
-    'Phones show one question at a time, with this order and wording. The paper ballot has the same content.',
+    'Phones show one question at a time, in this order but with a different layout. The paper ballot has the same content.',
   ),
   candidatesLater: said('候选人公布以后，会排在这里。', 'The candidates will appear here once they are published.'),
   back: said('返回表决事项', 'Back to the questions'),

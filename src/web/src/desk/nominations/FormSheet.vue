@@ -3,13 +3,13 @@
 import { computed } from 'vue';
 import { said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
-import { room } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import { W as PUBLIC } from '../../public/candidates/words.ts';
 import { REASONS, W } from '../../public/nominations/words.ts';
 import { statements } from '../../public/nominations/answers.ts';
 import { ROLES } from '../words.ts';
 import type { Role } from '../screen.ts';
+import { formatAddress } from './address.ts';
 import type { NominationDetails } from './nominations.ts';
 import PhotoView from './PhotoView.vue';
 import { SEAT_REMARKS, STATEMENTS, T } from './words.ts';
@@ -48,7 +48,7 @@ const birth = computed(() => {
 const facts = computed(
   () =>
     [
-      [T.unit, say(room(form.value.address))],
+      [T.unit, say(formatAddress(form.value.address))],
       [T.phone, nominee.phone],
       [T.born, say(birth.value)],
       [T.sex, say(form.value.sex === 'male' ? W.male : W.female)],

@@ -2,12 +2,13 @@
 /** Lists the forms whose senders have not been verified in person, with a search by receipt number or name. */
 import { computed, ref, shallowRef } from 'vue';
 import { said } from '../../audit/said.ts';
-import { groupedSerial, room } from '../../base/figures.ts';
+import { groupedSerial } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { day } from '../calendar.ts';
+import { formatAddress } from './address.ts';
 import { linkToNomination, type Place } from './nominations.ts';
 import { FORM_STATES, loadForms, type FormPage } from './unchecked.ts';
 import { T } from './words.ts';
@@ -72,7 +73,7 @@ async function loadMore(): Promise<void> {
           <tr v-for="{ nomination, address, state } in page.items" :key="nomination.id">
             <td>{{ groupedSerial(nomination.number) }}</td>
             <td lang="zh-CN">{{ nomination.name }}</td>
-            <td class="minor">{{ say(room(address)) }}</td>
+            <td class="minor">{{ say(formatAddress(address)) }}</td>
             <td><span class="tag" :class="{ warn: state === 'ready' }">{{ say(FORM_STATES[state]) }}</span></td>
             <td class="minor">{{ say(day(nomination.created_at)) }}</td>
             <td

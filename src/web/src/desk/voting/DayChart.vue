@@ -54,12 +54,14 @@ function labelClass(index: number): string {
   return days.length > MAX_LABELS / 3 && distance % (3 * step) !== 0 ? 'wide-only' : '';
 }
 
+const abbreviateMonth = ({ zh, en }: Said): Said => said(zh, en.replace(/([A-Z][a-z]{2})[a-z]+/, '$1'));
+
 function labelOf(day: number, index: number): Said {
   if (day === today) return W.today;
   if (index === days.length - 1) return T.closes;
   // The first label has the month, and is too wide for narrow columns.
   return index === 0 && days.length <= WIDE_COLUMNS && !large.value
-    ? short(nameDay(day))
+    ? abbreviateMonth(short(nameDay(day)))
     : said(`${dayOfMonth(day)}日`, `${dayOfMonth(day)}`);
 }
 </script>

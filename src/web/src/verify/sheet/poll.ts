@@ -49,7 +49,7 @@ function listPassed(report: RecordView): Row[] {
   );
   const paper = count(report.participation?.paper.people ?? 0n);
   const toRow = (name: Said, checks: number, text: Said): Row => ({
-    label: said(`${name.zh}（${checks} 项）`, `${name.en} (${checks})`),
+    label: said(`${name.zh}（${checks} 项）`, `${name.en} (${checks} ${checks === 1 ? 'check' : 'checks'})`),
     text,
     tone: 'passed',
   });
@@ -214,7 +214,7 @@ function listCodes({ report, digests }: AuditedRecord): Code[] {
     {
       label: said('结果校验码', 'Result'),
       code: groupDigits(digests.result ?? ''),
-      hint: said('应与结果公告上的相同', 'compare with the result notice'),
+      hint: said('应与纸质公告上的相同', 'compare with the paper notice'),
     },
   ];
   return codes.filter(({ code }) => code !== '');
