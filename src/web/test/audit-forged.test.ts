@@ -84,3 +84,10 @@ it('every finding was said in Chinese too, and in the words of the program only 
     expect(ABOUT_JSON.test(en) || /^(?:schema|\.|voters|trustees\[\d+\]|[a-z_.]+): /.test(en), `${en} ${zh}`).toBe(true);
   }
 });
+
+it('translates every fault in a ballot, election or signature into Chinese', () => {
+  const aboutCryptography = /\b(?:answers|credential|election_hash|election_uuid|public_key|questions|signature|uuid)\b/;
+  const untranslated = [...found.values()].filter(({ zh, en }) => zh.includes('程序原话：') && !ABOUT_JSON.test(en));
+
+  expect(untranslated.map(({ en }) => en).filter((en) => aboutCryptography.test(en))).toEqual([]);
+});
