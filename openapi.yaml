@@ -8882,7 +8882,7 @@ paths:
             - [`no_consent`](/problems/no_consent): The nominee must first accept the nomination or sign the paper form
             - [`not_identified`](/problems/not_identified): The nominee's identity has not been checked. They need to enter an SMS code or show their ID to two staff members
             - [`not_in_group`](/problems/not_in_group): Only the chair and members can review nominations
-            - [`nominated_already`](/problems/nominated_already): This person has already been nominated. To correct the details, withdraw that nomination and submit a new one
+            - [`nominated_already`](/problems/nominated_already): This person has already been nominated and must withdraw before applying again. If that nomination is forged, tell the reviewers
             - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first.
             - [`reviewed_twice`](/problems/reviewed_twice): You have already reviewed this nomination. A second member must review it too
             - [`reviewer_partial`](/problems/reviewer_partial): You cannot review this nomination if you are a candidate or recommended the nominee. Ask another member
@@ -22381,7 +22381,7 @@ paths:
         "409":
           description: |-
             - [`claim_decided`](/problems/claim_decided): This registration has already been reviewed or withdrawn. If something is still wrong, register again
-            - [`claim_files_full`](/problems/claim_files_full): Your registration was received, but this file was not saved because too many are waiting for review. Please take your documents to a staff member
+            - [`claim_files_full`](/problems/claim_files_full): We received your registration, but could not save this file because too many files are waiting for review. Please take your documents to a staff member
             - [`files_full`](/problems/files_full): You cannot add any more files. Remove one first
           headers:
             Yepiao-Request:
@@ -27848,7 +27848,7 @@ paths:
             - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates
             - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations
             - [`only_the_tied`](/problems/only_the_tied): Only the tied candidates can stand in a tie-break vote
-            - [`nominated_already`](/problems/nominated_already): This person has already been nominated. To correct the details, withdraw that nomination and submit a new one
+            - [`nominated_already`](/problems/nominated_already): This person has already been nominated and must withdraw before applying again. If that nomination is forged, tell the reviewers
             - [`candidate_touches_ballots`](/problems/candidate_touches_ballots): A candidate cannot be a teller or canvasser in the same vote.
             - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first.
           headers:
@@ -41205,6 +41205,11 @@ components:
           - unmatched
           - duplicate
           - dismissed
+        has_other_submission:
+          type: boolean
+          description: |-
+            Present and `true` if the same owner has another nomination or unchecked form. One of them
+            may be forged, so ask the owner which is theirs.
         nomination:
           $ref: "#/components/schemas/Nomination"
         nominee:
