@@ -213,7 +213,7 @@ impl Page<'_> {
         match counted(self.report) {
             Some(questions) => {
                 (1_u32..).zip(&questions).for_each(|(number, counted)| {
-                    text.push_str(&self.render_question(number, counted))
+                    text.push_str(&self.render_question(number, counted));
                 });
             }
             None => text.push_str(lang.pick(
