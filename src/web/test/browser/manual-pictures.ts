@@ -176,7 +176,10 @@ it(
     chair.setDefaultTimeout(TO_MAKE);
     await saveScreenshot(chair, 'laptop-result', /^表决有效/);
     await captureScreen(chair, `p/${poll}/filing`, 'filing', '街道怎么说');
-    await saveScreenshot(await open('laptop', `/verify?poll=${poll}`), 'laptop-verify', '全部检查通过');
+
+    const auditor = await open('laptop', `/verify?poll=${poll}`);
+    auditor.setDefaultTimeout(TO_MAKE);
+    await saveScreenshot(auditor, 'laptop-verify', '全部检查通过');
   },
   TO_MAKE,
 );
