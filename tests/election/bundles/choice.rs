@@ -94,7 +94,10 @@ fn check_report(bundle: &Bundle, code: i32, words: [&[&str]; 2]) {
         let (exit, stdout, _) = workspace.verify(&["record.zip", "--lang", lang]);
         assert_eq!(exit, Some(code), "{stdout}");
         words.iter().for_each(|word| {
-            assert!(strip_whitespace(&stdout).contains(&strip_whitespace(word)), "{word}\n{stdout}")
+            assert!(
+                strip_whitespace(&stdout).contains(&strip_whitespace(word)),
+                "{word}\n{stdout}"
+            );
         });
     }
 }

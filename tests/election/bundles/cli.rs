@@ -68,7 +68,10 @@ fn prints_the_record_report_in_both_languages() {
         let (code, stdout, stderr) = workspace.verify(&["record.zip", "--lang", lang]);
         assert_eq!((code, stderr.as_str()), (Some(0), ""));
         words.iter().for_each(|word| {
-            assert!(strip_whitespace(&stdout).contains(&strip_whitespace(word)), "{word}\n{stdout}")
+            assert!(
+                strip_whitespace(&stdout).contains(&strip_whitespace(word)),
+                "{word}\n{stdout}"
+            );
         });
     }
 
@@ -347,7 +350,7 @@ fn report_explains_whether_ballots_were_counted() {
         strip_whitespace(&stdout)
     };
     let assert_contains = |text: &str, words: &str| {
-        assert!(text.contains(&strip_whitespace(words)), "{words}\n{text}")
+        assert!(text.contains(&strip_whitespace(words)), "{words}\n{text}");
     };
 
     assert_contains(&stdout("counts", "zh"), "这张选票在公开记录第 8 条，计入结果");

@@ -135,7 +135,7 @@ fn rejects_cast_ballots_file_that_differs_from_the_log() {
     );
 
     let more = scenario.build().with(files::CAST, |bytes| {
-        bytes.extend_from_slice(&join_lines(&[scenario.world.ballot(7, 0, 7)]))
+        bytes.extend_from_slice(&join_lines(&[scenario.world.ballot(7, 0, 7)]));
     });
     assert_eq!(more.failed_checks(), ["cast"]);
     assert_failed(
