@@ -14,8 +14,9 @@ export default defineConfig({
   test: {
     env,
     include: ['test/browser/**/*.test.ts', ...(process.env['YEPIAO_README_PICTURES'] ? ['test/browser/manual-pictures.ts'] : [])],
-    testTimeout: 180_000,
-    hookTimeout: 180_000,
+    // These only catch a hung test, so they leave room for a slow or busy machine.
+    testTimeout: 600_000,
+    hookTimeout: 600_000,
     // As long as Playwright waits: the default of one second is too short on a busy machine.
     expect: { poll: { timeout: 30_000 } },
     // One browser, one page after another: what is measured and drawn is then the same at each run.

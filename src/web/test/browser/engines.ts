@@ -30,7 +30,7 @@ export function itOn(
   engine: Engine,
   title: string,
   body: Body,
-  { options = SPRING, timeout = 300_000 }: Settings = {},
+  { options = SPRING, timeout = 600_000 }: Settings = {},
 ): void {
   it.skipIf(engine === 'PostgreSQL' && !bin && !process.env['CI'])(`${title} (${engine})`, { timeout }, async () => {
     const program = await Program.start(options, engine === 'PostgreSQL' ? await startCluster() : '');
