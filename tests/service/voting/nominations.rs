@@ -30,7 +30,7 @@ fn an_owner_can_self_nominate_with_a_code_and_become_a_candidate(server: &Server
     let again = election
         .try_nominate("103", "王小明", &sent["challenge"], &code, &form())
         .problem(409, "nominated_already");
-    assert!(again["title"].as_str().unwrap().contains("撤回"), "{again}");
+    assert!(again["title"].as_str().unwrap().contains("先退出原来的报名"), "{again}");
 
     // The photo is subject to review, so changing it resets the reviews.
     election
