@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
+import { toChineseFlat, translateFlat } from '../src/base/flat-label.ts';
 import { findLoneFlat, matchBuildings, matchFlats, readAddress } from '../src/base/identity/flats.ts';
+import { stripEnglishLabels } from '../src/base/spelling.ts';
 
 const FLATS = ['1', '2'].flatMap((stair) => ['501', '502', '601'].map((room) => ({ building: '3', stair, room })));
 const suggest = (typed: string): string[] => matchFlats(typed, FLATS).map(({ stair, room }) => `${stair}-${room}`);
@@ -45,4 +47,30 @@ it('a whole room number is enough where only one flat has it', () => {
   for (const typed of ['60', '4-502', '3-2-502', '车位502'])
     expect(findLoneFlat(typed, oneStair), typed).toBeUndefined();
   expect(findLoneFlat('502', FLATS)).toBeUndefined();
+});
+
+it('an English address is split, also when it is copied with non-breaking spaces', () => {
+  expect(readAddress('Building\u00a03, Stairwell\u00a02, Flat\u00a0501')).toEqual(FLATS[3]);
+  expect(findLoneFlat('Building 3, Flat 502', FLATS.slice(0, 3))).toBe(FLATS[1]);
+  expect(stripEnglishLabels('东楼, Stairwell 2, Flat 501')).toBe('东楼-2-501');
+});
+
+it('a leading stairwell is not read as a building', () => {
+  expect(readAddress('Stairwell 3, Flat 502').building).toBe('');
+  expect(findLoneFlat('Stairwell 3, Flat 502', FLATS.slice(0, 3))).toBeUndefined();
+});
+
+it.each([
+  ['1-3-502', 'Building 1, Stairwell 3, Flat 502'],
+  ['1栋1单元501', 'Building 1, Stairwell 1, Flat 501'],
+  ['3栋', 'Building 3'],
+  ['3-501', '3-501'],
+  ['车位B12', '车位B12'],
+])('the stored flat %s reads %s in English and is unchanged in Chinese', (zh, en) => {
+  expect(translateFlat(zh)).toEqual({ zh, en });
+});
+
+it('only a flat in the English format is converted to Chinese', () => {
+  const typed = ['Building 3, Stairwell 2, Flat 501', 'Building 3, Flat 501', '3-2-501'];
+  expect(typed.map(toChineseFlat)).toEqual(['3栋2单元501', '3栋501', '3-2-501']);
 });

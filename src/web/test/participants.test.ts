@@ -382,7 +382,7 @@ describe('credentials', () => {
       serial: '',
       credential: '',
     }));
-    expect(groupIntoPiles(sortSlips(slips), stairOf).map(({ name }) => name)).toEqual([
+    expect(groupIntoPiles(sortSlips(slips), stairOf).map(({ name }) => name.zh)).toEqual([
       '2栋1单元101',
       '2栋2单元901 … 2栋2单元1001',
       '10栋1单元101',

@@ -61,8 +61,8 @@ export function deadline(time: string): Said {
   return said(`${last.zh} 24:00`, `${last.en}, 24:00`);
 }
 
-/** A day or moment without its year, where the year is plain: `short(deadline(time))` is 5月23日 17:00. */
-export const short = ({ zh, en }: Said): Said => said(zh.replace(/^\d{4}\p{Script=Han}/u, ''), en.replace(/ \d{4}/, ''));
+/** Omits the year in Chinese, as in 5月23日 17:00. English dates keep it. */
+export const short = ({ zh, en }: Said): Said => said(zh.replace(/^\d{4}\p{Script=Han}/u, ''), en);
 
 /** How much time is left, in two units: “5 days” alone would hide nearly a day. */
 export function left(until: string, now: number): Said {

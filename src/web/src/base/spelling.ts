@@ -40,3 +40,10 @@ export function readFloor(room: string): number | undefined {
   const floor = Number(patterns.map((pattern) => pattern.exec(text)?.[1]).find(Boolean));
   return floor > 0 ? floor : undefined;
 }
+
+/** Removes the labels from an English address, so `Building 1, Stairwell 3, Flat 502` becomes `1-3-502`. */
+export const stripEnglishLabels = (text: string): string =>
+  text
+    .normalize('NFKC')
+    .trim()
+    .replace(/[,\s]*(?:building|stairwell|flat)\s*/gi, (_label: string, offset: number) => (offset === 0 ? '' : '-'));

@@ -7,6 +7,7 @@ import { say } from '../base/lang.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
 import FoldPart from '../base/parts/FoldPart.vue';
 import TextField from '../base/parts/TextField.vue';
+import { stripEnglishLabels } from '../base/spelling.ts';
 import PrintView from '../guide/PrintView.vue';
 import { runTask } from '../guide/task.ts';
 import type { PrivateList } from '../participants/registrar.ts';
@@ -36,12 +37,7 @@ const renewal = computed(() =>
 
 const search = ref('');
 const found = computed(() => {
-  // Slips store "Building 1, Stairwell 3, Flat 502" as 1-3-502.
-  const typed = search.value
-    .normalize('NFKC')
-    .trim()
-    .replace(/^(?:building|flat)\s+/i, '')
-    .replace(/[,\s]+(?:stairwell|flat)\s+/gi, '-');
+  const typed = stripEnglishLabels(search.value);
   const serial = readSerial(search.value);
   const matches = typed
     ? slips.value

@@ -1,5 +1,7 @@
 /** Sorts slips into delivery order and groups them into print jobs. */
+import { said, type Said } from '../audit/said.ts';
 import { room as nameFlat } from '../base/figures.ts';
+import { translateFlat } from '../base/flat-label.ts';
 import type { Slip } from '../participants/registrar.ts';
 
 /** The limit per print job (100 sheets). Browsers take minutes to print more. */
@@ -7,7 +9,7 @@ const MAX_SLIPS_PER_JOB = 400;
 
 export interface Pile {
   /** The first and the last room. */
-  readonly name: string;
+  readonly name: Said;
   readonly slips: readonly Slip[];
 }
 
@@ -31,6 +33,11 @@ export const sortSlips = (slips: readonly Slip[]): Slip[] =>
     .sort((a, b) => ORDER.compare(a.stair, b.stair) || ORDER.compare(a.slip.room, b.slip.room))
     .map(({ slip }) => slip);
 
+function nameRange(first: Slip, last: Slip): Said {
+  const ends = first.room === last.room ? [first] : [first, last];
+  return said(ends.map(formatFlat).join(' … '), ends.map(({ room }) => translateFlat(room).en).join(' … '));
+}
+
 /** Divides sorted slips into print jobs; a new one begins where `groupOf` changes. */
 export function groupIntoPiles(slips: readonly Slip[], groupOf: (slip: Slip) => string = () => ''): Pile[] {
   const piles: [Slip, ...Slip[]][] = [];
@@ -41,7 +48,7 @@ export function groupIntoPiles(slips: readonly Slip[], groupOf: (slip: Slip) => 
   }
 
   return piles.map((pile) => ({
-    name: [...new Set([pile[0], pile[pile.length - 1] ?? pile[0]].map(formatFlat))].join(' … '),
+    name: nameRange(pile[0], pile[pile.length - 1] ?? pile[0]),
     slips: pile,
   }));
 }

@@ -1,5 +1,5 @@
-/** Formats dates and times for the staff console, omitting the current year. Notices always include the year. */
-import type { Said } from '../audit/said.ts';
+/** Formats dates and times for the staff console, omitting the current year in Chinese. Notices always include it. */
+import { said, type Said } from '../audit/said.ts';
 import * as figures from '../base/figures.ts';
 import { serviceNow } from '../base/service.ts';
 
@@ -11,3 +11,9 @@ export const day = (time: string): Said => omitThisYear(figures.day(time));
 export const dayNamed = (date: string): Said => omitThisYear(figures.dayNamed(date));
 export const moment = (time: string | number): Said => omitThisYear(figures.moment(time));
 export const deadline = (time: string): Said => omitThisYear(figures.deadline(time));
+
+/** Omits the year in English too. Use it only where space is tight, such as on a chart axis or in a calendar cell. */
+export const omitYear = (date: Said): Said => said(figures.short(date).zh, date.en.replace(/ \d{4}/, ''));
+
+/** Formats a month such as `2027-03` as `March 2027`. */
+export const formatEnglishMonth = (month: string): string => figures.dayNamed(`${month}-01`).en.replace(/^1 /, '');

@@ -37,7 +37,7 @@ const sortedDoors = computed(() => [...doors].sort((one, other) => findTime(one)
                 : STATUSES[getDoorStatus(door)],
             )
           }}</span>{{ ' '
-          }}<span v-if="findDue(door)" class="small soft keep">{{
+          }}<span v-if="findDue(door)" class="small soft keep date">{{
             say(promisedBy(short(deadline(findDue(door)))))
           }}</span></span
         >

@@ -1,8 +1,9 @@
 <script setup lang="ts">
 /** A permanent status line showing how many entries are waiting to upload, and why. */
 import { CloudCheck, CloudUpload } from 'lucide';
+import { translateFlat } from '../base/flat-label.ts';
 import { useForm } from '../base/form.ts';
-import { say } from '../base/lang.ts';
+import { langOf, say } from '../base/lang.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
 import FoldPart from '../base/parts/FoldPart.vue';
 import FormProblem from '../base/parts/FormProblem.vue';
@@ -24,7 +25,9 @@ const { problem, send } = useForm();
   </FoldPart>
   <div v-for="tap in rejectedEntries.slice(0, 1)" :key="tap.key" class="panel bad" role="alert">
     <p
-      ><b>{{ say(T.refused) }}</b><br /><span lang="zh-CN">{{ tap.flat }}</span>
+      ><b>{{ say(T.refused) }}</b><br /><span :lang="langOf(translateFlat(tap.flat))">{{
+        say(translateFlat(tap.flat))
+      }}</span>
       {{ say('visit' in tap ? OUTCOMES[tap.visit.outcome] : 'line' in tap ? T.line : T.undo) }}<br />{{
         tap.refusal
       }}</p

@@ -2,6 +2,7 @@
  * Checks proofs of participation (参加证明) and timestamps against a record. A proof of participation does not identify a
  * log entry, so the record can confirm its signature but not its claim.
  */
+import { moment } from '../../base/figures.ts';
 import { textOf, utf8 } from '../../crypto/bytes.ts';
 import { readSorted } from '../../crypto/json.ts';
 import { Note } from '../../crypto/log/note.ts';
@@ -93,7 +94,7 @@ export function holdStamp(
     holds: true,
     said: said(
       `时间戳写着：${what.zh}在北京时间 ${time} 已经存在；${STAMP_UNCHECKED.zh}`,
-      `the time stamp says that ${what.en} existed at ${time} Beijing time; ${STAMP_UNCHECKED.en}`,
+      `the time stamp says that ${what.en} existed on ${moment(stamp.time).en} Beijing time; ${STAMP_UNCHECKED.en}`,
     ),
     command: toOpensslCommand(stamp, file),
   };

@@ -8,7 +8,7 @@ import { said } from '../../audit/said.ts';
 import { fetchJson } from '../api.ts';
 import { query } from '../asked.ts';
 import { building as nameBuilding, room } from '../figures.ts';
-import { say } from '../lang.ts';
+import { lang, say } from '../lang.ts';
 import './flat.css';
 import { findLoneFlat, matchBuildings, matchFlats, readAddress } from './flats.ts';
 import { toAddress, type Address } from './identity.ts';
@@ -34,6 +34,7 @@ const T = {
 };
 const MAX_SUGGESTIONS = 3;
 const MAX_MATCHED_BUILDINGS = 3;
+const MAX_SHORT_LENGTH = 18;
 
 const id = useId();
 const input = useTemplateRef<HTMLInputElement>('input');
@@ -78,10 +79,14 @@ const toLabel = (flat: Address): string => room(flat).zh;
 watch(
   () => toLabel(address.value),
   (given) => {
-    if (given !== toLabel(readText())) text.value = given;
+    if (given !== toLabel(readText())) text.value = say(room(address.value));
   },
   { immediate: true },
 );
+watch(lang, (_current, previous) => {
+  const name = room(address.value);
+  if (text.value === name[previous]) text.value = say(name);
+});
 
 watch(matchedBuildings, (names) => isSuggesting.value && names.forEach((name) => void loadFlats(name)));
 watch(chosenBuilding, (name) => name !== undefined && void loadFlats(name));
@@ -110,7 +115,7 @@ function type(event: Event): void {
 
 function pick(flat: Address | undefined): void {
   if (!flat) return;
-  text.value = toLabel(flat);
+  text.value = say(room(flat));
   address.value = flat;
   isSuggesting.value = false;
 }
@@ -136,7 +141,7 @@ async function toggleChoice(): Promise<void> {
 <template>
   <div class="field flat-field" :class="{ wrong }">
     <label :for="id">{{ label ?? say(T.flat) }}</label>
-    <div class="flat-input">
+    <div class="flat-input" :class="{ long: text.length > MAX_SHORT_LENGTH }">
       <input
         :id="id"
         ref="input"

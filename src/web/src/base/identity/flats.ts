@@ -2,25 +2,26 @@
  * Parses a typed address and finds matching flats. Matching runs in the browser, so the server never learns which flat
  * a user searches for.
  */
-import { toBuildingKey } from '../spelling.ts';
+import { stripEnglishLabels, toBuildingKey } from '../spelling.ts';
 import { toAddress, type Address } from './identity.ts';
 
 const listNumbers = (text: string): string[] =>
   (
-    text
-      .normalize('NFKC')
+    stripEnglishLabels(text)
       .toLowerCase()
-      .replace(/building|stairwell|flat/g, ' ')
       .match(/[a-z]+|\d+/g) ?? []
   ).map((part) => part.replace(/^0+(?=\d)/, ''));
 const toNumberKey = (...texts: string[]): string => texts.flatMap(listNumbers).join('-');
 /** Converts a Chinese building number to digits, keeping it separate from the numbers that follow. */
 const toSearchKey = (text: string): string => toNumberKey(toBuildingKey(text.replace(/[栋幢座楼#]/, '$& ')));
 
+/** A leading stairwell keeps its label, because its number would otherwise be read as a building. */
+const toPlainAddress = (typed: string): string => (/^\s*stairwell/i.test(typed) ? typed : stripEnglishLabels(typed));
+
 /** Splits addresses such as `3-2-501` and `3 501`. Other formats are left for the server to parse. */
 export function readAddress(typed: string): Address {
   const [, building = '', stair = '', room] =
-    /^(\d+)[-\s]+(?:(\d\d?)[-\s]+)?(\d{3,4})$/.exec(typed.normalize('NFKC').trim()) ?? [];
+    /^(\d+)[-\s]+(?:(\d\d?)[-\s]+)?(\d{3,4})$/.exec(toPlainAddress(typed)) ?? [];
   return room ? { building, stair, room } : toAddress({ room: typed.trim() });
 }
 
@@ -49,7 +50,7 @@ export function matchFlats(typed: string, flats: readonly Address[]): Address[] 
  * Resolves a partial address such as `501` or `3-501` if exactly one flat matches. The server needs the full address.
  */
 export function findLoneFlat(typed: string, flats: readonly Address[]): Address | undefined {
-  if (!/^(?:\d+[-\s栋幢号楼#]+)?\d{3,4}室?$/.test(typed.normalize('NFKC').trim())) return undefined;
+  if (!/^(?:\d+[-\s栋幢号楼#]+)?\d{3,4}室?$/.test(toPlainAddress(typed))) return undefined;
   const [first, second] = flats.filter(({ building, room }) =>
     [toNumberKey(room), toNumberKey(building, room)].includes(toNumberKey(typed)),
   );

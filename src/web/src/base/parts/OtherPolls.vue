@@ -36,10 +36,10 @@ const others = ask(async () => {
 </script>
 
 <template>
-  <section v-if="others.value?.length" class="card">
+  <section v-if="others.value?.length" class="card other-polls">
     <h2>{{ say(HEADING) }}</h2>
     <p v-for="{ id, title, tag } in others.value" :key="id">
-      <span class="tag" :style="{ marginBottom: '8px' }">{{ say(tag) }}</span>
+      <span class="tag">{{ say(tag) }}</span>
       <a class="button" :href="`/p/${id}`" lang="zh-CN">{{ title }}</a>
     </p>
     <p class="small soft">{{ say(SEPARATE_SLIPS) }}</p>

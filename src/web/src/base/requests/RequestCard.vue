@@ -3,7 +3,8 @@
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { deadline, short } from '../figures.ts';
-import { say } from '../lang.ts';
+import { translateFlat } from '../flat-label.ts';
+import { langOf, say } from '../lang.ts';
 import { describeRequest, isForPaper, type OwnRequest } from './request.ts';
 import './requests.css';
 
@@ -41,7 +42,7 @@ const note = computed(() => {
       <b class="grow">{{ say(words.title) }}</b>{{ ' '
       }}<span class="tag" :class="words.tone">{{ say(words.tag) }}</span>
     </p>
-    <p v-if="flat" class="soft small" lang="zh-CN">{{ flat }}</p>
+    <p v-if="flat" class="soft small" :lang="langOf(translateFlat(flat))">{{ say(translateFlat(flat)) }}</p>
     <p><b>{{ say(words.line) }}</b></p>
     <p v-if="request.due" class="small">{{ say(T.due(short(deadline(request.due)))) }} {{ note && say(note) }}</p>
     <p v-if="request.state === 'closed' && isForPaper(request.way) && !request.voting_over" class="small">{{

@@ -1,4 +1,5 @@
 import { said, type Said } from '../../audit/said.ts';
+import { translateFlat } from '../../base/flat-label.ts';
 
 export const T = {
   title: said('选出自己小区的业委会', "Elect your homeowners' committee"),
@@ -24,7 +25,7 @@ export const T = {
   },
   slip: said('您的投票通知单', 'Your voting slip'),
   anotherSlip: said('另一户的通知单', "A neighbour's slip"),
-  flat: (room: string) => said(`房号 ${room}`, `Flat ${room}`),
+  flat: (room: string) => said(`房号 ${room}`, translateFlat(room).en),
   qrCode: said('选票的二维码', 'QR code for the ballot'),
   scan: said('扫码投票', 'Scan to vote'),
   click: said('点这里投票', 'Click to vote'),

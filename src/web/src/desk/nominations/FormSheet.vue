@@ -7,6 +7,7 @@ import { say } from '../../base/lang.ts';
 import { W as PUBLIC } from '../../public/candidates/words.ts';
 import { REASONS, W } from '../../public/nominations/words.ts';
 import { statements } from '../../public/nominations/answers.ts';
+import { formatEnglishMonth } from '../calendar.ts';
 import { ROLES } from '../words.ts';
 import type { Role } from '../screen.ts';
 import { formatAddress } from './address.ts';
@@ -43,7 +44,7 @@ const remarks = computed(() => [
 
 const birth = computed(() => {
   const { year, month } = form.value.birth;
-  return said(`${year}年${month}月`, `${month}/${year}`);
+  return said(`${year}年${month}月`, formatEnglishMonth(`${year}-${String(month).padStart(2, '0')}`));
 });
 const facts = computed(
   () =>

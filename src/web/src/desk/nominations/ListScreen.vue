@@ -3,6 +3,7 @@
 import { computed, ref } from 'vue';
 import { ask } from '../../base/asked.ts';
 import { buildingOf } from '../../base/candidate.ts';
+import { translateFlat } from '../../base/flat-label.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
@@ -107,7 +108,7 @@ async function onPublished(): Promise<void> {
       >
       <ol class="standing"
         ><li v-for="(candidate, index) in publishedCandidates" :key="index" lang="zh-CN"
-          >{{ candidate.name }} <small>{{ buildingOf(candidate) }}</small></li
+          >{{ candidate.name }} <small>{{ say(translateFlat(buildingOf(candidate))) }}</small></li
         ></ol
       >
       <p v-if="state === 'candidates_published'">{{ say(T.hang) }}</p>

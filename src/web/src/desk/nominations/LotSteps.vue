@@ -3,6 +3,7 @@
 import { computed, ref } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { buildingOf } from '../../base/candidate.ts';
+import { translateFlat } from '../../base/flat-label.ts';
 import { say } from '../../base/lang.ts';
 import { serviceNow } from '../../base/service.ts';
 import { drawn } from '../../public/candidates/draw.ts';
@@ -87,7 +88,7 @@ function onDialogDone(): void {
     <h2>{{ say(T.order) }}</h2>
     <ol class="standing"
       ><li v-for="candidate in order" :key="candidate.number" lang="zh-CN"
-        >{{ candidate.name }} <small>{{ buildingOf(candidate) }}</small></li
+        >{{ candidate.name }} <small>{{ say(translateFlat(buildingOf(candidate))) }}</small></li
       ></ol
     >
   </template>

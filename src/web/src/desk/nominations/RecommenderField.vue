@@ -5,7 +5,7 @@
  */
 import { ref, shallowRef, useId } from 'vue';
 import type { Refused } from '../../base/api.ts';
-import type { Said } from '../../audit/said.ts';
+import { said, type Said } from '../../audit/said.ts';
 import { asRefused } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
@@ -61,7 +61,7 @@ async function add(): Promise<void> {
     lookupError.value = items.length === 1 ? undefined : voter ? T.severalFlats : T.noFlat;
     if (!voter || lookupError.value) return;
 
-    const words = `${voter.units.map((unit) => room(unit).zh).join('、')} ${voter.name}`;
+    const words = `${voter.units.map((unit) => say(room(unit))).join(say(said('、', '; ')))} ${voter.name}`;
     if (!recommenders.value.some(({ number }) => number === voter.number))
       recommenders.value = [...recommenders.value, { number: voter.number, words }];
     flatInput.value = '';

@@ -6,6 +6,7 @@
 import { computed } from 'vue';
 import type { Schema } from '../../base/asked.ts';
 import { buildingOf } from '../../base/candidate.ts';
+import { translateFlat } from '../../base/flat-label.ts';
 import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
 import { DOUBTS, T } from './list-words.ts';
@@ -47,7 +48,7 @@ function moveUp(index: number): void {
   <h2>{{ say(T.order) }}</h2>
   <ol class="standing">
     <li v-for="(candidate, index) in candidates" :key="candidate.number">
-      <span lang="zh-CN">{{ candidate.name }} <small>{{ buildingOf(candidate) }}</small></span>
+      <span lang="zh-CN">{{ candidate.name }} <small>{{ say(translateFlat(buildingOf(candidate))) }}</small></span>
       <button
         v-if="canMoveUp(index)"
         type="button"

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 /** Shows the author and text of an objection or issue. Details that the user is not allowed to see are empty. */
+import { translateFlat } from '../../base/flat-label.ts';
 import { say } from '../../base/lang.ts';
 import type { Statement } from '../../public/objections/statement.ts';
 import { day } from '../calendar.ts';
@@ -10,7 +11,9 @@ defineProps<{ statement: Statement & { signed_in: boolean }; at: string }>();
 
 <template>
   <p>
-    <template v-for="(detail, index) in [statement.name, statement.room].filter(Boolean)" :key="index"
+    <template
+      v-for="(detail, index) in [statement.name, say(translateFlat(statement.room))].filter(Boolean)"
+      :key="index"
       ><span lang="zh-CN">{{ detail }}</span> ·
     </template>
     <template v-if="statement.contact"

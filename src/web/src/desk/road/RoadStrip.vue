@@ -4,10 +4,11 @@ import { Check } from 'lucide';
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
-import { day, short } from '../../base/figures.ts';
+import { day } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { serviceNow } from '../../base/service.ts';
+import { omitYear } from '../calendar.ts';
 import { DAY } from '../local-time.ts';
 import { tasksOf, usePlace } from '../work.ts';
 import { dayFrom, findFilingDay, findPeriodStart, nameDay } from './dates.ts';
@@ -39,10 +40,10 @@ function dateOf({ state, reached_at: reached }: Schema<'RoadStop'>): Said | unde
     (state === 'open' && progress.road.state !== 'cancelled' ? meeting?.opens : undefined);
 
   if (state === 'open' && progress.road.expected_start)
-    return formatApproximateDay(short(nameDay(dayFrom(progress.road.expected_start))));
+    return formatApproximateDay(omitYear(nameDay(dayFrom(progress.road.expected_start))));
   if (at && state === 'open' && progress.road.start_delayed)
-    return said(`原定${short(day(at)).zh}`, `was ${short(day(at)).en}`);
-  if (at) return isOld(at) ? day(at) : short(day(at));
+    return said(`原定${omitYear(day(at)).zh}`, `was ${omitYear(day(at)).en}`);
+  if (at) return isOld(at) ? day(at) : omitYear(day(at));
 
   const stage = progress.road.plan.find((planned) => planned.state === (state === 'closed' ? 'open' : state));
   // After the count, the filing deadline comes from the filing task, if it exists yet.
@@ -61,7 +62,7 @@ function dateOf({ state, reached_at: reached }: Schema<'RoadStop'>): Said | unde
   )
     return undefined;
 
-  const label = short(nameDay(dayFrom(date)));
+  const label = omitYear(nameDay(dayFrom(date)));
   if (stage?.provisional) return said(`暂定${label.zh}`, `${label.en}?`);
   if (state !== 'filed') return formatApproximateDay(label);
 

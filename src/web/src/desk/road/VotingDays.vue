@@ -3,8 +3,8 @@
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
-import { short } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
+import { omitYear } from '../calendar.ts';
 import { dayFrom, nameDay } from './dates.ts';
 import './road.css';
 import { T } from './words.ts';
@@ -23,8 +23,8 @@ function createSegment(
   last: number,
 ): { kind: string; name: Said; range: Said }[] {
   const days = last - first + 1;
-  const from = short(nameDay(first));
-  const until = short(nameDay(last));
+  const from = omitYear(nameDay(first));
+  const until = omitYear(nameDay(last));
   const range = days === 1 ? from : said(`${from.zh}至${until.zh}`, `${from.en} to ${until.en}`);
   return days > 0 ? [{ kind, name: nameFor(days), range }] : [];
 }

@@ -7,6 +7,7 @@ import { short } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import '../../base/styles/figures.css';
+import { omitYear } from '../calendar.ts';
 import { dayOfMonth, nameDay, weekdayOf, type Dates, type Milestone } from '../road/dates.ts';
 import { formatApproximateDay, T as ROAD } from '../road/words.ts';
 import { W } from '../words.ts';
@@ -71,7 +72,7 @@ const KINDS = [
         :class="[kind, spanEdges, { today: day === today, due: milestone }]"
         :title="milestone && say(milestone.name)"
       >
-        {{ dayOfMonth(day) === 1 ? say(short(nameDay(day))) : dayOfMonth(day)
+        {{ dayOfMonth(day) === 1 ? say(omitYear(nameDay(day))) : dayOfMonth(day)
         }}<small v-if="note">{{ say(note) }}</small>
       </span>
     </div>

@@ -2,6 +2,7 @@
 /** A paginated table of each community's monthly SMS usage and file storage. */
 import { Download } from 'lucide';
 import { computed, ref, watch } from 'vue';
+import { said } from '../../audit/said.ts';
 import { ask, query, type RowOf } from '../../base/asked.ts';
 import { count } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
@@ -9,6 +10,7 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import MoreRows from '../../base/parts/MoreRows.vue';
+import { formatEnglishMonth } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { saveSheet } from '../file.ts';
 import FindForm from '../street/FindForm.vue';
@@ -63,7 +65,9 @@ const saveSpreadsheet = (): Promise<void> =>
     <header><h2>{{ say(T.estates) }}</h2></header>
     <div class="filters">
       <select v-model="month" :aria-label="say(T.month)">
-        <option v-for="value in months" :key="value" :value="value">{{ value }}</option>
+        <option v-for="value in months" :key="value" :value="value">{{
+          say(said(value, formatEnglishMonth(value)))
+        }}</option>
       </select>
       <select v-model="order" :aria-label="say(T.order)">
         <option v-for="(name, value) in ORDERS" :key="value" :value="value">{{ say(name) }}</option>

@@ -2,10 +2,11 @@
 /** Charts cumulative daily turnout against the two-thirds quorum, with an equivalent table for screen readers. */
 import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
-import { count, people, short } from '../../base/figures.ts';
+import { count, people } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import { large } from '../../base/size.ts';
 import { twoThirds } from '../../public/turnout/quorum.ts';
+import { omitYear } from '../calendar.ts';
 import { dayOfMonth, nameDay } from '../road/dates.ts';
 import { labelled, W } from '../words.ts';
 import { forecastTotals, PACE_DAYS, type Day } from './days.ts';
@@ -61,7 +62,7 @@ function labelOf(day: number, index: number): Said {
   if (index === days.length - 1) return T.closes;
   // The first label has the month, and is too wide for narrow columns.
   return index === 0 && days.length <= WIDE_COLUMNS && !large.value
-    ? abbreviateMonth(short(nameDay(day)))
+    ? abbreviateMonth(omitYear(nameDay(day)))
     : said(`${dayOfMonth(day)}日`, `${dayOfMonth(day)}`);
 }
 </script>

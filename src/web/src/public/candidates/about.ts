@@ -1,13 +1,17 @@
 import type { Schema } from '../../base/asked.ts';
 import { buildingOf } from '../../base/candidate.ts';
 import { building } from '../../base/figures.ts';
+import { translateFlat } from '../../base/flat-label.ts';
 import { lang, say } from '../../base/lang.ts';
 
 /** Summarises a candidate in one line, such as `3栋 · 60–69岁 · 中共党员 · 退休教师`. */
 export function aboutCandidate(candidate: Schema<'Candidate'>): string {
   const band = candidate.age_band.replace('-', '–');
+  const home = buildingOf(candidate);
+  const english = translateFlat(home).en;
+
   return [
-    say(building(buildingOf(candidate))),
+    lang.value === 'zh' || english === home ? say(building(home)) : english,
     lang.value === 'zh' ? `${band}岁` : `aged ${band}`,
     candidate.political_status,
     candidate.occupation,

@@ -91,7 +91,7 @@ const timeLeft = computed(() =>
   <div class="cover">
     <p>
       <span class="tag lamp">{{ say(tag) }}</span>{{ ' ' }}
-      <span v-if="summary && until" class="keep">{{ say(until) }}</span>
+      <span v-if="summary && until" class="keep date">{{ say(until) }}</span>
       <span v-else-if="timeLeft" class="keep">{{ say(timeLeft) }}</span>
     </p>
     <h1 tabindex="-1" :aria-label="summary && say(summary.headline)" :lang="summary ? undefined : 'zh-CN'"

@@ -30,7 +30,7 @@ const about = ref<About | ''>(objectable(poll).find((own) => own === asked) ?? '
 const flatName = flat && room(flat);
 const sender = useSender(poll.community);
 const statement = reactive(beginStatement(poll.community));
-if (flatName && isOwn) statement.room = flatName.zh;
+if (flatName && isOwn) statement.room = say(flatName);
 if (flatName && asked === 'ballot') {
   const denial = isOwn ? said('我没有投过票', 'I did not vote') : said('这一户不可能投票', 'that household cannot have voted');
   statement.text = say(said(`参加名单上有 ${flatName.zh}，但${denial.zh}。请核查。`, `The list of participants includes ${flatName.en}, but ${denial.en}. Please look into it.`));
@@ -44,7 +44,7 @@ const { sending, problem, wrong, key, send } = useForm();
 const submit = (): Promise<void> =>
   send(async () => {
     // An owner who has rewritten their own flat means the new one.
-    const isAboutFlat = !isOwn || sender.owner !== undefined || statement.room === flatName?.zh;
+    const isAboutFlat = !isOwn || sender.owner !== undefined || [flatName?.zh, flatName?.en].includes(statement.room);
     const taken = await sender.send(statement, (written, headers) => {
       const body: Schema<'NewObjection'> = { about: about.value, ...written, ...(flat && isAboutFlat && { flat }) };
       return json<Schema<'ObjectionTaken'>>(path('objections'), { body, headers: { ...headers, ...key(body) } });

@@ -4,6 +4,7 @@ import { said, type Said } from '../../audit/said.ts';
 import { room } from '../../base/figures.ts';
 import { loadIdentity } from '../../base/identity/identity.ts';
 import { useSession, type SignedInOwner } from '../../base/identity/session.ts';
+import { say } from '../../base/lang.ts';
 import { isNotifiedBySms } from '../../base/sms-promise.ts';
 import { readMobile } from './phone.ts';
 import { emptyStatement, readStatement, type Statement } from './statement.ts';
@@ -51,7 +52,7 @@ export function useSender(community: string): Sender {
 /** An empty statement, with the flat and name that were last typed in this tab. */
 export function beginStatement(community: string): Statement {
   const { name, unit } = loadIdentity(community);
-  return { ...emptyStatement(), name, room: unit.room ? room(unit).zh : '' };
+  return { ...emptyStatement(), name, room: unit.room ? say(room(unit)) : '' };
 }
 
 export const sendAs = (name: string): Said => said(`以${name}的名义提交`, `Send as ${name}`);

@@ -1,6 +1,7 @@
 /** The text and contact details of an objection or issue. None of this is published. */
 import { said } from '../../audit/said.ts';
 import { Refused } from '../../base/api.ts';
+import { toChineseFlat } from '../../base/flat-label.ts';
 import { say } from '../../base/lang.ts';
 import { isMistypedPhone } from './phone.ts';
 import { W } from './words.ts';
@@ -20,5 +21,7 @@ const WRONG_PHONE = said('号码的位数不对，请核对：手机号是 11 �
 export function readStatement({ text, name, room, contact }: Statement): Statement {
   if (isMistypedPhone(contact))
     throw new Refused('fields', say(W.fix), 422, 0, '', [{ pointer: '/contact', detail: say(WRONG_PHONE) }]);
-  return { text: text.trim(), name: name.trim(), room: room.trim(), contact: contact.trim() };
+
+  // Staff read the flat in Chinese, and the service treats its commas as separators between flats.
+  return { text: text.trim(), name: name.trim(), room: toChineseFlat(room.trim()), contact: contact.trim() };
 }

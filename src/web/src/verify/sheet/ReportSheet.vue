@@ -72,7 +72,8 @@ const formatShare = (part: bigint, whole: bigint | undefined): string =>
 const FONT_SIZES = [10.5, 10, 9.5, 9, 8.5, 8, 7.5, 7, 6.5];
 const A4_HEIGHT_BY_WIDTH = 297 / 210;
 const paper = useTemplateRef<HTMLElement>('paper');
-onMounted(() => {
+
+function fitToPage(): void {
   const element = paper.value;
   if (!element) return;
 
@@ -81,7 +82,10 @@ onMounted(() => {
     if (element.offsetHeight <= element.offsetWidth * A4_HEIGHT_BY_WIDTH) break;
   }
   element.style.setProperty('--scale', String(Math.min(1, document.documentElement.clientWidth / element.offsetWidth)));
-});
+}
+
+// The demo adds its English subtitles just after mounting, and they need room on the page too.
+onMounted(() => requestAnimationFrame(fitToPage));
 </script>
 
 <template>
