@@ -203,7 +203,7 @@ fn report_shows_the_owners_response_and_its_own_limitations() {
 
     let (_, page) =
         Folder::new(&decode_zip(find_case("board and list that joined"))).write_report("en", &[]);
-    assert_has(&page, &["Responses 1 to 3", "changes before 2027-05-01 11:30 cannot be detected"]);
+    assert_has(&page, &["Responses 1 to 3", "changes before 1 May 2027, 11:30 cannot be detected"]);
 
     let (_, text) = Folder::new(&decode_zip(find_case("time stamps"))).verify(&["--lang", "en"]);
     assert_has(&text, &["openssl ts -verify -in stamps/end.tsr -digest "]);

@@ -129,7 +129,7 @@ pub(super) fn format_time(millis: i64, lang: Language) -> String {
     let Ok(time) = Timestamp::from_millisecond(millis) else { return millis.to_string() };
     Offset::constant(8)
         .to_datetime(time)
-        .strftime(lang.pick("%Y年%-m月%-d日 %H:%M", "%Y-%m-%d %H:%M"))
+        .strftime(lang.pick("%Y年%-m月%-d日 %H:%M", "%-d %B %Y, %H:%M"))
         .to_string()
 }
 

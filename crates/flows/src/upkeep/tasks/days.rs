@@ -1,6 +1,7 @@
 //! Date arithmetic and formatting for the task list.
 
 use jiff::civil::Date;
+use yepiao_assembly::english::english_date;
 use yepiao_election::language::Text;
 use yepiao_election::rules::{Calendar, Period};
 
@@ -9,15 +10,11 @@ pub(super) fn count_days(from: Date, to: Date) -> i64 {
     to.duration_since(from).as_hours().div_euclid(24)
 }
 
-/// Formats a date, omitting the year if it is the current one.
+/// Formats a date. The Chinese omits the year if it is the current one.
 pub(super) fn format_day(day: Date, today: Date) -> Text<String> {
     let zh = format!("{}月{}日", day.month(), day.day());
-    let en = format!("{} {}", day.day(), day.strftime("%B"));
-    if day.year() == today.year() {
-        [zh, en]
-    } else {
-        [format!("{}年{zh}", day.year()), format!("{en} {}", day.year())]
-    }
+    let en = english_date(day);
+    if day.year() == today.year() { [zh, en] } else { [format!("{}年{zh}", day.year()), en] }
 }
 
 /// Replaces `{}` with a formatted date in both languages.
