@@ -3,11 +3,10 @@ import { said, type Said } from '../audit/said.ts';
 import { room as nameFlat } from './figures.ts';
 
 const JOINED = /^([^-]+)-(\d{1,2})-([^-]+)$/;
-const CHINESE = /^(?:(\w+)栋)?(?:(\w+)单元)?(\w*)$/;
 
 /** Adds the English for `3-2-501`, `3栋2单元501` or a part such as `3栋`. Ambiguous text is left unchanged. */
 export function translateFlat(text: string): Said {
-  const match = JOINED.exec(text) ?? CHINESE.exec(text);
+  const match = JOINED.exec(text) ?? text.match(/^(?:(\w+)栋)?(?:(\w+)单元)?(\w*)$/);
   const [, building = '', stair = '', room = ''] = match ?? [];
   return said(text, building || stair ? nameFlat({ building, stair, room }).en : text);
 }

@@ -89,7 +89,7 @@ export const TRY: Readonly<Record<Role, Said>> = {
   operator: said('新建小区或街道，邀请人员', 'add a community or subdistrict office and invite staff'),
   chair: said('看表决进行到哪一步，下一步是什么', 'follow the poll and see the next step'),
   member: said('看名册，处理异议和登记', 'review the roll, objections and registrations'),
-  supervisor: said('看辖区哪个小区要帮忙', 'see which community needs help'),
+  supervisor: said('看辖区哪个小区要帮忙', 'see the subdistrict’s overview'),
   teller: said('登记和清点纸质选票', 'collect and count paper ballots'),
   canvasser: said('上门送通知单，提醒投票', 'deliver slips and remind owners'),
   auditor: said('看谁做过什么', 'read the audit log'),

@@ -37,7 +37,7 @@ const CHANGE_PHONE = { screen: 'phone', icon: Smartphone, name: said('换手机�
 const LINKS = {
   phone: { ...CHANGE_PHONE, hint: undefined },
   later_phone: { ...CHANGE_PHONE, hint: said('下次才生效', 'for future polls') },
-  away: { screen: 'away', icon: MapPin, name: said('人在外地', 'I am away'), hint: said('可以委托', 'by proxy') },
+  away: { screen: 'away', icon: MapPin, name: said('人在外地', 'I am away'), hint: said('可以委托', 'use a proxy') },
   paper: { screen: 'paper', icon: Mail, name: said('用纸质', 'On paper'), hint: said('送上门', 'at your door') },
 };
 

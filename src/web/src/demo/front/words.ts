@@ -1,4 +1,4 @@
-import { said, type Said } from '../../audit/said.ts';
+import { chineseOnly, said, type Said } from '../../audit/said.ts';
 import { translateFlat } from '../../base/flat-label.ts';
 
 export const T = {
@@ -25,7 +25,7 @@ export const T = {
   },
   slip: said('您的投票通知单', 'Your voting slip'),
   anotherSlip: said('另一户的通知单', "A neighbour's slip"),
-  flat: (room: string) => said(`房号 ${room}`, translateFlat(room).en),
+  flat: (room: string) => said(chineseOnly(`房号 ${room}`), translateFlat(room).en),
   qrCode: said('选票的二维码', 'QR code for the ballot'),
   scan: said('扫码投票', 'Scan to vote'),
   click: said('点这里投票', 'Click to vote'),

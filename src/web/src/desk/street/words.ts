@@ -86,4 +86,5 @@ export const T = {
 } satisfies Record<string, Said>;
 
 /** Says "at least" because the overview includes only some of a community's tasks. */
-export const describeRemainingTasks = (tasks: number): Said => said(`至少还有 ${tasks} 件`, `at least ${tasks} more`);
+export const describeRemainingTasks = (tasks: number): Said =>
+  said(`至少还有 ${tasks} 件`, `other tasks: at least ${tasks}`);
