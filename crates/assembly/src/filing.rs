@@ -2,6 +2,9 @@
 //!
 //! 物业管理条例 16 requires filing but lists no documents. These are the ones that local offices commonly
 //! ask for, and staff can add others.
+//!
+//! The checklist is not part of the rule set, which is locked months before filing and could be out
+//! of date by then. Older verifiers would also reject a rule set with new keys.
 
 use yepiao_election::language::Text;
 use yepiao_election::outcome::Subject;

@@ -3,6 +3,9 @@
  *
  * The module holds a current point, from which it builds tables, and a sum, to which it adds multiples from those
  * tables. The caller chooses each table's address, at or above `free`.
+ *
+ * Verification spends most of its time here. Unlike libsodium, this code can reuse a point's doublings for the order
+ * check and for all branches of a proof.
  */
 import { copy, ELEMENT, read, write } from './field';
 import { addTo, compressAll, double, extendAffine, isIdentity, POINT, prepareAddend, recoverX, setIdentity, Y } from './point';

@@ -3,6 +3,9 @@
 //! Each file in this folder has only the rules that differ from the national ones. It inherits the
 //! rest, and the holidays. The comment at its top names the sources that were read. Change that
 //! comment with every correction, because it is used to detect drafts with outdated rules.
+//!
+//! Register a new jurisdiction both here and in `src/web/src/desk/office/places.ts`. After a
+//! correction, update the year in that file and the expected values in the tests.
 
 #[cfg(feature = "service")]
 pub(super) mod update;

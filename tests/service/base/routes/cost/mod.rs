@@ -1,4 +1,14 @@
 //! What each route costs with ten times the data. `benches/README.md` says how to run it.
+//!
+//! `PARTS` selects some of these parts, as in `PARTS=estate,service`:
+//!
+//! - `estate`: everything used between polls, an import and a published roll.
+//! - `lines`: one more response and its receipt, by phone and at the door.
+//! - `poll`: a poll while it is open, and after its result.
+//! - `service`: the System page after its first load, and the lists of communities.
+//!
+//! `ROUTES` selects operation IDs by substring. `FLATS` (at least 80) and `ESTATES` set the smaller
+//! size. Below 480 flats or 51 communities, first pages are not full, which inflates the ratios.
 
 mod checks;
 mod estate;
