@@ -1,4 +1,14 @@
 //! The routes that only `yepiao demo --empty` has. They are not in the OpenAPI document.
+//!
+//! `GET /api/demo/codes/{phone}` returns the newest code sent to that phone in the last ten
+//! minutes. If there is none, it waits up to a minute.
+//!
+//! `POST /api/demo/skip` advances a poll to the stage in `to`: `nominating`, `reviewed`, `open` or
+//! `published`. If a step fails, it returns 409 with the reason. It does not count paper ballots or
+//! act for trustees whom the caller appointed. Skipping ahead makes staff sessions expire.
+//!
+//! With `"neighbours": true`, other owners are nominated until there is one more nominee than there
+//! are seats, and everyone who has not voted chooses the first answers.
 
 use std::sync::Arc;
 use std::time::{Duration, Instant};

@@ -1,5 +1,24 @@
 //! Demo routes: sign in as any demo account, and run the guided tour.
 //! They exist only in the demo, where nothing is secret, so they are not in the OpenAPI document.
+//!
+//! The routes are under `/api/demo/` and need no authentication.
+//!
+//! | Route | Purpose |
+//! |---|---|
+//! | `GET people` | Lists the staff accounts. |
+//! | `POST sessions` | Signs in as the account with the given `login`. |
+//! | `POST owner-sessions` | Sets the My Home cookie for the given `unit` and `name`. |
+//! | `POST slips` | Returns an unused slip, with its `url` and `serial`. |
+//! | `GET slips/{serial}` | Reports whether the slip is still `unused`. |
+//! | `GET sms` | Returns the latest SMS code. |
+//! | `POST paperwork` | Approves registrations, submits first reviews and posts the candidates. |
+//! | `POST close` | Skips to the end of voting. |
+//! | `POST count` | Counts and publishes the result, inventing the choices on paper ballots. |
+//! | `POST restart` | Deletes the database and starts again. |
+//! | `GET tour` | Reports the progress of the tour, which all visitors share. |
+//!
+//! `paperwork`, `close`, `count` and `restart` return 202 and run in the background, until `tour`
+//! reports that `busy` is false.
 
 pub(crate) mod empty;
 
