@@ -3,6 +3,10 @@
 //! A roll does not say why a name changed. A sale automatically ends the seat and is announced, so
 //! it is assumed only when no other explanation is plausible. A person reviews anything that could
 //! be a correction.
+//!
+//! A sale is clear if the flat has only unrelated owners or the former co-owners, and the member
+//! appears nowhere else on the roll. A member whose ID number is on another flat or shop keeps the
+//! seat. A similar name, or owning only a parking space, needs review.
 
 use serde::{Deserialize, Serialize};
 use yepiao_election::roll::UnitAddress;

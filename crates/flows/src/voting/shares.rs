@@ -3,6 +3,9 @@
 //!
 //! Costs are split across all units in the poll's scope. The published roll cannot be used, because
 //! it omits owners who have only a parking space. They have no vote but still pay a share.
+//!
+//! A ballot loads the voter's shares for all options at once, so that the server cannot tell which
+//! option the voter is considering.
 
 use std::sync::Arc;
 

@@ -3,6 +3,9 @@
 //! Only the pixels are kept, which removes a photo's location data and any hidden second file. The
 //! size is checked before decoding, because a few bytes can describe a picture larger than the
 //! machine's memory.
+//!
+//! Callers limit the longer side to 2,400 pixels, or 1,600 for issues and 1,200 for nominees. A
+//! long screenshot can exceed that, up to 11.5 million pixels in total.
 
 use std::io::Cursor;
 

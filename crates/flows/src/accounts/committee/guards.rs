@@ -1,5 +1,10 @@
 //! Restrictions on people who face a recall or whose term has ended. Polls, lists, rolls and
 //! invitations all use these checks.
+//!
+//! A member named in a draft recall cannot run that poll, edit the committee, manage invitations,
+//! remove roles or reset passwords. Once the recall is published, they also cannot change the roll,
+//! phone numbers, building assignments, property company accounts or community settings, or take
+//! down or restore content. Links that they created are suspended.
 
 use std::collections::BTreeSet;
 

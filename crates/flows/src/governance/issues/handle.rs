@@ -1,4 +1,8 @@
 //! Lets staff and the property company read, assign and answer issues.
+//!
+//! If staff change a deadline, the original stays public. If they rewrite a summary, supervisors
+//! can still read the earlier one. A closed objection is shown as "answered" rather than
+//! "resolved", because the objector may still disagree.
 
 use jiff::civil::Date;
 use serde_json::Value;

@@ -1,5 +1,7 @@
 //! Lets staff enter responses (lines) for owners: at the door, from paper, or from a proxy.
 //! Canvassers are limited to their own buildings.
+//!
+//! Each flat has its own paper form, so that neighbours cannot see each other's answers.
 
 use std::collections::HashMap;
 

@@ -10,6 +10,9 @@
 //! A community without a roll can have petitions too. Their totals, names and areas are
 //! self-declared. A roll that is added later is only compared with them ([`supervision`]), so it
 //! cannot invalidate signatures.
+//!
+//! In public, the signers' total area is rounded down to a whole percentage, because an exact sum
+//! could identify them.
 
 pub mod answer;
 mod directory;

@@ -1,4 +1,7 @@
 //! Removes each kind of public text from its row, preserving the parts that must stay public.
+//!
+//! A board entry keeps its number, category, dates, digest and financial figures, and any meeting's
+//! title, attendance and votes. The remaining figures can no longer be verified against the digest.
 
 use std::mem;
 

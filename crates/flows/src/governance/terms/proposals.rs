@@ -3,6 +3,16 @@
 //!
 //! All such changes go through [`submit`]. Whether one needs approval depends on its effect on the
 //! committee, not on the route that it came from.
+//!
+//! A supervisor must approve a chair's new term, later end date, by-election winner or replacement
+//! of a member. A community's first term needs no approval.
+//!
+//! A chair or the operator must approve a supervisor's new term or new dates, the director's
+//! departure, and a departure that leaves too few members. If the committee has its own chair, the
+//! same goes for a new director, a by-election winner, and a seat's name or account. Caretakers
+//! count as supervisors here. Neither needs approval once the committee has lapsed.
+//!
+//! Demoting another chair needs the approval of a chair or the operator, whoever enters it.
 
 use jiff::civil::Date;
 use yepiao_assembly::duties::Law;

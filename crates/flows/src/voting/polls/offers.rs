@@ -3,6 +3,8 @@
 //! The seed is the poll's id and the time of its announcement in milliseconds. Both are public, so
 //! anyone can reproduce the draw. The chair cannot control the exact millisecond, and the names are
 //! frozen at that moment, so trying different spellings in advance does not help.
+//!
+//! Someone who controls the server's clock could still influence the seed.
 
 use yepiao_assembly::nomination::order::draw::draw;
 
