@@ -242,7 +242,8 @@ export const postBy = (day: Said): Said =>
 export const STOPS: Readonly<Record<Phase, Said>> = {
   draft: said('准备', 'Draft'),
   roll_published: said('名册公示', 'Roll'),
-  nominating: said('报名', 'Nominations'),
+  // Nominations open when the roll is published. This stage's date is the day that reviews begin.
+  nominating: said('审查报名', 'Reviews'),
   candidates_published: said('候选人公示', 'Candidates'),
   announced: said('会议公告', 'Notice'),
   open: said('投票', 'Voting'),

@@ -45,7 +45,7 @@ const pace = computed(() => {
 
 /** The number of day labels that fit on a laptop screen. A phone fits a third as many. */
 const MAX_LABELS = 18;
-const WIDE_COLUMNS = 16;
+const WIDE_COLUMNS = 12;
 
 function labelClass(index: number): string {
   const step = Math.ceil(days.length / MAX_LABELS);
