@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
 import { MANUAL, PICTURE_SIZES } from '../../tools/manual.ts';
 import { startDemo, TO_MAKE, type Demo } from './demo.ts';
@@ -12,6 +12,8 @@ import { launch } from './site.ts';
 import { idNumber, Stage } from './stage.ts';
 
 type Kind = keyof typeof PICTURE_SIZES;
+
+const PHONE_SCALE = 1.5;
 
 let browser: Browser;
 let demo: Demo;
@@ -25,6 +27,10 @@ beforeAll(async () => {
   estate = tour.community;
   poll = tour.poll;
 }, TO_MAKE);
+// Pages left open would compete with the audit for CPU time and memory.
+afterEach(async () => {
+  await Promise.all(browser.contexts().map((context) => context.close()));
+});
 afterAll(async () => {
   await browser.close();
   demo.stop();
@@ -33,8 +39,9 @@ afterAll(async () => {
 async function open(kind: Kind, address = '/'): Promise<Page> {
   const page = await browser.newPage({
     viewport: PICTURE_SIZES[kind],
-    deviceScaleFactor: kind === 'phone' ? 1.5 : 1,
+    deviceScaleFactor: kind === 'phone' ? PHONE_SCALE : 1,
     locale: 'zh-CN',
+    timezoneId: 'Asia/Shanghai',
     baseURL: demo.origin,
   });
   page.setDefaultTimeout(60_000);
@@ -72,7 +79,9 @@ async function saveScreenshot(page: Page, name: `${Kind}-${string}`, text: strin
   // Wait for the remaining sections to load and the meters to finish animating.
   await page.waitForTimeout(1500);
   const { width, height } = PICTURE_SIZES[name.startsWith('phone') ? 'phone' : 'laptop'];
-  const clip = { ...(await page.evaluate(() => ({ x: 0, y: scrollY, scale: devicePixelRatio }))), width, height };
+  // Some screens scroll to their current step, which hides the heading.
+  await page.evaluate(() => scrollTo(0, 0));
+  const clip = { x: 0, y: 0, scale: name.startsWith('phone') ? PHONE_SCALE : 1, width, height };
   const session = await page.context().newCDPSession(page);
   const { data } = await session.send('Page.captureScreenshot', { format: 'webp', quality: 70, clip });
   writeFileSync(join(MANUAL, 'images', `${name}.webp`), data, 'base64');
@@ -178,7 +187,9 @@ it(
     await captureScreen(chair, `p/${poll}/filing`, 'filing', '街道怎么说');
 
     const auditor = await open('laptop', `/verify?poll=${poll}`);
-    auditor.setDefaultTimeout(TO_MAKE);
+    // Wait for any outcome, so that a failed download or check is reported instead of timing out.
+    await auditor.locator('main .verdict, main .note.bad').first().waitFor({ timeout: TO_MAKE });
+    expect(await auditor.innerText('main')).toContain('全部检查通过');
     await saveScreenshot(auditor, 'laptop-verify', '全部检查通过');
   },
   TO_MAKE,

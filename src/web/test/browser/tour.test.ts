@@ -115,6 +115,7 @@ describe.runIf(hasDemo)('the demo', () => {
   async function saveScreenshot(page: Page, name: string): Promise<void> {
     if (!pictures) return;
     await page.waitForLoadState('networkidle');
+    await page.evaluate(() => scrollTo(0, 0));
     await page.screenshot({ path: `${pictures}/${name}.png` });
   }
 
