@@ -15,6 +15,12 @@ export const PAPER_MAY_SHOW = said(
   'Paper is less secret than voting by phone. Tellers may recognise the floor area printed on your ballot. If few people use paper, the totals often reveal your choice.',
 );
 
+/** Replaces both warnings above in a poll that uses only paper ballots. */
+export const PAPER_ONLY_MAY_SHOW = said(
+  '票上印有您的面积，计票人可能认出；按面积公布的合计可能推算出个别住户的选择。',
+  "Tellers may recognise the floor area printed on your ballot, and totals by area can reveal a household's choice.",
+);
+
 interface Channel {
   readonly voters: number;
   /** The minimum number of voters whose choice can be deduced from the totals. Set once the totals are known. */

@@ -59,7 +59,7 @@ watch(place, async (_, before) => {
   if (before) content.value?.querySelector('h1')?.focus();
 });
 
-const title = computed(() => say(part.value ? namePart(part.value, poll.value?.paper_only) : poll.value ? W.noPart : W.untitled));
+const title = computed(() => say(part.value ? namePart(part.value, poll.value) : poll.value ? W.noPart : W.untitled));
 // WeChat puts the title on the card of a shared link.
 watch(
   () => [head.value?.title ? say(head.value.title) : part.value && title.value, poll.value ? fullTitleOf(poll.value) : say(W.untitled)].filter(Boolean).join(' · '),

@@ -21,8 +21,8 @@ const STATES: Readonly<Record<string, Said>> = {
 };
 const HEADING = said('本小区还有别的表决', 'Other polls in this community');
 const SEPARATE_SLIPS = said(
-  '每次表决各有一张投票通知单，收到几张就分别投几次。',
-  'Each poll has its own slip. Please use every slip you receive.',
+  '每次表决各有一张通知单或选票，收到几张就分别投几次。',
+  'Each poll has its own slip or ballot. Please use each one you receive.',
 );
 
 // If this request fails, the list is simply omitted.

@@ -8,7 +8,7 @@ import { langOf, say } from '../lang.ts';
 import { describeRequest, isForPaper, type OwnRequest } from './request.ts';
 import './requests.css';
 
-const { request, flat } = defineProps<{ request: OwnRequest; flat: string }>();
+const { request, flat, isPaperOnly } = defineProps<{ request: OwnRequest; flat: string; isPaperOnly?: boolean }>();
 
 const T = {
   due: ({ zh, en }: Said): Said =>
@@ -23,16 +23,18 @@ const T = {
   slipStillValid: said('换发新的以前，原来的通知单仍然能用。', 'Your old slip works until it is replaced.'),
   slipReplaced: said('新的通知单已经做好，旧的不能用了。', 'The new slip is ready, and the old one no longer works.'),
   mustReturnPaper: said(
-    '这还不是投票：请填好选票，在截止前交回。用手机投了票，就不用再填。',
-    'To vote, return the paper ballot before the deadline. You do not need it if you vote by phone.',
+    '这还不是投票：请填好选票，在截止前交回。',
+    'To vote, return the paper ballot before the deadline.',
   ),
+  unlessByPhone: said('用手机投了票，就不用再填。', ' You do not need it if you vote by phone.'),
 };
 
 const words = computed(() => describeRequest(request));
-const note = computed(() => {
-  if (request.state === 'ready') return T.slipReplaced;
-  if (request.state !== 'waiting') return undefined;
-  return request.way === 'slip' ? T.slipStillValid : request.way === 'paper' ? T.mustReturnPaper : undefined;
+const notes = computed((): Said[] => {
+  if (request.state === 'ready') return [T.slipReplaced];
+  if (request.state !== 'waiting') return [];
+  if (request.way === 'paper') return isPaperOnly ? [T.mustReturnPaper] : [T.mustReturnPaper, T.unlessByPhone];
+  return request.way === 'slip' ? [T.slipStillValid] : [];
 });
 </script>
 
@@ -44,7 +46,7 @@ const note = computed(() => {
     </p>
     <p v-if="flat" class="soft small" :lang="langOf(translateFlat(flat))">{{ say(translateFlat(flat)) }}</p>
     <p><b>{{ say(words.line) }}</b></p>
-    <p v-if="request.due" class="small">{{ say(T.due(short(deadline(request.due)))) }} {{ note && say(note) }}</p>
+    <p v-if="request.due" class="small">{{ say(T.due(short(deadline(request.due)))) }} {{ notes.map(say).join('') }}</p>
     <p v-if="request.state === 'closed' && isForPaper(request.way) && !request.voting_over" class="small">{{
       say(T.statusHidden)
     }}</p>

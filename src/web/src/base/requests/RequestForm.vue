@@ -17,7 +17,7 @@ import FormProblem from '../parts/FormProblem.vue';
 import PrivacyNote from '../parts/PrivacyNote.vue';
 import ProblemNote from '../parts/ProblemNote.vue';
 import TextField from '../parts/TextField.vue';
-import { PAPER_MAY_SHOW } from '../secrecy.ts';
+import { PAPER_MAY_SHOW, PAPER_ONLY_MAY_SHOW } from '../secrecy.ts';
 import { isNotifiedBySms } from '../sms-promise.ts';
 import { isForPaper, isPending, isRemote, type OwnRequest, type Way } from './request.ts';
 import RequestCard from './RequestCard.vue';
@@ -104,7 +104,13 @@ async function askAgain(): Promise<void> {
   <template v-if="shown.length > 0">
     <div ref="answer" tabindex="-1">
       <h2 v-if="created">{{ say(W.taken) }}</h2>
-      <RequestCard v-for="{ flat, request } in shown" :key="`${flat}/${request.way}`" :flat="flat" :request="request" />
+      <RequestCard
+        v-for="{ flat, request } in shown"
+        :key="`${flat}/${request.way}`"
+        :flat="flat"
+        :request="request"
+        :is-paper-only="poll.paper_only === true"
+      />
     </div>
     <template v-if="nextSteps && nextSteps.steps.length > 0">
       <h2>{{ say(nextSteps.heading) }}</h2>
@@ -136,7 +142,9 @@ async function askAgain(): Promise<void> {
       <ol v-if="listStepsOf(way).length > 0" class="request-steps small">
         <li v-for="step in listStepsOf(way)" :key="step">{{ step }}</li>
       </ol>
-      <p v-if="way && isForPaper(way)" class="panel warn small">{{ say(PAPER_MAY_SHOW) }}</p>
+      <p v-if="way && isForPaper(way)" class="panel warn small">{{
+        say(poll.paper_only ? PAPER_ONLY_MAY_SHOW : PAPER_MAY_SHOW)
+      }}</p>
     </div>
     <FlatField
       v-model="unit"

@@ -19,8 +19,8 @@ export const W = {
   askAgain: said('再申请一次', 'Ask again'),
   toEstate: said('回小区首页', 'Community page'),
   tooEarly: said(
-    '投票通知单还没有做好，做好以后才能在这里申请。等不及，请打电话。',
-    'You can make a request once the slips are ready. If it is urgent, please call.',
+    '投票的准备还没有做好，做好以后才能在这里申请。等不及，请打电话。',
+    'You can make a request once voting has been set up. If it is urgent, please call.',
   ),
   tooLate: said('这次表决现在不在投票，不能申请。', 'This poll is not accepting requests now.'),
 } satisfies Record<string, Said>;

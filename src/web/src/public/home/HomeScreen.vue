@@ -83,7 +83,7 @@ const rollStillHangs = computed(() => poll.state !== 'roll_published' && rollHan
     <RoundLinks v-if="!poll.repeated_by && (poll.run_off || poll.follows)" :poll="poll" />
     <StruckNote v-if="!isCancelled" :struck="poll.struck" />
     <ChecksNote v-if="poll.identity_checks !== undefined && !isCancelled" :poll="poll" :checks="poll.identity_checks" />
-    <ChangedPhonesNote v-if="poll.changed_phones && !isCancelled" :voters="poll.changed_phones" />
+    <ChangedPhonesNote v-if="poll.changed_phones && !poll.paper_only && !isCancelled" :voters="poll.changed_phones" />
     <OtherPolls :community="poll.community" :poll="poll.id" />
     <section v-if="isWide && !isCancelled" class="card" aria-labelledby="road">
       <h2 id="road">{{ say(W.road) }}</h2>
@@ -103,7 +103,7 @@ const rollStillHangs = computed(() => poll.state !== 'roll_published' && rollHan
       <p v-if="result.value">{{ say(meaning) }}</p>
     </FoldPart>
     <HelperPart :poll="poll" />
-    <p v-if="!isCancelled && !poll.never_began && !reached(poll, 'closed')" class="small soft">{{ say(W.help) }}</p>
+    <p v-if="!isCancelled && !poll.paper_only && !poll.never_began && !reached(poll, 'closed')" class="small soft">{{ say(W.help) }}</p>
   </div>
 
   <nav v-if="offers.buttons.length > 0" class="foot" :class="{ two: offers.buttons.length > 1 }" :aria-label="say(W.whatNow)">

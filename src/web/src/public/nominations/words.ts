@@ -49,7 +49,7 @@ export const W = {
   sending: said('正在提交…', 'Sending…'),
   taken: said('报名已经收到', 'Nomination received'),
   photo: said('照片', 'Photo'),
-  photoHint: said('请拍一张正面、光线好的半身照，会登在候选人公示和手机选票上。', 'Use a well-lit photo of your head and shoulders. It appears on the poster and the online ballot.'),
+  photoHint: said('请拍一张正面、光线好的半身照，会和候选人名单一起公开。', 'Use a well-lit photo of your head and shoulders. It is published with the candidate list.'),
   photoThere: said('照片已经收到', 'Photo received'),
   reasons: said('没有通过的原因', 'Why it was not accepted'),
   stays: said('公告以后退出的，名字仍在选票上，公告栏会说明。', 'If you withdraw after the announcement, your name stays on the ballot and a notice explains why.'),

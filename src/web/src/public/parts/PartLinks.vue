@@ -62,7 +62,7 @@ function describeCount(part: Part): Said | undefined {
 }
 
 const describeLink = (part: Part): { name: Said; amount: Said | undefined } => ({
-  name: part === 'result' ? W.allFigures : namePart(part, poll.paper_only),
+  name: part === 'result' ? W.allFigures : namePart(part, poll),
   amount: describeCount(part),
 });
 </script>

@@ -9,7 +9,7 @@ import AppIcon from '../../base/parts/AppIcon.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import RequestCard from '../../base/requests/RequestCard.vue';
 import { loadSavedRequests } from '../../base/requests/tickets.ts';
-import { TOTALS_MAY_SHOW } from '../../base/secrecy.ts';
+import { PAPER_ONLY_MAY_SHOW, TOTALS_MAY_SHOW } from '../../base/secrecy.ts';
 import { sendsNotices } from '../../base/service.ts';
 import type { Poll } from '../poll.ts';
 import { ON_PAPER } from '../words.ts';
@@ -44,6 +44,7 @@ const savedRequests = ask(() => loadSavedRequests(poll.id));
     :key="`${flat}/${request.way}`"
     :flat="flat"
     :request="request"
+    :is-paper-only="poll.paper_only === true"
   />
   <p v-if="poll.paper_only" class="card">{{ say(ON_PAPER) }}</p>
   <section v-else class="card" aria-labelledby="scan">
@@ -71,6 +72,6 @@ const savedRequests = ask(() => loadSavedRequests(poll.id));
   </section>
   <HelperPart :poll="poll" />
   <FoldPart :title="say(W.secrecy)">
-    <p>{{ say(TOTALS_MAY_SHOW) }}</p>
+    <p>{{ say(poll.paper_only ? PAPER_ONLY_MAY_SHOW : TOTALS_MAY_SHOW) }}</p>
   </FoldPart>
 </template>
