@@ -12,13 +12,14 @@ import TabBar from '../base/parts/TabBar.vue';
 import { fullTitleOf, titleOf } from '../base/poll-title.ts';
 import HomeScreen from './home/HomeScreen.vue';
 import ProblemNote from '../base/parts/ProblemNote.vue';
+import { namePart } from './part-name.ts';
 import PartLinks from './parts/PartLinks.vue';
 import { linkTo, place } from './place.ts';
 import { keepFresh, load, now, poll, problem } from './poll.ts';
 import { has, opens, PARTS, type Part } from './states.ts';
 import { W as SHARED } from '../base/words.ts';
 import { isWide } from './wide.ts';
-import { namePart, W } from './words.ts';
+import { W } from './words.ts';
 import { isElsewhere } from './zone.ts';
 
 /** Only the first screen comes with the page; every other one when it is opened. */

@@ -1,7 +1,6 @@
 /** Words of the page's frame and first screen. Each part has its own `words.ts`. */
 import { said, type Said } from '../audit/said.ts';
-import type { Poll } from './poll.ts';
-import { takesNominations, type Part, type Stop } from './states.ts';
+import type { Part, Stop } from './states.ts';
 
 export const W = {
   back: said('返回', 'Back'),
@@ -77,16 +76,6 @@ export const LAPSED = said('原定的投票时间已经过了，投票没有开�
 /** In place of `MEANING.announced`, where only a part of the estate votes. */
 export const slipsWithin = ({ zh, en }: Said): Said =>
   said(`投票通知单只送到${zh}各户，请留好。也可以要纸质选票。其他业主不用投票。`, `Slips go to ${en} only; please keep yours. You can also ask for a paper ballot. Other owners do not vote.`);
-
-const PAPER_REQUEST = said('要纸质选票', 'Ask for a paper ballot');
-const OWN_NOMINATION = said('我的报名', 'My nomination');
-
-export function namePart(part: Part, poll: Poll | undefined): Said {
-  // After nominations close, nominees still need this section to see their status or withdraw.
-  if (part === 'nominate' && poll && !takesNominations(poll)) return OWN_NOMINATION;
-
-  return part === 'request' && poll?.paper_only ? PAPER_REQUEST : PART_NAMES[part];
-}
 
 export const PART_NAMES: Readonly<Record<Part, Said>> = {
   items: said('表决什么', 'Agenda'),

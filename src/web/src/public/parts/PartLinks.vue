@@ -27,10 +27,11 @@ import { said, type Said } from '../../audit/said.ts';
 import { people } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import { namePart } from '../part-name.ts';
 import { linkTo, place } from '../place.ts';
 import type { Poll } from '../poll.ts';
 import type { Part } from '../states.ts';
-import { namePart, W } from '../words.ts';
+import { W } from '../words.ts';
 
 const { poll } = defineProps<{ poll: Poll; parts: readonly Part[] }>();
 
