@@ -15,7 +15,7 @@ const POLL = {
   community: 'c',
   community_name: '湖光小区',
   title: '业主大会',
-  state: 'announced',
+  state: 'open',
   items: [{ type: 'committee', title: '选举', candidates: [] }],
   periods: [],
   struck: [],
@@ -33,6 +33,7 @@ async function render(
 it.each([
   ['overview', () => import('../src/public/home/HomeScreen.vue')],
   ['voting guide', () => import('../src/public/vote/VoteScreen.vue')],
+  ['turnout screen', () => import('../src/public/turnout/TurnoutScreen.vue')],
 ])('the %s mentions phones unless the poll is paper-only', async (_, load) => {
   expect(await render(load(), { poll: POLL })).toContain('手机');
   expect(await render(load(), { poll: { ...POLL, paper_only: true } })).not.toMatch(/手机|通知单/);
