@@ -73,9 +73,9 @@ const INSTALL: [&str; 8] = [
 const NONE: &str = "none";
 /// The advice shown when the web app cannot be built.
 const ADVICE: [&str; 3] = [
-    "Install Node.js 20.19 or later with npm (Debian: apt-get install nodejs npm), and build again with a network.",
-    "Or take pages built elsewhere: there `npm ci --prefix src/web` makes src/web/dist; copy it here and set YEPIAO_PAGES=/path/to/dist.",
-    "Or set YEPIAO_PAGES=none: a program without pages, with which nobody can vote on a phone.",
+    "Install Node.js (20.19+, 22.12+ or 24+) with npm (Debian: apt-get install nodejs npm), then build again with network access.",
+    "Or run `npm ci --prefix src/web` on another machine, copy its src/web/dist here, and set YEPIAO_PAGES=/path/to/dist.",
+    "Or set YEPIAO_PAGES=none to build without the web app. Owners will not be able to vote by phone.",
 ];
 
 fn main() {
