@@ -2,6 +2,8 @@
 import { expect, it, vi } from 'vitest';
 import { createSSRApp, type Component } from 'vue';
 import { renderToString } from 'vue/server-renderer';
+import type { Poll } from '../src/public/poll.ts';
+import { opens } from '../src/public/states.ts';
 
 vi.stubGlobal('navigator', { language: 'zh-CN' });
 vi.stubGlobal('document', { documentElement: {} });
@@ -9,6 +11,7 @@ vi.mock('../src/public/place.ts', () => ({ pollId: 'p', place: {}, linkTo: (part
 vi.mock('../src/public/wide.ts', () => ({ isWide: true }));
 // These screens are rendered from their props alone, as if every request had returned nothing.
 vi.mock('../src/base/asked.ts', () => ({ ask: () => ({ waiting: false }) }));
+vi.mock('../src/public/result/VerdictCard.vue', () => ({ default: () => null }));
 
 const POLL = {
   id: 'p',
@@ -62,4 +65,49 @@ it.each([
 ])('in the state %s, the nomination link reads %s', async (state, label) => {
   const props = { poll: { ...POLL, state }, parts: ['nominate'] };
   expect(await render(import('../src/public/parts/PartLinks.vue'), props)).toContain(label);
+});
+
+it.each(['open', 'published', 'final'])('a paper voter is told how to check when the poll is %s', async (state) => {
+  const poll = { ...POLL, state, paper_only: true };
+  expect(opens(poll as unknown as Poll, 'check', 0)).toBe(true);
+
+  const page = await render(import('../src/public/check/CheckScreen.vue'), { poll, more: '' });
+  expect(page).toContain('请问工作人员');
+  expect(page).not.toContain('<form');
+  expect(page.includes('参加名单')).toBe(state !== 'final');
+  expect(page.includes('#/participants')).toBe(state === 'published');
+});
+
+it('a poll with phone voting keeps its lookup form', async () => {
+  expect(await render(import('../src/public/check/CheckScreen.vue'), { poll: POLL, more: '' })).toContain('<form');
+});
+
+it('the participant list does not assume that a voter has a receipt', async () => {
+  const { W } = await import('../src/public/participants/words.ts');
+  expect(JSON.stringify(W)).not.toMatch(/回执|receipt/);
+});
+
+it.each(['open', 'closed'])('a loss warning omits slips and receipts when a paper-only poll is %s', async (state) => {
+  const poll = { ...POLL, state, losses: [{ index: 1 }] };
+  const loading = import('../src/base/parts/LossNote.vue');
+  expect(await render(loading, { poll })).toMatch(/通知单|回执/);
+
+  const note = await render(loading, { poll: { ...poll, paper_only: true } });
+  expect(note).toContain('投的票没有保存下来');
+  expect(note).not.toMatch(/通知单|回执/);
+});
+
+it.each([
+  { isPaperOnly: false, people: 0, isListed: true },
+  { isPaperOnly: true, people: 0, isListed: false },
+  { isPaperOnly: true, people: 1, isListed: true },
+])('a result lists phone voting only if it was offered or used: %o', async ({ isPaperOnly, people, isListed }) => {
+  const votes = { people, area: people * 8000 };
+  const participation = { electronic: votes, assisted: votes, paper: { people: 6, area: 48_000 } };
+  const result = { certified: { items: [], participation }, certificate_digest: '' };
+  const props = { result, poll: { ...POLL, paper_only: isPaperOnly }, lot: null };
+
+  const page = await render(import('../src/public/result/ResultView.vue'), props);
+  expect(page).toContain('纸质选票：');
+  expect(page.includes('自己用手机投')).toBe(isListed);
 });

@@ -66,7 +66,6 @@ export function has(poll: Poll, part: Part, now: number): boolean {
     case 'candidates':
       return poll.candidates !== undefined;
     case 'check':
-      return beganVoting(poll) && !poll.paper_only;
     case 'turnout':
     case 'log':
       return beganVoting(poll);

@@ -9,8 +9,15 @@ const { poll } = defineProps<{ poll: Schema<'PublicPoll'> }>();
 
 function describeLoss({ since }: Schema<'LostEntries'>): Said {
   const from = since === undefined ? said('开始投票', 'voting began') : moment(since);
-  const open = poll.state === 'open';
-  return open
+
+  // Staff may still have the envelopes, so paper voters are not told to vote again.
+  if (poll.paper_only)
+    return said(
+      `服务器出过故障，${from.zh} 以后投的票没有保存下来。请在“查我的票”里核对。`,
+      `The server failed, and votes cast after ${from.en} were lost. Please check your ballot.`,
+    );
+
+  return poll.state === 'open'
     ? said(
         `服务器出过故障，${from.zh} 以后投的票没有保存下来。这以后投过票的，请用原来的通知单再投一次，或者用纸质选票。`,
         `The server failed, and votes cast after ${from.en} were lost. If you voted after that, please vote again with the same slip, or on paper.`,

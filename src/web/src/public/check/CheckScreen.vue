@@ -19,6 +19,7 @@ import { reached } from '../states.ts';
 import { checkReceipt, checkSavedReceipt, parseTracker, receiptOf, trackersOf, type Checked } from './check.ts';
 import CheckedPart from './CheckedPart.vue';
 import { ownTracker } from './own.ts';
+import PaperCheck from './PaperCheck.vue';
 import { W } from './words.ts';
 
 const { poll, more } = defineProps<{ poll: Poll; more: string }>();
@@ -139,6 +140,7 @@ else if (more) void byTracker();
   </div>
 
   <div v-if="checked" class="foot"><button type="button" class="button" @click="again">{{ say(W.another) }}</button></div>
+  <PaperCheck v-else-if="poll.paper_only" :poll="poll" />
   <template v-else>
     <div v-if="own" class="card">
       <div class="row lead"><span class="tile good"><AppIcon :icon="Smartphone" /></span><b class="grow">{{ say(W.own) }}<br /><code>{{ shortCode(own) }}</code></b></div>

@@ -7,7 +7,7 @@ import { ask, type Schema } from '../../base/asked.ts';
 import { area, people, room } from '../../base/figures.ts';
 import { linkToObjection } from '../objections/flat.ts';
 import { linkTo } from '../place.ts';
-import { address, path, poll } from '../poll.ts';
+import { address, path } from '../poll.ts';
 import type { Result } from '../result/shape.ts';
 import VoterList from '../roll/VoterList.vue';
 import { W } from './words.ts';
@@ -22,7 +22,7 @@ function agrees(listed: Schema<'Participants'>['took_part']): boolean | undefine
 
 <template>
   <VoterList name="participants" :words="W" objection="ballot">
-    <template #over><a v-if="!poll?.paper_only" class="button" :href="linkTo('check')">{{ say(W.check) }}</a></template>
+    <template #over><a class="button" :href="linkTo('check')">{{ say(W.check) }}</a></template>
     <template #found="{ voters, flat }">
       <a class="button" :href="linkToObjection('ballot', 'other', flat)">{{ say(W.neighbour) }}</a>
       <a
@@ -39,7 +39,7 @@ function agrees(listed: Schema<'Participants'>['took_part']): boolean | undefine
       <div class="card">
         <p><b>{{ say(W.none) }}</b></p>
         <p>{{ say(W.noneNext) }}</p>
-        <a v-if="!poll?.paper_only" class="button" :href="linkTo('check')">{{ say(W.check) }}</a>
+        <a class="button" :href="linkTo('check')">{{ say(W.check) }}</a>
       </div>
     </template>
     <template #default="{ value }">

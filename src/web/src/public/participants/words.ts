@@ -7,7 +7,7 @@ export const W = {
     'This list shows which flats voted, but not what they chose. Combined with the totals by area, it may reveal some choices. If you are listed but did not vote, report it now.',
   ),
   none: said('名单上没有这个房号。', 'This flat is not on the list.'),
-  noneNext: said('没有投票，就不会在名单上。投过票却不在，请先检查写法，再用回执查您的票。', 'Only flats that voted are listed. If you voted, check the flat number, then your receipt.'),
+  noneNext: said('没有投票，就不会在名单上。投过票却不在，请先检查写法，再点“查我的票”。', 'Only flats that voted are listed. If you voted, check the flat number, then check your ballot.'),
   check: said('查我的票', 'Check my ballot'),
   found: said('名单上有：参加了表决', 'On the list: took part'),
   right: said('投过票，就不用做什么了。', 'If you voted, there is nothing to do.'),
@@ -25,5 +25,5 @@ export const W = {
   all: said('看整个名单', 'See the whole list'),
   see: said('看谁参加了表决', 'See who took part'),
   over: said('参加名单公示期已满', 'The list is no longer on display'),
-  overNext: said('为了保护业主的个人信息，名单不再公开展示。您自己的票，仍然可以用回执查。', "To protect the owners' data the list is not shown any more. Your own ballot can still be checked with your receipt."),
+  overNext: said('为了保护业主的个人信息，名单不再公开展示。您自己的票，请点“查我的票”。', "To protect the owners' data the list is not shown any more. You can still check your own ballot."),
 } satisfies Record<string, Said>;

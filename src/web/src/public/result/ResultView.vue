@@ -55,6 +55,10 @@ const signed = ask(() =>
   }),
 );
 const CHANNELS = ['electronic', 'paper', 'assisted'] as const;
+// Certified votes are always shown, even if the poll should not have accepted their method.
+const channels = computed(() =>
+  CHANNELS.filter((way) => !poll.paper_only || way === 'paper' || result.certified.participation[way].people > 0),
+);
 </script>
 
 <template>
@@ -96,7 +100,7 @@ const CHANNELS = ['electronic', 'paper', 'assisted'] as const;
         </template>
         <p class="soft small">{{ say(W.shares) }}</p>
         <h3>{{ say(W.channels) }}</h3>
-        <p v-for="way in CHANNELS" :key="way">
+        <p v-for="way in channels" :key="way">
           {{ say(W[way]) }} {{ say(people(result.certified.participation[way].people)) }} ·
           {{ say(area(result.certified.participation[way].area)) }}
         </p>
