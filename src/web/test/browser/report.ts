@@ -7,7 +7,8 @@ import { axeViolations, shoot } from './site.ts';
 /** Prints the report shown on /verify, checks that it fits on one page, and returns its text. */
 export async function printReport(page: Page, name: string, [print, back] = ['打印核验报告', '返回']): Promise<string> {
   await page.getByRole('button', { name: print }).click();
-  const text = await page.locator('.report-sheet').innerText();
+  // The sheet is fitted to the page one frame after it appears.
+  const text = await page.locator('.report-sheet[style*="--scale"]').innerText();
   expect(await axeViolations(page)).toEqual([]);
 
   await shoot(page, `report-${name}`);

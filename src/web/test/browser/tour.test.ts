@@ -191,7 +191,8 @@ describe.runIf(hasDemo)('the demo', () => {
   it(
     'runs from voting to nominations in few clicks despite an envelope, a voided slip and an extension, then restarts',
     async () => {
-      await deviateFromTour();
+      // The pictures show the demo as a visitor finds it, without the tasks that these changes create.
+      if (!pictures) await deviateFromTour();
       const { page, context } = await open(browser, `${demo.origin}/`, LAPTOP);
       const tourist = new Tourist(page, 'zh');
 
