@@ -3,7 +3,7 @@
 //! strict.
 //!
 //! Serial numbers, codes and search terms also lose their invisible characters. Passwords, logins
-//! and signed data are never cleaned.
+//! and signed data keep theirs.
 
 /// GBK characters FE50 to FEA0, which Windows maps to private-use code points from U+E815.
 const GBK_CHARACTERS: &str = "⺁𠂇𠂉𠃌⺄㑳㑇⺈⺋龴㖞㘚㘎⺌⺗㥮㤘龵㧏㧟㩳㧐龶龷㭎㱮㳠⺧𡗗龸⺪䁖䅟⺮䌷⺳⺶⺷𢦏䎱䎬⺻䏝䓖䙡䙌龹䜣䜩䝼䞍⻊䥇䥺䥽䦂䦃䦅䦆䦟䦛䦷䦶龺𤇾䲣䲟䲠䲡䱷䲢䴓䴔䴕䴖䴗䴘䴙䶮龻";

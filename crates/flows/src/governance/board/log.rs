@@ -1,7 +1,8 @@
 //! The board as a signed log, and the community's key.
 //!
 //! The tree is computed from the rows each time. So a row that was changed in the database changes
-//! the root, and contradicts the checkpoints that are printed on notices.
+//! the root, and contradicts the checkpoints that are printed on notices. The cost is that
+//! posting, printing and downloading evidence get slower as the board grows.
 
 use yepiao_crypto::ed25519::SigningKey;
 use yepiao_crypto::hash::Digest;

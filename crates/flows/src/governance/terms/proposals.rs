@@ -12,7 +12,8 @@
 //! same goes for a new director, a by-election winner, and a seat's name or account. Caretakers
 //! count as supervisors here. Neither needs approval once the committee has lapsed.
 //!
-//! Demoting another chair needs the approval of a chair or the operator, whoever enters it.
+//! Demoting another chair needs the approval of a chair or the operator, whoever enters it, unless
+//! the committee has lapsed.
 
 use jiff::civil::Date;
 use yepiao_assembly::duties::Law;
