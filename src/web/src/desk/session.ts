@@ -5,8 +5,9 @@
 import { reactive } from 'vue';
 import { offline, refused, type Refused } from '../base/api.ts';
 import type { Schema } from '../base/asked.ts';
+import { signInAs } from '../base/demo.ts';
 import { tag } from '../base/lang.ts';
-import { noticeClock } from '../base/service.ts';
+import { noticeClock, service } from '../base/service.ts';
 import { beginAttempt, endAttempt } from './attempt.ts';
 import { forgetDrafts } from './draft.ts';
 
@@ -29,6 +30,7 @@ const homePath = (): string => (location.pathname.startsWith('/doors') ? '/doors
 
 let token = '';
 let renewal: Promise<boolean> | undefined;
+let demoSignIn: Promise<boolean> | undefined;
 const pendingRequests: (() => void)[] = [];
 
 export const bearer = (): string => token;
@@ -173,8 +175,24 @@ export async function signOut(forget: () => void | Promise<void> = forgetDrafts)
   location.assign(homePath());
 }
 
-/** Prompts for the password and resolves once the user has signed in again. */
-export function waitForSignIn(): Promise<void> {
+/** Any visitor can expire a demo's sessions by advancing its clock, so the demo signs in again without a password. */
+async function resumeDemo(login: string): Promise<boolean> {
+  try {
+    await signInAs(login);
+    return await renew();
+  } catch {
+    // The password form remains as a fallback.
+    return false;
+  }
+}
+
+/** Resolves once the user has signed in again, prompting for the password if necessary. */
+export async function waitForSignIn(): Promise<void> {
+  if (service.demo && session.me) {
+    demoSignIn ??= resumeDemo(session.me.login).finally(() => (demoSignIn = undefined));
+    if (await demoSignIn) return;
+  }
+
   session.interrupted = true;
   return new Promise((resolve) => pendingRequests.push(resolve));
 }

@@ -65,7 +65,7 @@ function describe(secrecy: Answer<'/api/v1/communities/{community}/polls/{poll}/
     return [
       said(
         `至少 ${exposed} 人的某项选择可以从合计推算出来（比如有一项大家选得都一样）。`,
-        `The totals reveal how at least ${exposed} of the voters voted on an item, for example because it was unanimous.`,
+        `The totals reveal how at least ${exposed} of the voters voted on an item. This can happen when a vote is unanimous, or when only certain flats add up to a total area.`,
       ),
     ];
   return describeChannels(secrecy).length > 0 ? [DISCLOSURE_WARNING] : [];

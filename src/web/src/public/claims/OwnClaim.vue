@@ -112,7 +112,9 @@ const withdraw = (): Promise<void> =>
         <p v-if="value.state === 'open' && isNotifiedBySms('claim')" class="small">{{ say(W.toldBySms) }}</p>
         <p v-if="value.is_phone_change && value.state !== 'rejected'" class="small">{{ say(W.phoneUse) }}</p>
         <p class="small soft"
-          >{{ say(W.registered) }} {{ say(moment(value.created_at)) }} · {{ groupedSerial(value.number) }}</p
+          >{{ say(W.registered) }} {{ say(moment(value.created_at)) }} · {{ say(said('', 'Ref. ')) }}{{
+            groupedSerial(value.number)
+          }}</p
         >
       </section>
       <slot />

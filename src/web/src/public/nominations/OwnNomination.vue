@@ -104,7 +104,7 @@ const withdraw = (): Promise<void> =>
     <p v-if="own.standing === 'in_review' && own.id_checks_needed === 0" class="small"
       >{{ isNotifiedBySms('nomination') ? say(W.toldBySms) : '' }} {{ say(W.later) }}</p
     >
-    <p v-if="!hasReceipt" class="small soft">{{ groupedSerial(own.number) }}</p>
+    <p v-if="!hasReceipt" class="small soft">{{ say(said('', 'Ref. ')) }}{{ groupedSerial(own.number) }}</p>
   </section>
 
   <FormReceipt

@@ -16,8 +16,8 @@ export const W = {
   markMeans: said('同意的比例，竖线是通过所需', 'Share in favour; the line marks the majority needed'),
   favour: said('同意', 'in favour'),
   unanswered: said('空白、无效', 'blank or invalid'),
-  half: said('须过半', 'needs more than half'),
-  threeQuarters: said('须四分之三', 'needs three quarters'),
+  half: said('须过半', 'To pass: more than half'),
+  threeQuarters: said('须四分之三', 'To pass: three quarters'),
 
   law: said('法律表述', 'Legal wording'),
   article: said('民法典第 278 条', 'Civil Code 278'),
