@@ -9,7 +9,7 @@ use zeroize::Zeroizing;
 pub enum Keys {
     /// The output of `yepiao secrets`.
     Text(Zeroizing<String>),
-    /// Publicly known keys, for the demo and for tests. With [`Time::Movable`], password hashing is
+    /// Publicly known keys, for the demo and for tests. With `Time::Movable`, password hashing is
     /// fast and therefore weak.
     Demo,
 }

@@ -12,8 +12,7 @@ pub enum Right {
     /// Change the community's data. An office's staff have this right too.
     Change,
     SeeStaff,
-    /// Assign buildings, reset passwords and remove roles, within the limits of
-    /// [`Role::may_grant`].
+    /// Assign buildings, reset passwords and remove roles, within the limits of [`may_grant`].
     Staff,
     /// Create, list and withdraw invitations. Office staff also have this right, but only to invite
     /// chairs.

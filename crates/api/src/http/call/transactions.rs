@@ -43,7 +43,7 @@ impl Call {
         Box::pin(async move { Ok(self.send_conditional(self.run_transaction(false, job).await?)) })
     }
 
-    /// Runs a write for a signed-in caller. `body` is the request's body, or [`NO_BODY`]. With an
+    /// Runs a write for a signed-in caller. `body` is the request's body, or `NO_BODY`. With an
     /// `Idempotency-Key` the reply is stored, and sent again if the same request is repeated.
     pub fn write_signed_in<F>(self, body: Bytes, job: F) -> PendingAnswer
     where
