@@ -149,7 +149,7 @@ impl Client {
     }
 
     fn transport_error(&self, why: &str) -> Refused {
-        let what = self.lang.pick("服务没有正常回答", "the service does not answer as it should");
+        let what = self.lang.pick("服务没有正常回答", "the service did not respond correctly");
         Refused { code: String::new(), text: format!("{what}: {}", printable(why, 200)) }
     }
 

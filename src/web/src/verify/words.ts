@@ -123,7 +123,7 @@ export const W = {
   older: said('旧文件比对', 'Older copy'),
   extract: said('参加证明', 'Participation'),
   stamp: said('时间戳', 'Time stamp'),
-  couldVote: said('管系统的人在技术上能替没投票的业主投票。', 'These checks cannot rule out that whoever runs the service voted for owners who did not.'),
+  couldVote: said('管系统的人在技术上能替没投票的业主投票。', 'These checks cannot detect votes that the operator may have cast for absent owners.'),
   notWhoVoted: said('这不证明每一票都是业主本人投的。', 'This does not prove that owners cast each ballot themselves.'),
   toParticipants: said('查参加名单', 'See who took part'),
   limits: said('档案以外，还可以核对什么', 'What else can be checked'),

@@ -140,7 +140,7 @@ fn assert_receipt_verification(server: &Server, open: &Open<'_>, receipt: &Path)
         (receipt, fixed, &[("--proof", &proof)], 2, "--checkpoint"),
         (&nothing, fixed, &[], 2, "no such file"),
         (receipt, folder.to_str().unwrap(), &[], 2, "opening.json"),
-        (receipt, "http://127.0.0.1:9/p/oX3JHbEwRLoXJh1oX3JHbE", &[], 2, "does not answer"),
+        (receipt, "http://127.0.0.1:9/p/oX3JHbEwRLoXJh1oX3JHbE", &[], 2, "did not respond"),
         (receipt, "https://vote.example.cn/", &[], 2, "not a poll's public URL"),
     ];
 

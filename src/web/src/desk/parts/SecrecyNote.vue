@@ -64,7 +64,7 @@ function describe(secrecy: Answer<'/api/v1/communities/{community}/polls/{poll}/
   if (exposed > 0)
     return [
       said(
-        `至少 ${exposed} 人的某项选择可以从合计推算出来（比如有一项大家选得都一样）。`,
+        `至少 ${exposed} 人的某项选择可以从合计推算出来（比如大家选得都一样，或者只有某几户的面积加起来正好是这个数）。`,
         `The totals reveal how at least ${exposed} of the voters voted on an item. This can happen when a vote is unanimous, or when only certain flats add up to a total area.`,
       ),
     ];
