@@ -366,7 +366,7 @@ impl Finding {
             Self::NoHttps => [
                 "资格码由本系统制作的，不受影响。要请独立的制作方，先让系统管理员换好网址，再锁定名册",
                 "This service can still generate the QR codes. To use an independent credential \
-                 authority, ask the operator for an https address before you lock the voters",
+                 authority, ask the operator for an https address before you lock the voter list",
             ],
             Self::SmsSignature => [
                 "请今天就告诉系统管理员。报备要 5 到 10 个工作日，投票开始的日期请留出这段时间",

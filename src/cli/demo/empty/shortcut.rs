@@ -224,7 +224,7 @@ impl Skip<'_> {
     fn open_nominations(&mut self) -> Result<(), Unusable> {
         self.display("roll", ["名册", "the roll"])?;
         self.stage.step("open-nomination", &json!({}))?;
-        self.report(["开始接受报名。", "Opened nominations."]);
+        self.report(["开始审查报名。", "Started the review of nominations."]);
         Ok(())
     }
 

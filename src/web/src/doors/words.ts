@@ -24,7 +24,7 @@ export const T = {
     '这部手机里还有别人没上传的记录，请他在这里登录一次。',
     'This phone holds someone else’s unsent notes. Ask them to sign in here once.',
   ),
-  ready: said('没有信号也能打开这一页。', 'This page opens without signal too.'),
+  ready: said('没有信号也能打开这一页。', 'This page also works offline.'),
   keepOpen: said('没有信号时请不要关掉这一页。', 'Keep this page open while there is no signal.'),
   stored: said(
     '没上传的记录只存在这个浏览器里，请当天上传。',

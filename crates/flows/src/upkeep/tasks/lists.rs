@@ -47,8 +47,8 @@ const ENTER_LATE_RESPONSES: Template = Template {
         title: ["《{}》已经截止，还可以补录", "Paper responses can still be entered: {}"],
         hint: [
             "截止后 48 小时内登记完纸上的签名，到时自动结束",
-            "Enter all signatures within 48 hours of the deadline. The consultation then closes \
-             automatically",
+            "You have 48 hours after the deadline to enter all signatures. The consultation then \
+             closes automatically",
         ],
         button: ["去查看", "View"],
         screen: Screen::Estate("lists/ID"),

@@ -149,7 +149,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
   one_number: {
     name: said('两个人，一个证件号', 'Two people, one ID number'),
     ask: questionTemplate(said('第 {line} 行的证件号是谁的？', 'Whose ID number is on line {line}?')),
-    means: said('不论是谁的，几位都收进名册', 'All of these owners are added to the roll, whichever you choose'),
+    means: said('不论是谁的，几位都收进名册', 'Whichever option you choose, all of these owners are added to the roll'),
     typing: {
       name: said('每位的号码都有：按顺序填，用顿号分开', 'Enter all the ID numbers, in order, with 、 between them'),
       blanks: [ID_NUMBER_FIELD],

@@ -5,7 +5,7 @@ export const T = {
   heading: said('议事厅', 'Issues'),
   intro: said(
     '业主提的问题都在这里。受理时写一句摘要，定下由谁办、哪天以前答复；摘要、进展和答复都公开。',
-    'Accept each issue with a summary, a responsible party and a deadline. The summary, progress and answer are public.',
+    'To accept an issue, enter a summary, who is responsible and a deadline. The summary, progress and answer are public.',
   ),
   inProgress: said('在办的', 'In progress'),
   closedIssues: said('已办结的', 'Closed'),

@@ -15,9 +15,9 @@ export const STEPS: Readonly<Record<StepName, { readonly name: Said; readonly wh
     act: said('指定保管人', 'Name the trustees'),
   },
   voters: {
-    name: said('锁定名册', 'Lock the voters'),
+    name: said('锁定名册', 'Lock the voter list'),
     why: said('定下谁能投票，每户得到一张投票通知单。', 'This finalises who can vote and gives each voter a slip.'),
-    act: said('锁定名册', 'Lock the voters'),
+    act: said('锁定名册', 'Lock the voter list'),
   },
   points: {
     name: said('制作投票资格码', 'Generate the credentials'),

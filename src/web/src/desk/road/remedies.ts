@@ -9,59 +9,59 @@ interface Remedy {
   readonly name: Said;
 }
 
-const IMPORT: Remedy = { of: 'community', path: 'roll/import', name: said('先导入业主名册', 'First import the roll') };
+const IMPORT: Remedy = { of: 'community', path: 'roll/import', name: said('先导入业主名册', 'Import the roll') };
 const VERSIONS: Remedy = {
   of: 'community',
   path: 'roll/versions',
-  name: said('先核对名册的版本', 'First check the roll’s version'),
+  name: said('先核对名册的版本', 'Check the roll’s version'),
 };
-const ITEMS: Remedy = { of: 'poll', path: 'items', name: said('先改好表决事项', 'First correct the questions') };
+const ITEMS: Remedy = { of: 'poll', path: 'items', name: said('先改好表决事项', 'Correct the questions') };
 const NOMINATIONS: Remedy = {
   of: 'poll',
   path: 'nominations',
-  name: said('先办完报名和审查', 'First finish the nominations'),
+  name: said('先办完报名和审查', 'Finish the nominations'),
 };
 const OPENING: Remedy = { of: 'poll', path: 'opening', name: said('做好投票前的准备', 'Prepare for voting') };
 
 /** Maps each blocker code to the screen where it can be resolved. */
 export const REMEDIES: Readonly<Record<string, Remedy>> = {
   no_roll: IMPORT,
-  rows_waiting: { ...IMPORT, name: said('先核对完导入的名册', 'First finish checking the roll') },
-  roll_counts_otherwise: { ...IMPORT, name: said('先重新导入业主名册', 'First import the roll again') },
+  rows_waiting: { ...IMPORT, name: said('先核对完导入的名册', 'Finish checking the roll') },
+  roll_counts_otherwise: { ...IMPORT, name: said('先重新导入业主名册', 'Import the roll again') },
   overlaps_undecided: {
     of: 'community',
     path: 'roll/overlaps',
-    name: said('先定下这几户怎么算票', 'First decide how these flats vote'),
+    name: said('先定下这几户怎么算票', 'Decide how these flats vote'),
   },
   roll_not_frozen: VERSIONS,
   roll_differs: VERSIONS,
   package_unsound: ITEMS,
-  too_few_offers: { ...ITEMS, name: said('先把方案写上', 'First enter the options') },
+  too_few_offers: { ...ITEMS, name: said('先把方案写上', 'Enter the options') },
   not_small: ITEMS,
   extent_empty: ITEMS,
   gaps_unfilled: {
     of: 'poll',
     path: 'items/edit',
-    name: said('先填好表决事项里的空', 'First fill in the blanks in the questions'),
+    name: said('先填好表决事项里的空', 'Fill in the blanks in the questions'),
   },
-  objections_unanswered: { of: 'poll', path: 'objections', name: said('先答复异议', 'First answer the objections') },
+  objections_unanswered: { of: 'poll', path: 'objections', name: said('先答复异议', 'Answer the objections') },
   no_candidates: NOMINATIONS,
   nominations_undecided: NOMINATIONS,
   candidates_differ: NOMINATIONS,
   candidates_changed: {
     of: 'poll',
     path: 'nominations/list',
-    name: said('先重新公布候选人', 'First publish the candidates again'),
+    name: said('先重新公布候选人', 'Publish the candidates again'),
   },
-  nominee_in_doubt: { ...NOMINATIONS, name: said('先核对候选人', 'First check the candidates') },
+  nominee_in_doubt: { ...NOMINATIONS, name: said('先核对候选人', 'Check the candidates') },
   not_nominated: NOMINATIONS,
   trustees_missing: OPENING,
   voters_not_frozen: OPENING,
   points_missing: OPENING,
   no_opening: OPENING,
   opening_differs: OPENING,
-  notice_not_posted: { of: 'poll', path: 'notices', name: said('先把公告贴出去', 'First post the notice') },
-  sheet_missing: { of: 'poll', path: 'count', name: said('先清点纸质选票', 'First count the paper ballots') },
+  notice_not_posted: { of: 'poll', path: 'notices', name: said('先把公告贴出去', 'Post the notice') },
+  sheet_missing: { of: 'poll', path: 'count', name: said('先清点纸质选票', 'Count the paper ballots') },
 };
 
 /** Maps each kind of preparation task to the blocker that it resolves. */

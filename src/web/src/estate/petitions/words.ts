@@ -261,7 +261,7 @@ export const T = {
   confirmDiscard: said('确定删掉', 'Delete it'),
   withoutSignal: said(
     '楼道里没有信号也能登记：先打开这一页，不要刷新或关掉。',
-    'This works without signal too: open this page first, and do not reload or close it.',
+    'You can do this offline if you open the page beforehand. Do not reload or close it.',
   ),
   staleDataNote: said(
     '刚才没有连上网，下面是上次看到的情况。',

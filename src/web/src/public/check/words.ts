@@ -48,7 +48,7 @@ export const W = {
   handIn: said('交回回执', 'Submit the receipt'),
   handedIn: said('回执已写入公开记录。', 'The public log now includes your receipt.'),
   lostButVoted: said('您家另有一张票算数，不用再投。如果丢的这张是改票，算数的可能还是改以前的那张。', 'Another ballot counts for your household, so you need not vote again. If the lost ballot changed your vote, the earlier one may count instead.'),
-  lostVoteAgain: said('这一票还不算数：请用原来的通知单再投一次，或者用纸质选票。', 'This vote does not count yet: vote again with the same slip, or on paper.'),
+  lostVoteAgain: said('这一票还不算数：请用原来的通知单再投一次，或者用纸质选票。', 'This vote will not be counted. Vote again with the same slip, or on paper.'),
   lostObject: said('投票已经截止，这一票没有计入。您可以在“异议”里要求重新表决。', 'Voting has ended, and this vote was not counted. Under “Objections” you can ask for a new poll.'),
   another: said('再查一张', 'Check another'),
   local: said('核对在这部设备上进行，回执不会上传。', 'Everything is checked on this device; the receipt is not uploaded.'),

@@ -56,7 +56,7 @@ export const W = {
   edit: said('修改报名表', 'Edit the form'),
   carriedOver: said(
     '这次表决已经不再投票，这份报名不能再改。重新选举的，它可能已经带过去，换了新的编号，不用重报；在新的报名期间，到“我家”里可以查看、修改或退出。',
-    'This poll is over, so the nomination cannot be changed. It may have been carried over to a new election under a new number. While nominations are open, manage it in My Home.',
+    'This poll is over, so you cannot change the nomination here. If it was carried over to a new election, it has a new number, and you can manage it in My Home while nominations are open.',
   ),
   notYetOpen: said('名册公示期满后开始审查，到时这里会更新。', 'Reviews begin after the roll’s display period. This page will be updated then.'),
   editNote: said('修改以后要重新审查；已经公示的，要重新公示满期。', 'An edited form is reviewed again. If it was published, its display period restarts.'),

@@ -29,7 +29,7 @@ export const T = {
   more: said('再看一些', 'Show more'),
   save: said('保存核对结果', 'Save the answers'),
   saved: said('核对结果已经保存。', 'The answers have been saved.'),
-  checkFirst: said('先核对同名业主', 'First check the namesakes'),
+  checkFirst: said('先核对同名业主', 'Check the namesakes'),
 } satisfies Record<string, Said>;
 
 export const nameGroup = (number: number): Said => said(`第 ${number} 组`, `Group ${number}`);
