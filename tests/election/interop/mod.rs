@@ -6,6 +6,7 @@
 
 mod archive;
 mod ceremony;
+mod guide;
 mod import;
 mod ours;
 mod tool;
@@ -42,6 +43,20 @@ fn flip_a_proof(ballot: &[u8]) -> Vec<u8> {
     ballot
 }
 
+/// The reference archive with a corrupted proof in its second ballot, and an intact hash chain.
+fn mini_with_invalid_second_ballot() -> Vec<u8> {
+    let original = fs::read(mini()).unwrap();
+    let mut number = 0;
+    archive::rechain(&original, |kind, body| {
+        if kind != "Ballot" {
+            return body.to_vec();
+        }
+        number += 1;
+        if number == 2 { flip_a_proof(body) } else { body.to_vec() }
+    })
+    .unwrap()
+}
+
 #[test]
 #[ignore = "needs belenios-tool"]
 fn accepts_the_reference_archive() {
@@ -52,17 +67,7 @@ fn accepts_the_reference_archive() {
 #[ignore = "needs belenios-tool"]
 fn rejects_corrupted_proof_despite_an_intact_chain() {
     let folder = tempfile::tempdir().unwrap();
-    let original = fs::read(mini()).unwrap();
-    let mut number = 0;
-    let flipped = archive::rechain(&original, |kind, body| {
-        if kind != "Ballot" {
-            return body.to_vec();
-        }
-        number += 1;
-        if number == 2 { flip_a_proof(body) } else { body.to_vec() }
-    })
-    .unwrap();
-    let path = write(&folder, "flipped.bel", &flipped);
+    let path = write(&folder, "flipped.bel", &mini_with_invalid_second_ballot());
 
     for tool in Tool::all() {
         // `election verify` ignores the results of its ballot checks and may accept this archive,

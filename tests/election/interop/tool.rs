@@ -118,6 +118,11 @@ impl Tool {
         self.release
     }
 
+    /// The path of the executable.
+    pub(crate) fn program(&self) -> &Path {
+        &self.program
+    }
+
     /// A raw command, for operations without a helper below.
     pub(crate) fn command(&self) -> Command {
         make_command(&self.program)
