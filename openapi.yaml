@@ -34635,7 +34635,7 @@ components:
           type: string
         state:
           type: string
-          description: The slip's state.
+          description: The slip's state. In a paper-only poll, `handed_over` refers to the paper ballot.
           enum:
           - handed_over
           - sent

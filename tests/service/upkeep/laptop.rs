@@ -133,6 +133,31 @@ fn paper_deliveries_are_due_until_only_unknown_owners_are_left() {
 }
 
 #[test]
+fn canvassers_see_which_paper_ballots_have_been_delivered() {
+    let server = Server::on_sqlite();
+    let roll = "楼栋,单元,房号,专有面积,权利人姓名\n1,1,101,56.80,王建国\n1,1,102,72.35,李秀英\n";
+    let mut poll = publish_paper_poll(&server, roll);
+    poll.wait(&server, 13 * DAY);
+    let dates = json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) });
+    poll.step("announce", &dates);
+    freeze_voters(&poll);
+
+    let teller = poll.appoints("teller");
+    teller.post(&format!("{}/papers", poll.path), &json!({ "count": 2 })).ok(201);
+    for (number, is_handed) in [(1, false), (2, true)] {
+        let issue = json!({ "voters": [{ "number": number }], "handed": is_handed });
+        teller.post(&format!("{}/papers/issue", poll.path), &issue).ok(200);
+    }
+
+    let list = poll.chair.get(&format!("{}/doors", poll.path)).ok(200);
+    assert_eq!(list["doors"][0]["state"], "waiting");
+    assert_eq!(list["doors"][1]["state"], "handed_over");
+
+    // A slip's serial would not match the one on the paper ballot.
+    assert_eq!(list["doors"][0].get("serial"), None);
+}
+
+#[test]
 fn notices_and_slips_ask_for_an_id_card_when_there_is_no_sms() {
     let server = Server::spawn_with(None, &["--test-without", "sms"]);
     let poll = Announced::new(&server);

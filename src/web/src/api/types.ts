@@ -10856,7 +10856,7 @@ export interface components {
             slip?: string;
             stair: string;
             /**
-             * @description The slip's state.
+             * @description The slip's state. In a paper-only poll, `handed_over` refers to the paper ballot.
              * @enum {string}
              */
             state: "handed_over" | "sent" | "not_sent" | "waiting" | "void";

@@ -27,7 +27,7 @@ pub(super) struct HouseholdView {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
     is_owner_unknown: bool,
-    /// The slip's state.
+    /// The slip's state. In a paper-only poll, `handed_over` refers to the paper ballot.
     state: SlipState,
     /// The id of the voter's printed slip that is currently valid.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -118,9 +118,10 @@ impl From<doors::Visit> for Visit {
 }
 
 impl From<doors::Household> for HouseholdView {
-    fn from(
-        doors::Household { summary, slip, serial, deliverer, visits, requests }: doors::Household,
-    ) -> Self {
+    fn from(household: doors::Household) -> Self {
+        let doors::Household { summary, state, slip, serial, deliverer, visits, requests } =
+            household;
+
         Self {
             number: summary.number,
             building: summary.unit.building,
@@ -128,7 +129,7 @@ impl From<doors::Household> for HouseholdView {
             room: summary.unit.room,
             is_owner_unknown: summary.name == unknown::LABEL,
             name: summary.name,
-            state: summary.state,
+            state,
             slip,
             serial,
             deliverer,

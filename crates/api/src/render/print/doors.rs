@@ -216,7 +216,7 @@ fn render_list_row(calendar: &Calendar, household: &Household) -> Markup {
         td { (household.summary.unit.room) }
         td { (household.summary.name) }
         td {
-            (state_label(household.summary.state))
+            (state_label(household.state))
             @if let Some(last) = household.visits.last().filter(
                 |visit| visit.row.slip_id.is_none()
             ) {

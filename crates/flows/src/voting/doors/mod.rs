@@ -21,7 +21,7 @@ use yepiao_store::voting::{paper, visit, voter_request};
 
 use crate::voting::casting::request_states::{self, RequestState};
 use crate::voting::casting::requests::{self, RequestKind};
-use crate::voting::opening::deliveries::{self, Filter, SlipSummary};
+use crate::voting::opening::deliveries::{self, DeliveryMethod, Filter, SlipSummary, State};
 use crate::voting::opening::slips;
 use crate::voting::polls::Poll;
 use crate::{CommunityAccess, Context, Error, Result};
@@ -33,6 +33,9 @@ const BATCH_SIZE: i64 = 1000;
 pub struct Household {
     /// The voter, the state of the slip and its deliveries.
     pub summary: SlipSummary,
+    /// The state of the delivery that the household is waiting for. In a paper-only poll this is
+    /// the paper ballot, because slips are never handed out.
+    pub state: State,
     /// The id of the valid printed slip.
     pub slip: Option<String>,
     /// The slip's serial. The serial of a replacement slip is hidden until voting ends, because
@@ -127,12 +130,14 @@ fn load_households(
     let names: HashMap<String, String> =
         account::names(ctx.conn, &Vec::from_iter(account_ids))?.into_iter().collect();
 
-    let paper_requesters: Vec<i64> = visits
-        .iter()
-        .filter(|row| row.outcome == Outcome::WantsPaper)
-        .map(|row| row.number)
-        .collect();
-    let hand_overs = paper::list_hand_overs(ctx.conn, id, &paper_requesters)?;
+    let paper_voters: Vec<i64> = if poll.is_paper_only() {
+        page.iter().map(|summary| summary.number).collect()
+    } else {
+        let requests = visits.iter().filter(|row| row.outcome == Outcome::WantsPaper);
+        requests.map(|row| row.number).collect()
+    };
+    let hand_overs = paper::list_hand_overs(ctx.conn, id, &paper_voters)?;
+    let hand_overs = group_by_voter(hand_overs, |(number, _)| *number);
 
     let mut visits = group_by_voter(visits, |row| row.number);
     let mut slips_by_voter =
@@ -148,8 +153,16 @@ fn load_households(
         let issued_slips = slips_by_voter.remove(&summary.number).unwrap_or_default();
         let valid_slip =
             issued_slips.iter().find(|slip| slip.void_at.is_none() && slip.sent.is_none());
-        let slip_with_visible_serial =
-            valid_slip.filter(|_| issued_slips.len() == 1 || poll.phase() > Phase::Open);
+        let slip_with_visible_serial = valid_slip
+            .filter(|_| !poll.is_paper_only())
+            .filter(|_| issued_slips.len() == 1 || poll.phase() > Phase::Open);
+
+        let hand_overs = hand_overs.get(&summary.number).map_or(&[][..], Vec::as_slice);
+        let state = if poll.is_paper_only() && !hand_overs.is_empty() {
+            State::HandedOver(DeliveryMethod::InPerson)
+        } else {
+            summary.state
+        };
 
         let rows = visits
             .remove(&summary.number)
@@ -160,9 +173,7 @@ fn load_households(
             let outcome = row.outcome;
             let visitor = names.get(&row.visited_by).cloned().unwrap_or_default();
             let got_paper = outcome == Outcome::WantsPaper
-                && hand_overs
-                    .iter()
-                    .any(|(number, at)| *number == row.number && *at >= row.visited_at);
+                && hand_overs.iter().any(|(_, at)| *at >= row.visited_at);
             Ok(Visit {
                 has_conflict: has_conflict(&row, outcome, &summary, valid_slip),
                 got_paper,
@@ -183,6 +194,7 @@ fn load_households(
             });
 
         Ok(Household {
+            state,
             requests: door_requests.filter(|request| request.state.is_pending()).collect(),
             slip: valid_slip.map(|slip| slip.id.clone()),
             serial: slip_with_visible_serial

@@ -75,8 +75,8 @@ impl DeliveryNotices {
             .visits
             .last()
             .is_some_and(|visit| matches!(visit.outcome, Outcome::NobodyHome | Outcome::Refused));
-        let delivery_failed = household.summary.state == State::NotSent
-            || household.summary.state == State::Waiting && visit_failed;
+        let delivery_failed =
+            household.state == State::NotSent || household.state == State::Waiting && visit_failed;
         delivery_failed && !self.0.contains_key(&household.summary.unit.to_string())
     }
 }
