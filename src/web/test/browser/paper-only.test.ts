@@ -2,7 +2,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
 import { openTab } from './desk.ts';
@@ -154,6 +154,22 @@ async function receiveAfterSleep({ story, second }: Election, serial: string): P
   });
 }
 
+async function expectAdviceForEarlyEnvelopes({ story, second }: Election): Promise<void> {
+  await story.reopenConsole(second);
+  await openTab(second, '收票台');
+  await second.getByLabel('现在登记').selectOption({ label: '收回的信封' });
+  await second.getByText('提前交回的信封不要拆').waitFor();
+}
+
+/** Tellers have no screen for ID checks here, so My Home must not ask the owner to get one. */
+async function expectNoCheckOffered(browser: Browser, program: Program, { stage }: Election): Promise<void> {
+  const page = await browser.newPage({ locale: 'zh-CN' });
+  await page.goto(`${program.url}/e/${stage.community}#/me`);
+  await page.getByText('找工作人员或居委会当面办').waitFor();
+  expect(await page.innerText('main')).not.toContain('核验');
+  await page.close();
+}
+
 /** Every home gets a ballot, and the first six return theirs. */
 async function vote(election: Election): Promise<Paper[]> {
   const { story, stage, first, second } = election;
@@ -210,6 +226,8 @@ it('a paper-only election offers no SMS or links, and its record verifies', { ti
   await postNotices(election);
   const holders = await makeKeys([{ page: chair, name: '林红' }], folder);
   await lockSetup(election);
+  await expectNoCheckOffered(browser, program, election);
+  await expectAdviceForEarlyEnvelopes(election);
 
   await countPapers(first, second, await vote(election), ['12345', '1', '1']);
   await story.reopenConsole(chair);

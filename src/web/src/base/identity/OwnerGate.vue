@@ -8,7 +8,7 @@ import { keepDraft } from '../draft.ts';
 import { day, moment, room, short } from '../figures.ts';
 import type { Form } from '../form.ts';
 import { say } from '../lang.ts';
-import { hasSms } from '../service.ts';
+import { hasPublicAddress, hasSms } from '../service.ts';
 import { W } from '../words.ts';
 import { describeEndedCheck } from './check/state.ts';
 import { toAddress, type Address, type ClaimedIdentity, type IdentityProof, type FallbackOption } from './identity.ts';
@@ -71,11 +71,14 @@ const owner = computed(() => {
 });
 const mustChoose = computed(() => !session.owner && session.remembered.length > 0 && !options.isAdding);
 
+/** A check signs in the owner's own phone, so staff cannot offer one if phones cannot reach the service. */
+const offersCheck = computed(() => needs !== 'code' && hasPublicAddress());
+
 /** Stays true after the owner is signed in, until they have read the result of the check. */
 const isChecking = ref(false);
 watchEffect(() => {
   const mustSignIn = !session.isLoading && !isRenewing.value && !owner.value && !mustChoose.value;
-  if (mustSignIn && needs !== 'code' && !hasSms()) isChecking.value = true;
+  if (mustSignIn && offersCheck.value && !hasSms()) isChecking.value = true;
 });
 
 function closeCheck(): void {
@@ -211,7 +214,7 @@ watch(
       </label>
     </template>
     <template v-if="advice" #no-code><p class="small">{{ say(advice) }}</p></template>
-    <template v-if="needs !== 'code'" #alternative>
+    <template v-if="offersCheck" #alternative>
       <button type="button" class="quiet" @click="isChecking = true">{{ say(T.byCheck) }}</button>
     </template>
     <template #outage>{{ say(T.outage) }}</template>

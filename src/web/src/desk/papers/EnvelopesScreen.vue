@@ -90,6 +90,7 @@ function record(): void {
       <p v-else-if="papers.balance.issued === 0" class="panel">
         {{ say(T.nonePrinted) }} <RouterLink :to="linkTo('papers', community, poll)">{{ say(T.print) }}</RouterLink>
       </p>
+      <p v-if="details.state === 'announced' && !isHandingOut" class="panel warn">{{ say(T.tooEarly) }}</p>
       <p v-if="awaitsSeal"><b>{{ say(SEALS.unconfirmed) }}</b></p>
       <p v-if="details.state === 'open'"
         >{{

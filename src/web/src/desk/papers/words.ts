@@ -103,6 +103,10 @@ export const T = {
   job: said('现在登记', 'Record'),
   taking: said('收回的信封', 'returned envelopes'),
   handing: said('交给业主的票', 'ballots handed to owners'),
+  tooEarly: said(
+    '投票还没有开始。提前交回的信封不要拆，请收好，等投票开始再登记。',
+    'Voting has not opened yet. If an envelope is returned early, keep it sealed and record it once voting opens.',
+  ),
   voidAfterClose: said(
     '不要拆封。投票已经截止，不能再补领。',
     'Keep the envelope sealed. Voting has ended, so the ballot cannot be replaced.',
