@@ -210,9 +210,9 @@ export const HOURS = { 10: said('上午', 'Morning'), 15: said('下午', 'Aftern
 export const promisedBy = ({ zh, en }: Said): Said => said(`${zh} 前送到`, `due by ${en}`);
 export const unsent = (taps: number): Said => said(`${taps} 条存在手机里，待上传`, `${taps} waiting to upload`);
 export const toDeliver = (doors: number): Said =>
-  doors === 0 ? said('✓ 没有待送的', '✓ none left') : said(`还有 ${doors} 户`, `${doors} left`);
+  doors === 0 ? said('✓ 没有待送的', '✓ none left') : said(`还有 ${doors} 户`, `${doors} to deliver`);
 export const toAsk = (doors: number): Said =>
-  doors === 0 ? said('✓ 都参加了', '✓ all took part') : said(`还有 ${doors} 户`, `${doors} left`);
+  doors === 0 ? said('✓ 都参加了', '✓ all took part') : said(`还有 ${doors} 户`, `${doors} to ask`);
 
 const ANSWERED = said('✓ 已参加', '✓ Took part');
 const UNANSWERED = said('待问', 'To ask');

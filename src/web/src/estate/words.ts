@@ -15,5 +15,5 @@ export const W = {
   toFrontPage: said('去首页找小区', 'Find your community'),
   unknownScreen: said('这里没有内容', 'There is nothing here'),
   backToEstate: said('返回小区首页', 'Back to the community'),
-  untranslatedNote: said('公告的内容是中文原文。', 'Notices are in the Chinese original.'),
+  untranslatedNote: said('公告的内容是中文原文。', 'Notices are shown in the original Chinese.'),
 } satisfies Record<string, Said>;

@@ -29,7 +29,7 @@ export const W = {
   reason: said('原因：', 'Reason: '),
   allBeijing: said('本页的时间都是北京时间。', 'All times on this page are Beijing time.'),
   mayBeRepeated: said('要不要重新表决，请留意新的公告。重新表决的话，投过的也要再投。', 'If a new poll is announced, you will need to vote again.'),
-  original: said('事项和公告的内容是中文原文。', 'Items and notices are in the Chinese original.'),
+  original: said('事项和公告的内容是中文原文。', 'Agenda items and notices are shown in the original Chinese.'),
   help: said('不会用手机？可以向工作人员要纸质选票，一样有效。', 'Prefer paper? Ask staff for a paper ballot. It counts the same.'),
 } satisfies Record<string, Said>;
 

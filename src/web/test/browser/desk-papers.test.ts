@@ -322,7 +322,7 @@ it('the public page tells an owner in New York that it uses Beijing time and Chi
   const context = await browser.newContext({ locale: 'en-US', timezoneId: 'America/New_York' });
   const { page, close } = await open(browser, program, `/p/${stage.poll}#/calendar`, context);
   await page.getByText('All times on this page are Beijing time.').waitFor();
-  await page.getByText('in the Chinese original').waitFor();
+  await page.getByText('in the original Chinese').waitFor();
   await close();
 });
 

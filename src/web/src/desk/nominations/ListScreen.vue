@@ -108,7 +108,7 @@ async function onPublished(): Promise<void> {
       >
       <ol class="standing"
         ><li v-for="(candidate, index) in publishedCandidates" :key="index" lang="zh-CN"
-          >{{ candidate.name }} <small>{{ say(translateFlat(buildingOf(candidate))) }}</small></li
+          ><span>{{ candidate.name }}</span> <small>{{ say(translateFlat(buildingOf(candidate))) }}</small></li
         ></ol
       >
       <p v-if="state === 'candidates_published'">{{ say(T.hang) }}</p>

@@ -88,7 +88,7 @@ function onDialogDone(): void {
     <h2>{{ say(T.order) }}</h2>
     <ol class="standing"
       ><li v-for="candidate in order" :key="candidate.number" lang="zh-CN"
-        >{{ candidate.name }} <small>{{ say(translateFlat(buildingOf(candidate))) }}</small></li
+        ><span>{{ candidate.name }}</span> <small>{{ say(translateFlat(buildingOf(candidate))) }}</small></li
       ></ol
     >
   </template>

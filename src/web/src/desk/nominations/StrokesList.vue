@@ -48,7 +48,9 @@ function moveUp(index: number): void {
   <h2>{{ say(T.order) }}</h2>
   <ol class="standing">
     <li v-for="(candidate, index) in candidates" :key="candidate.number">
-      <span lang="zh-CN">{{ candidate.name }} <small>{{ say(translateFlat(buildingOf(candidate))) }}</small></span>
+      <span lang="zh-CN"
+        ><span>{{ candidate.name }}</span> <small>{{ say(translateFlat(buildingOf(candidate))) }}</small></span
+      >
       <button
         v-if="canMoveUp(index)"
         type="button"

@@ -114,10 +114,7 @@ export const T = {
 /** The reasons why stroke order can be ambiguous, keyed by the API's code. */
 export const DOUBTS: Readonly<Record<string, (character: string) => Said>> = {
   unknown_character: (character) =>
-    said(
-      `系统不知道“${character}”字的笔画。`,
-      `Yepiao has no stroke data for sorting the Chinese character “${character}”.`,
-    ),
+    said(`系统不知道“${character}”字的笔画。`, `Yepiao has no stroke data for “${character}”.`),
   unknown_sequence: (character) =>
     said(
       `系统只知道“${character}”字有几画，不知道笔顺。`,

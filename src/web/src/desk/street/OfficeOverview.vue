@@ -3,7 +3,7 @@
 import { Building2, CircleAlert, Clock, Download, Vote } from 'lucide';
 import { computed, ref, shallowRef } from 'vue';
 import { useRoute, useRouter } from 'vue-router';
-import { said } from '../../audit/said.ts';
+import { said, type Said } from '../../audit/said.ts';
 import { ask, query } from '../../base/asked.ts';
 import { count } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
@@ -68,7 +68,7 @@ async function loadPage(cursor: string | undefined) {
 const tiles = computed(() => {
   if (!summary.value || !figures.value) return [];
   const { owners, polls, voting, waiting, overdue } = figures.value;
-  const communitiesCaption = said('个小区', 'of the communities');
+  const nameCommunities = (total: number): Said => said('个小区', total === 1 ? 'community' : 'communities');
   return [
     {
       state: '',
@@ -92,7 +92,7 @@ const tiles = computed(() => {
       icon: Clock,
       tone: waiting > 0 ? 'warn' : '',
       total: waiting,
-      caption: communitiesCaption,
+      caption: nameCommunities(waiting),
     },
     {
       state: 'overdue',
@@ -100,7 +100,7 @@ const tiles = computed(() => {
       icon: CircleAlert,
       tone: overdue > 0 ? 'bad' : '',
       total: overdue,
-      caption: communitiesCaption,
+      caption: nameCommunities(overdue),
     },
   ];
 });

@@ -87,4 +87,4 @@ export const T = {
 
 /** Says "at least" because the overview includes only some of a community's tasks. */
 export const describeRemainingTasks = (tasks: number): Said =>
-  said(`至少还有 ${tasks} 件`, `other tasks: at least ${tasks}`);
+  said(`至少还有 ${tasks} 件`, `at least ${tasks} more ${tasks === 1 ? 'task' : 'tasks'}`);

@@ -10,7 +10,7 @@ import '../turnout/turnout.css';
 
 const { turnout, brief = false } = defineProps<{ turnout: Schema<'Turnout'>; /** Without the figures below the bars. */ brief?: boolean }>();
 const sides = computed(() => listSides(turnout));
-const needs = (least: Said): Said => said(`需要 ${least.zh}`, `${least.en} needed`);
+const needs = (least: Said): Said => said(`需要 ${least.zh}`, `Quorum: ${least.en}`);
 </script>
 
 <template>

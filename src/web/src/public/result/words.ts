@@ -39,9 +39,9 @@ export const W = {
   paper: said('纸质选票：', 'On paper:'),
   assisted: said('请人帮忙投：', 'With help:'),
 
-  codes: said('校验码', 'Check code'),
+  codes: said('校验码', 'Result code'),
   certificate: said('下载结果证书', 'Download the certificate'),
-  digest: said('结果校验码（应与公告上印的相同）', 'Check code of the result (it should match the posted notice)'),
+  digest: said('结果校验码（应与公告上印的相同）', 'Result code (it should match the posted notice)'),
   signedShort: said('签名已核对', 'signature checked'),
   signed: said('证书的签名是真的，内容和这一页相同', 'The signature is valid, and the certificate matches this page'),
   unsigned: said('证书的签名不对，或内容和这一页不同！请不要相信这一页，并告诉居委会', 'The certificate is invalid or does not match. Do not rely on this page, and tell the residents\' committee'),

@@ -212,7 +212,7 @@ function listCodes({ report, digests }: AuditedRecord): Code[] {
       hint: said('应与名册公示上的相同', 'compare with the posted roll'),
     },
     {
-      label: said('结果校验码', 'Result'),
+      label: said('结果校验码', 'Result code'),
       code: groupDigits(digests.result ?? ''),
       hint: said('应与纸质公告上的相同', 'compare with the paper notice'),
     },
