@@ -117,7 +117,7 @@ function handToOwner(slip: string): void {
         }}</button
       >
       <button
-        v-if="door.state === 'handed_over' && !findRequest(door, 'slip')"
+        v-if="!isPaperOnly && door.state === 'handed_over' && !findRequest(door, 'slip')"
         type="button"
         class="button"
         :disabled="sending"

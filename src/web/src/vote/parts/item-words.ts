@@ -9,7 +9,8 @@ export const T = {
   ),
   blank: said('一个也不选（空白票）', 'Nobody (a blank vote)'),
   blankHint: said('算参加投票，不投给任何人。', 'Counts towards turnout, but for no candidate.'),
-  resume: said('简历', 'Résumé'),
+  // A longer word does not fit beside the candidate on a phone.
+  resume: said('简历', 'CV'),
   plans: said('任职打算', 'Plans'),
   wholeText: said('看全文', 'Read the full text'),
   age: said('岁', 'years'),
