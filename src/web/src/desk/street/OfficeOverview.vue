@@ -68,7 +68,8 @@ async function loadPage(cursor: string | undefined) {
 const tiles = computed(() => {
   if (!summary.value || !figures.value) return [];
   const { owners, polls, voting, waiting, overdue } = figures.value;
-  const nameCommunities = (total: number): Said => said('个小区', total === 1 ? 'community' : 'communities');
+  const nameCommunities = (total: number): Said =>
+    total === 1 ? said('个小区', 'community') : said('个小区', 'communities');
   return [
     {
       state: '',
