@@ -261,7 +261,7 @@ fn build_large_roll(flats: usize) -> String {
 }
 
 #[test]
-#[ignore = "measures time"]
+#[ignore = "measures; by hand"]
 fn finding_namesakes_in_ten_times_the_flats_costs_at_most_twelve_times_as_much() {
     let [small, large] = [3000, 30_000].map(|flats| {
         let server = Server::spawn_with(None, &["--log", "warn"]);
