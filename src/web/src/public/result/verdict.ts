@@ -36,9 +36,11 @@ export const VERDICTS: Readonly<Record<string, Said>> = {
   tied: said('得票相同', 'A tie'),
   seats_empty: said('已选出，有缺额', 'Elected, with vacancies'),
   complete: said('已选出', 'Elected'),
+  annulled: said('已撤销', 'Annulled'),
 };
 
 const MEANINGS: Readonly<Record<string, Said>> = {
+  annulled: said('这一项的结果不作数，可以重新表决。', 'This result does not count. The item can be put to a new vote.'),
   no_decision: said(
     '同意的不够（一般要过半，改用途、改建等大事要四分之三），反对的也没有在人数和面积上都过半。没有通过，也不算被否决；现在不能实施。',
     'Too few are in favour (major decisions need three quarters), and the votes against are not a majority by both headcount and area. The proposal is neither passed nor rejected, and cannot go ahead.',
@@ -88,7 +90,7 @@ export function outcomeOf(item: Decided, lot?: Lot): Outcome {
 
 /** Describes a choice between offers, if it was decided. */
 function describeDecidedChoice(outcome: Outcome): Said | undefined {
-  if (outcome.type !== 'choice') return undefined;
+  if (outcome.type !== 'choice' || outcome.verdict === 'annulled') return undefined;
   if (outcome.chosen !== undefined) return said(`选中${outcome.chosen}`, `${outcome.chosen} is chosen`);
   return outcome.verdict === 'rejected' ? said('方案都被否决', 'all offers rejected') : undefined;
 }
@@ -152,7 +154,30 @@ const QUORUM = said(
   'At least two thirds took part, by number of owners and by area.',
 );
 
-export function verdictOf(outcomes: readonly Outcome[]): Verdict {
+const ALL_ANNULLED: Verdict = {
+  tone: 'warn',
+  headline: said('表决结果已撤销', 'The result has been annulled'),
+  detail: said('原来的结果不作数，可以重新表决。', 'The result no longer counts. A new poll can be held.'),
+};
+
+function describeValidity(isUncertain: boolean, isPartial: boolean): Said {
+  if (isUncertain) return said('计票结果', 'As counted');
+  return isPartial ? said('部分事项表决有效', 'The poll is valid in part') : said('表决有效', 'The poll is valid');
+}
+
+/** If `isUncertain` is set, the headline reports the count without calling the poll valid. */
+export function verdictOf(outcomes: readonly Outcome[], isUncertain = false): Verdict {
+  const remaining = outcomes.filter(({ verdict }) => verdict !== 'annulled');
+  const annulled = outcomes.length - remaining.length;
+  if (annulled === 0) return summarizeCount(outcomes, isUncertain);
+  if (remaining.length === 0) return ALL_ANNULLED;
+
+  const { headline, detail } = summarizeCount(remaining, true);
+  const note = said(`另有 ${annulled} 项已撤销`, `${pluralise(annulled, 'item')} annulled`);
+  return { tone: 'warn', headline: join([headline, note], '，', ', '), detail };
+}
+
+function summarizeCount(outcomes: readonly Outcome[], isUncertain: boolean): Verdict {
   const countItems = (verdict: string): number => outcomes.filter((outcome) => outcome.verdict === verdict).length;
   const countProposals = (verdict: string): number =>
     outcomes.filter((outcome) => outcome.verdict === verdict && !describeDecidedChoice(outcome)).length;
@@ -196,11 +221,9 @@ export function verdictOf(outcomes: readonly Outcome[]): Verdict {
   const isGood =
     outcomes.some((outcome) => tagOf(outcome).tone === 'good') &&
     countItems('too_few_elected') + countItems('tied') + tooFew === 0;
-  const valid =
-    tooFew > 0 ? said('部分事项表决有效', 'The poll is valid in part') : said('表决有效', 'The poll is valid');
   return {
     tone: isGood ? 'good' : 'warn',
-    headline: join([valid, summary], '：', ': '),
+    headline: join([describeValidity(isUncertain, tooFew > 0), summary], '：', ': '),
     detail: join(details, '', ' '),
   };
 }
