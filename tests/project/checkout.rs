@@ -87,6 +87,19 @@ fn autocrlf_does_not_change_line_endings() {
     assert_eq!(fs::read_to_string(folder.join("windows/0001.sql")).unwrap(), migration);
 }
 
+/// Git for Windows checks out a link as a text file with the target's path, which `include_str!`
+/// would embed without complaint.
+#[test]
+#[ignore = "needs a git checkout"]
+fn the_repository_has_no_symbolic_links() {
+    let output = Command::new("git").args(["ls-files", "--stage"]).output().unwrap();
+    let files = String::from_utf8(output.stdout).unwrap();
+    assert!(files.contains("Cargo.toml"), "{}", String::from_utf8_lossy(&output.stderr));
+
+    let links: Vec<&str> = files.lines().filter(|line| line.starts_with("120000 ")).collect();
+    assert!(links.is_empty(), "{links:?}");
+}
+
 /// Docker's patterns work like Git's, except that each is anchored at the root.
 #[test]
 #[ignore = "needs git"]

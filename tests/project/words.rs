@@ -4,8 +4,16 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 const GLOSSARY: &str = "docs/reference/glossary.md";
-const SEARCHED: [&str; 7] =
-    ["crates", "src", "src/web/src", "docs", ".github", "README.md", "README.zh-CN.md"];
+const SEARCHED: [&str; 8] = [
+    "crates",
+    "migrations",
+    "src",
+    "src/web/src",
+    "docs",
+    ".github",
+    "README.md",
+    "README.zh-CN.md",
+];
 /// Paths to skip, except for subfolders listed in `SEARCHED`.
 const SKIPPED: [&str; 2] = [GLOSSARY, "src/web"];
 
@@ -27,10 +35,10 @@ const EXCEPTIONS: [(&str, &str); 15] = [
     ("crates/assembly/src/spelling/", "议题"),
     ("crates/assembly/src/roll_import/layout/standing.rs", "冻结"),
     // Released migrations are never edited.
-    ("crates/store/migrations/0010-opening.sql", "票单"),
-    ("crates/store/migrations/0012-paper.sql", "纸质票"),
-    ("crates/store/migrations/0021-remote-slips.sql", "票单"),
-    ("crates/store/migrations/0010-opening.sql", "计票受托人"),
+    ("migrations/0010-opening.sql", "票单"),
+    ("migrations/0012-paper.sql", "纸质票"),
+    ("migrations/0021-remote-slips.sql", "票单"),
+    ("migrations/0010-opening.sql", "计票受托人"),
     // Programs may look for this file in the bundle.
     ("crates/api-routes/src/voting/filing/bundle.rs", "计票/纸质票"),
 ];

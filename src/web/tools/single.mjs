@@ -4,8 +4,9 @@
  */
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { build } from 'vite';
+import { build, normalizePath } from 'vite';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 const SINGLES = ['verify', 'trustee', 'credentials'];
@@ -22,7 +23,7 @@ async function singleFile(name) {
         enforce: 'pre',
         resolveId: (source, importer) =>
           source.endsWith('/start.ts') || source === './start.ts'
-            ? new URL('src/verify/work/start-inline.ts', pathToFileURL(root)).pathname
+            ? normalizePath(join(root, 'src/verify/work/start-inline.ts'))
             : null,
       },
       {

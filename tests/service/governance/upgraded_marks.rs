@@ -3,22 +3,17 @@
 use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::Text;
 use diesel::{Connection as _, RunQueryDsl as _, SqliteConnection};
+use yepiao_migrations::MIGRATIONS;
 
 /// The first migration that version 0.3.0 did not have.
-const FIRST_NEW: &str = "0058";
+const FIRST_NEW: i64 = 58;
 
 /// Inserts rows into the 0.3.0 schema, runs the later migrations and returns the result of `query`.
 fn upgrade(rows: &str, query: &str) -> String {
-    let folder = std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/migrations")).unwrap();
-    let mut files: Vec<_> = folder.map(Result::unwrap).collect();
-    files.sort_by_key(std::fs::DirEntry::file_name);
-    let (old, new): (Vec<_>, Vec<_>) =
-        files.iter().partition(|file| file.file_name().to_str().unwrap() < FIRST_NEW);
-    let join = |part: Vec<&std::fs::DirEntry>| {
-        part.iter()
-            .map(|file| std::fs::read_to_string(file.path()).unwrap())
-            .collect::<Vec<_>>()
-            .join("\n")
+    let (old, new) =
+        MIGRATIONS.split_at(MIGRATIONS.partition_point(|(number, ..)| *number < FIRST_NEW));
+    let join = |part: &[(i64, &str, &str)]| {
+        part.iter().map(|(_, _, sql)| *sql).collect::<Vec<_>>().join("\n")
     };
 
     let mut connection = SqliteConnection::establish(":memory:").unwrap();

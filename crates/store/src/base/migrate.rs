@@ -6,101 +6,13 @@
 
 use diesel::connection::SimpleConnection as _;
 use ring::digest::{SHA256, digest};
+use yepiao_migrations::MIGRATIONS;
 
 use crate::base::connection::write;
 use crate::base::error::StoreError;
 use crate::base::prelude::*;
 use crate::base::{guards, storage};
 use crate::{Connection, Result};
-
-/// All migrations in order, each as number, name and SQL.
-const MIGRATIONS: &[(i64, &str, &str)] = &[
-    (1, "people", include_str!("../../migrations/0001-people.sql")),
-    (2, "rolls", include_str!("../../migrations/0002-rolls.sql")),
-    (3, "polls", include_str!("../../migrations/0003-polls.sql")),
-    (4, "messages", include_str!("../../migrations/0004-messages.sql")),
-    (5, "files", include_str!("../../migrations/0005-files.sql")),
-    (6, "claims", include_str!("../../migrations/0006-claims.sql")),
-    (7, "nominations", include_str!("../../migrations/0007-nominations.sql")),
-    (8, "notices", include_str!("../../migrations/0008-notices.sql")),
-    (10, "opening", include_str!("../../migrations/0010-opening.sql")),
-    (11, "log", include_str!("../../migrations/0011-log.sql")),
-    (12, "paper", include_str!("../../migrations/0012-paper.sql")),
-    (13, "counting", include_str!("../../migrations/0013-counting.sql")),
-    (14, "denials", include_str!("../../migrations/0014-denials.sql")),
-    (15, "contacts", include_str!("../../migrations/0015-contacts.sql")),
-    (16, "revotes", include_str!("../../migrations/0016-revotes.sql")),
-    (18, "frozen-phones", include_str!("../../migrations/0018-frozen-phones.sql")),
-    (19, "tie-lots", include_str!("../../migrations/0019-tie-lots.sql")),
-    (20, "import-base", include_str!("../../migrations/0020-import-base.sql")),
-    (21, "remote-slips", include_str!("../../migrations/0021-remote-slips.sql")),
-    (22, "slip-deliveries", include_str!("../../migrations/0022-slip-deliveries.sql")),
-    (23, "official", include_str!("../../migrations/0023-official.sql")),
-    (24, "slip-messages", include_str!("../../migrations/0024-slip-messages.sql")),
-    (25, "slip-printers", include_str!("../../migrations/0025-slip-printers.sql")),
-    (26, "rehearsals", include_str!("../../migrations/0026-rehearsals.sql")),
-    (28, "people", include_str!("../../migrations/0028-people.sql")),
-    (29, "code-turns", include_str!("../../migrations/0029-code-turns.sql")),
-    (30, "machines", include_str!("../../migrations/0030-machines.sql")),
-    (31, "large-estates", include_str!("../../migrations/0031-large-estates.sql")),
-    (32, "roll-words", include_str!("../../migrations/0032-roll-words.sql")),
-    (33, "lost-receipts", include_str!("../../migrations/0033-lost-receipts.sql")),
-    (34, "doors", include_str!("../../migrations/0034-doors.sql")),
-    (35, "filing", include_str!("../../migrations/0035-filing.sql")),
-    (36, "reminder-requests", include_str!("../../migrations/0036-reminder-requests.sql")),
-    (37, "slips-by-voter", include_str!("../../migrations/0037-slips-by-voter.sql")),
-    (38, "messages-in-order", include_str!("../../migrations/0038-messages-in-order.sql")),
-    (39, "voter-requests", include_str!("../../migrations/0039-voter-requests.sql")),
-    (40, "failover", include_str!("../../migrations/0040-failover.sql")),
-    (41, "record-readme", include_str!("../../migrations/0041-record-readme.sql")),
-    (42, "poll-offices", include_str!("../../migrations/0042-poll-offices.sql")),
-    (43, "erasures", include_str!("../../migrations/0043-erasures.sql")),
-    (44, "sms-providers", include_str!("../../migrations/0044-sms-providers.sql")),
-    (45, "poll-agenda", include_str!("../../migrations/0045-poll-agenda.sql")),
-    (46, "next-vote", include_str!("../../migrations/0046-next-vote.sql")),
-    (47, "named-lists", include_str!("../../migrations/0047-named-lists.sql")),
-    (48, "petitions", include_str!("../../migrations/0048-petitions.sql")),
-    (49, "list-shares", include_str!("../../migrations/0049-list-shares.sql")),
-    (50, "terms", include_str!("../../migrations/0050-terms.sql")),
-    (51, "meetings", include_str!("../../migrations/0051-meetings.sql")),
-    (52, "board", include_str!("../../migrations/0052-board.sql")),
-    (53, "issues", include_str!("../../migrations/0053-issues.sql")),
-    (54, "moves", include_str!("../../migrations/0054-moves.sql")),
-    (55, "offices", include_str!("../../migrations/0055-offices.sql")),
-    (56, "due-work", include_str!("../../migrations/0056-due-work.sql")),
-    (57, "city-indexes", include_str!("../../migrations/0057-city-indexes.sql")),
-    (58, "list-ends", include_str!("../../migrations/0058-list-ends.sql")),
-    (59, "phone-changes", include_str!("../../migrations/0059-phone-changes.sql")),
-    (60, "take-downs", include_str!("../../migrations/0060-take-downs.sql")),
-    (61, "petition-reach", include_str!("../../migrations/0061-petition-reach.sql")),
-    (62, "petition-rules", include_str!("../../migrations/0062-petition-rules.sql")),
-    (63, "lookups", include_str!("../../migrations/0063-lookups.sql")),
-    (64, "budgets", include_str!("../../migrations/0064-budgets.sql")),
-    (65, "alerts", include_str!("../../migrations/0065-alerts.sql")),
-    (66, "sign-ins", include_str!("../../migrations/0066-sign-ins.sql")),
-    (67, "sms-health", include_str!("../../migrations/0067-sms-health.sql")),
-    (68, "undone-take-downs", include_str!("../../migrations/0068-undone-take-downs.sql")),
-    (69, "marks-of-polls", include_str!("../../migrations/0069-marks-of-polls.sql")),
-    (70, "rolls-in-quota", include_str!("../../migrations/0070-rolls-in-quota.sql")),
-    (71, "holiday-years", include_str!("../../migrations/0071-holiday-years.sql")),
-    (72, "entered-codes", include_str!("../../migrations/0072-entered-codes.sql")),
-    (73, "board-marks", include_str!("../../migrations/0073-board-marks.sql")),
-    (74, "time-stamps", include_str!("../../migrations/0074-time-stamps.sql")),
-    (75, "petition-polls", include_str!("../../migrations/0075-petition-polls.sql")),
-    (76, "list-evidence", include_str!("../../migrations/0076-list-evidence.sql")),
-    (77, "office-addresses", include_str!("../../migrations/0077-office-addresses.sql")),
-    (78, "claim-phones", include_str!("../../migrations/0078-claim-phones.sql")),
-    (79, "raisers", include_str!("../../migrations/0079-raisers.sql")),
-    (80, "request-callbacks", include_str!("../../migrations/0080-request-callbacks.sql")),
-    (82, "namesakes", include_str!("../../migrations/0082-namesakes.sql")),
-    (83, "meanings", include_str!("../../migrations/0083-meanings.sql")),
-    (84, "slip-origins", include_str!("../../migrations/0084-slip-origins.sql")),
-    (85, "public-url", include_str!("../../migrations/0085-public-url.sql")),
-    (86, "identity-checks", include_str!("../../migrations/0086-identity-checks.sql")),
-    (87, "nomination-forms", include_str!("../../migrations/0087-nomination-forms.sql")),
-    (89, "teams", include_str!("../../migrations/0089-teams.sql")),
-    (91, "initiator-sign-out", include_str!("../../migrations/0091-initiator-sign-out.sql")),
-];
 
 /// Takes an advisory lock. Its key is "yepiao" in ASCII, which other users of the PostgreSQL server
 /// are unlikely to use.
@@ -209,19 +121,6 @@ pub fn pending_names(conn: &mut Connection) -> Result<Vec<&'static str>, Migrati
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn every_migration_file_is_registered() {
-        let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/migrations");
-        let mut files: Vec<String> = std::fs::read_dir(folder)
-            .unwrap()
-            .map(|entry| entry.unwrap().file_name().into_string().unwrap())
-            .collect();
-        files.sort();
-        let known: Vec<String> =
-            MIGRATIONS.iter().map(|(number, name, _)| format!("{number:04}-{name}.sql")).collect();
-        assert_eq!(files, known);
-    }
 
     #[test]
     fn objections_survive_the_migration_that_adds_a_kind() {
