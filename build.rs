@@ -1,9 +1,8 @@
-//! Builds the web app in `src/web` and embeds it in release builds.
+//! Builds the web app in `src/web` and embeds it in the program.
 //!
-//! Debug builds read `src/web/dist` at run time, so editing Rust code never triggers npm. Release
-//! builds rebuild the app when its sources change. They do so in Cargo's output folder, because an
-//! unpacked source package must not be modified. Owners need the app to vote on their phones, so a
-//! release build fails with instructions if it is unavailable.
+//! The app is rebuilt when its sources change. That happens in Cargo's output folder, because an
+//! unpacked source package must not be modified. Owners need the app to vote on their phones, so
+//! the build fails with instructions if it is unavailable.
 //!
 //! On machines without Node.js or network access, set `YEPIAO_PAGES` to a folder with a prebuilt
 //! app, or to `none`. `YEPIAO_SYSROOT`, which `packaging/with-old-glibc` sets, points to an older
@@ -104,8 +103,8 @@ fn main() {
     }
     let out = PathBuf::from(env::var_os("OUT_DIR").unwrap_or_default());
     let done = pages(&out).and_then(|folder| {
-        // A release build must fail if the folder is missing at compile time.
-        let optional = !is_release() || folder == out.join(NONE);
+        // The build must fail if the folder is missing at compile time.
+        let optional = folder == out.join(NONE);
         let folder = folder.to_str().ok_or("the path of the pages is not UTF-8")?;
         // Tests compare what the program serves with the files in this folder.
         println!("cargo::rustc-env=YEPIAO_BUILT_PAGES={folder}");
@@ -138,12 +137,6 @@ fn link_against_sysroot() {
     println!("cargo::rustc-link-arg=-Wl,--allow-shlib-undefined");
 }
 
-/// Whether this is a release build. Fuzz builds are excluded, because they need no web app.
-fn is_release() -> bool {
-    env::var_os("PROFILE").is_some_and(|profile| profile == "release")
-        && env::var_os("CARGO_CFG_FUZZING").is_none()
-}
-
 /// Returns the folder that contains the built web app.
 fn pages(out: &Path) -> Result<PathBuf, String> {
     // A build script runs in the package's folder.
@@ -165,8 +158,7 @@ fn pages(out: &Path) -> Result<PathBuf, String> {
                 None => Ok(folder),
             }
         }
-        None if is_release() => build(&package, &out.join("web")),
-        None => Ok(package.join("src/web/dist")),
+        None => build(&package, &out.join("web")),
     }
 }
 

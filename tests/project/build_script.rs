@@ -55,12 +55,13 @@ fn build(folder: &Path, package: &str, arguments: &[&str], pages: &str) -> Strin
 #[test]
 fn a_moved_checkout_embeds_its_own_web_app() {
     let folder = make_package();
-    let build = |package| build(folder.path(), package, &["--target-dir", "../target"], "");
-    assert!(build("before").contains("before/src/web/dist"));
+    let build = |package| build(folder.path(), package, &["--target-dir", "target"], "");
+    assert!(build("before").contains("before/target/debug/build/"));
 
-    fs::rename(folder.path().join("before"), folder.path().join("after")).unwrap();
-    let code = build("after");
-    assert!(code.contains("after/src/web/dist"), "{code}");
+    fs::rename(folder.path().join("before"), folder.path().join("我的 work")).unwrap();
+    let code = build("我的 work");
+    assert!(code.contains("我的 work/target/debug/build/"), "{code}");
+    assert!(code.contains("allow_missing = false"), "{code}");
 }
 
 #[test]

@@ -103,16 +103,14 @@ impl Arithmetic for Library {
     }
 }
 
-/// Returns the SIMD implementation if the CPU supports it and it is faster than [`Library`].
+/// Returns the SIMD implementation if the CPU supports it and the build has not disabled it.
 ///
-/// It is slower in debug builds, which optimise the library but not our code. Fuzzing builds
-/// optimise both. Selecting the library's `simd` or `serial` backend also disables it, which lets
-/// an auditor rely on the library alone.
+/// Selecting the library's `simd` or `serial` backend disables it, which lets an auditor rely on
+/// [`Library`] alone.
 pub fn find_vectors() -> Option<impl Arithmetic> {
-    let is_optimised = cfg!(any(not(debug_assertions), fuzzing));
     let is_disabled =
         cfg!(any(curve25519_dalek_backend = "simd", curve25519_dalek_backend = "serial"));
-    detect_vectors().filter(|_| is_optimised && !is_disabled)
+    detect_vectors().filter(|_| !is_disabled)
 }
 
 /// Returns the SIMD implementation if the CPU supports it.

@@ -95,8 +95,8 @@ fn missing_pages(client: &Client, lang: Language) -> String {
     }
 
     wrap_prose(lang.pick(
-        "这个程序编译时没有带上网页：先运行 npm ci --prefix src/web，再编译一次。\n\n",
-        "This binary was built without the web app. Run npm ci --prefix src/web and rebuild it.\n\
+        "这个程序编译时没有带上网页：去掉 YEPIAO_PAGES=none，再编译一次。\n\n",
+        "This binary was built without the web app. Rebuild it without YEPIAO_PAGES=none.\n\
          \n",
     ))
 }

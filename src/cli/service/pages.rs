@@ -23,8 +23,8 @@ pub(super) fn command(lang: Language) -> Command {
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let without = lang.pick(
-        "这个程序没有网页；请先运行 npm ci --prefix src/web，再重新编译",
-        "this binary was built without the web app; run npm ci --prefix src/web and rebuild it",
+        "这个程序没有网页；请去掉 YEPIAO_PAGES=none，再重新编译",
+        "this binary was built without the web app; rebuild it without YEPIAO_PAGES=none",
     );
     let pages = yepiao_api::offline_pages(PAGES, version::label())
         .ok_or_else(|| Unusable(without.into()))?;

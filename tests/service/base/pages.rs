@@ -8,10 +8,9 @@ use crate::stories;
 use crate::support::election::Election;
 use crate::support::server::{Answer, Server};
 
-/// A release contains its pages. A debug build reads them from the folder, if they were built.
+/// Whether the program contains this page. It has none if it was built with `YEPIAO_PAGES=none`.
 fn built(page: &str) -> bool {
-    !cfg!(debug_assertions)
-        || Path::new(env!("CARGO_MANIFEST_DIR")).join("src/web/dist").join(page).exists()
+    Path::new(env!("YEPIAO_BUILT_PAGES")).join(page).exists()
 }
 
 pub(crate) fn assert_security_headers(answer: &Answer) {
@@ -72,7 +71,7 @@ fn pages_send_their_security_policy_or_report_that_they_were_not_built(server: &
             );
         } else {
             assert_eq!(answer.status, 503, "{address}");
-            assert!(answer.text.contains("npm ci --prefix src/web"), "{}", answer.text);
+            assert!(answer.text.contains("YEPIAO_PAGES=none"), "{}", answer.text);
         }
         server.request("POST", address).send().problem(405, "method_not_allowed");
     }

@@ -114,7 +114,7 @@ impl fmt::Debug for PageFiles {
 }
 
 impl PageFiles {
-    /// Loads the files that are embedded in the binary. A debug build reads them from disk.
+    /// Loads the files that are embedded in the binary.
     pub fn load(source: BuiltPages, site: &Site, version: &str) -> Self {
         let read = |name: Cow<'static, str>| {
             let content = read_asset(source, &name)?;

@@ -1,6 +1,4 @@
-//! Serves the pages of `src/web`. In a release, `build.rs` builds them and they are embedded in the
-//! program. A debug build reads them from `src/web/dist`, where `npm ci --prefix src/web` puts
-//! them.
+//! Serves the pages of `src/web`, which `build.rs` builds and embeds in the program.
 //!
 //! Each page is the same file for every poll. Only the public pages of a poll and of a community
 //! get a title and link preview ([`share_card`]). Pages load all data from the API, and the part of
@@ -95,10 +93,10 @@ fn no_pages_response() -> HttpResponse {
     HttpResponse::ServiceUnavailable().content_type("text/html; charset=utf-8").body(
         "<!doctype html><html lang=\"zh-CN\"><meta charset=\"utf-8\"><meta name=\"viewport\" \
          content=\"width=device-width\"><title>业票 \
-         Yepiao</title><h1>这个程序没有网页</h1><p>编译时没有带上网页。请管理员先运行 <code>npm \
-         ci --prefix src/web</code>，再重新编译。投票不受影响：纸质选票照常有效。</p><h2 \
+         Yepiao</title><h1>这个程序没有网页</h1><p>编译时没有带上网页。请管理员去掉 \
+         <code>YEPIAO_PAGES=none</code>，再重新编译。投票不受影响：纸质选票照常有效。</p><h2 \
          lang=\"en\">The web app is missing</h2><p lang=\"en\">This server was built without it. \
-         Ask the operator to run <code>npm ci --prefix src/web</code> and rebuild it. Paper \
+         Ask the operator to rebuild it without <code>YEPIAO_PAGES=none</code>. Paper \
          ballots are still valid.</p></html>",
     )
 }

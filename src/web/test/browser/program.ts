@@ -9,7 +9,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { BEIJING, DAY } from '../../src/desk/local-time.ts';
 
-/** As built by cargo, or as `YEPIAO_PROGRAM` names it. A debug build shows the pages as they lie in `dist` when it starts. */
+/** As built by cargo, or as `YEPIAO_PROGRAM` names it. */
 export const programPath = [process.env['YEPIAO_PROGRAM'], fileURLToPath(new URL('../../../../target/debug/yepiao', import.meta.url))].find(
   (path): path is string => path !== undefined && existsSync(path),
 );

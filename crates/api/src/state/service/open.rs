@@ -36,8 +36,8 @@ use crate::state::write_queue::WriteQueue;
 /// can retry.
 const DB_TIMEOUT: Duration = Duration::from_secs(1);
 
-/// The database timeout in a debug build or with a movable clock. It is longer because tests and
-/// the demo share their machine with compilers and browsers.
+/// The database timeout with a movable clock. It is longer because tests and the demo share their
+/// machine with compilers and browsers.
 const TEST_DB_TIMEOUT: Duration = Duration::from_secs(10);
 
 /// The settings of a service.
@@ -97,7 +97,7 @@ impl Service {
         let pages = PageFiles::load(pages, &site, version);
         if !pages.has_all_pages() {
             tracing::warn!(
-                "this program has no pages, nobody can vote on a phone: npm ci --prefix src/web, then compile again without YEPIAO_PAGES=none"
+                "this program has no pages, nobody can vote on a phone: compile again without YEPIAO_PAGES=none"
             );
         }
         if settings.proxies == 0 && settings.public_url.starts_with("https://") {
@@ -209,7 +209,7 @@ impl Service {
 
 /// How long a request waits for the database.
 fn database_timeout(time: &Time) -> Duration {
-    if cfg!(debug_assertions) || *time != Time::Machine { TEST_DB_TIMEOUT } else { DB_TIMEOUT }
+    if *time == Time::Machine { DB_TIMEOUT } else { TEST_DB_TIMEOUT }
 }
 
 #[cfg(test)]
@@ -218,9 +218,7 @@ mod tests {
 
     #[test]
     fn the_database_timeout_is_one_second_in_production_and_ten_in_tests() {
-        let expected = if cfg!(debug_assertions) { 10 } else { 1 };
-
-        assert_eq!(database_timeout(&Time::Machine), Duration::from_secs(expected));
+        assert_eq!(database_timeout(&Time::Machine), Duration::from_secs(1));
         assert_eq!(database_timeout(&Time::Movable(0)), Duration::from_secs(10));
     }
 }
