@@ -1,36 +1,23 @@
-# Runs the second level of checks (.github/CONTRIBUTING.md) on pushes and pull requests.
+# Runs the second level of checks (.github/CONTRIBUTING.md) on pushes and pull requests, and all checks weekly or on demand.
 name: ci
 
 on:
   push:
     branches: ["**"]
   pull_request:
+  schedule:
+    - cron: "17 19 * * 6"
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ci-${{ github.ref }}
+  group: ci-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
   checks:
-    runs-on: ubuntu-24.04
-    # The checks take their tools from Debian. The Rust version must match Cargo.toml.
-    container: rust:1.95-trixie
-    timeout-minutes: 180
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-      # For the tools that Debian lacks.
-      - uses: mamba-org/setup-micromamba@v3
-        with:
-          init-shell: none
-          micromamba-binary-path: /usr/local/bin/micromamba
-      - name: Install the tools
-        run: |
-          git config --global --add safe.directory "$PWD"
-          rustup component add clippy rustfmt
-          .ci/install
-      - run: tests/checks/ci
+    uses: ./.github/workflows/checks.yml
+    with:
+      level: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'all' || 'ci' }}

@@ -10,25 +10,9 @@ permissions:
 
 jobs:
   checks:
-    runs-on: ubuntu-24.04
-    # The checks take their tools from Debian. The version of Rust is that of Cargo.toml.
-    container: rust:1.95-trixie
-    timeout-minutes: 240
-    steps:
-      - uses: actions/checkout@v5
-        with:
-          persist-credentials: false
-      # It fetches glibc 2.28 and the tools that Debian lacks.
-      - uses: mamba-org/setup-micromamba@v3
-        with:
-          init-shell: none
-          micromamba-binary-path: /usr/local/bin/micromamba
-      - name: Install the tools
-        run: |
-          git config --global --add safe.directory "$PWD"
-          rustup component add clippy rustfmt
-          .ci/install --all
-      - run: tests/all
+    uses: ./.github/workflows/checks.yml
+    with:
+      level: all
 
   release:
     needs: checks

@@ -4,7 +4,7 @@
     docs/reference/api-walk.py
 
 It starts a test service of its own on this machine, in a temporary folder, and removes both at the end. YEPIAO_PROGRAM names the
-program; the default is target/release/yepiao, or else `yepiao` on the PATH. An unexpected answer ends the walk with exit code 1.
+program; the default is the newest build in target/, or else `yepiao` on the PATH. An unexpected answer ends the walk with exit code 1.
 
 Read it from top to bottom: `walk` lists the steps, each step is one function, and the HTTP client comes last. Every request is
 described at /api/docs of a running service. Only two routes used here exist in a test service alone: /api/test-clock skips the legal
@@ -357,11 +357,12 @@ class Client:
 
 
 def find_program():
-    built = Path(__file__).resolve().parents[2] / "target/release/yepiao"
-    name = os.environ.get("YEPIAO_PROGRAM") or (str(built) if built.exists() else "yepiao")
+    target = Path(__file__).resolve().parents[2] / "target"
+    builds = [path for path in (target / "debug/yepiao", target / "release/yepiao") if path.exists()]
+    name = os.environ.get("YEPIAO_PROGRAM") or str(max(builds, key=os.path.getmtime, default="yepiao"))
     path = shutil.which(name)
     if path is None:
-        sys.exit(f"There is no program {name}. Run `cargo build --release`, or set YEPIAO_PROGRAM to its path.")
+        sys.exit(f"There is no program {name}. Run `cargo build`, or set YEPIAO_PROGRAM to its path.")
     return Path(path).resolve()
 
 

@@ -1,15 +1,15 @@
-//! An ignored test is run by the first level of checks that meets all conditions in its reason.
-//! With a misspelt one it would never run.
+//! An ignored test runs only if the test scripts meet all conditions in its reason. With a misspelt
+//! condition it would never run.
 
 use std::fs;
 use std::path::Path;
 
-const LEVELS: [&str; 3] =
-    [include_str!("../run"), include_str!("../checks/ci"), include_str!("../all")];
+const SCRIPTS: [&str; 2] =
+    [include_str!("../tools/conditions.sh"), include_str!("../tools/parts.sh")];
 
 fn is_ever_run(reason: &str) -> bool {
     reason.split("; ").all(|condition| {
-        LEVELS.iter().any(|script| script.contains(&format!("meet \"{condition}\"")))
+        SCRIPTS.iter().any(|script| script.contains(&format!("meet \"{condition}\"")))
     })
 }
 

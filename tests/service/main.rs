@@ -32,8 +32,8 @@ mod voting;
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-// tests/run compiles tests without optimisation. Cargo watches this variable, so a benchmark never
-// reuses that build.
+// `tests/all timed` compiles the tests of a release without optimisation. Cargo watches this
+// variable, so a benchmark never reuses that build.
 const _: Option<&str> = option_env!("YEPIAO_UNOPTIMISED_TESTS");
 
 /// Runs each of these functions of a [`support::server::Server`] as two tests, one on each engine.

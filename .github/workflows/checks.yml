@@ -1,0 +1,69 @@
+# Builds the program and its tests once, then runs each part of tests/all in its own job.
+name: checks
+
+on:
+  workflow_call:
+    inputs:
+      level:
+        description: Either "ci" or "all".
+        type: string
+        required: true
+
+permissions:
+  contents: read
+
+env:
+  CI_CACHE: /var/cache/yepiao
+  # Incremental data would fill GitHub's cache within a few commits.
+  CARGO_INCREMENTAL: 0
+  CACHED_PATHS: |
+    /var/cache/yepiao
+    /usr/local/cargo/registry
+
+jobs:
+  build:
+    runs-on: ubuntu-24.04
+    # The checks take their tools from Debian. The Rust version must match Cargo.toml.
+    container: rust:1.95-trixie
+    timeout-minutes: 60
+    outputs:
+      parts: ${{ steps.list.outputs.parts }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/tools
+      - uses: actions/cache@v4
+        with:
+          path: ${{ env.CACHED_PATHS }}
+          key: build-${{ hashFiles('Cargo.lock', 'Cargo.toml') }}-${{ github.sha }}
+          restore-keys: build-${{ hashFiles('Cargo.lock', 'Cargo.toml') }}-
+      - run: .ci/run build
+      - id: list
+        name: List the parts
+        env:
+          LEVEL: ${{ inputs.level }}
+        run: echo "parts=$(tests/all --list "$LEVEL" | jq --raw-input --null-input --compact-output '[inputs]')" >> "$GITHUB_OUTPUT"
+
+  part:
+    name: ${{ matrix.part }}
+    needs: build
+    runs-on: ubuntu-24.04
+    container: rust:1.95-trixie
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.build.outputs.parts) }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/tools
+      - uses: actions/cache/restore@v4
+        with:
+          path: ${{ env.CACHED_PATHS }}
+          key: build-${{ hashFiles('Cargo.lock', 'Cargo.toml') }}-${{ github.sha }}
+      - run: .ci/run "$PART"
+        env:
+          PART: ${{ matrix.part }}

@@ -1,0 +1,82 @@
+# shellcheck shell=bash disable=SC2154 # steps.sh sets the variables.
+# Builds the program and runs its Rust tests. Sourced by parts.sh.
+
+compile_program() { plain cargo build --locked --message-format json-render-diagnostics > "$scratch/build.json"; }
+
+# This is the build of the README's first command.
+build_program() { once "building the program" compile_program; }
+
+# cargo_test ARGUMENT…: integration tests often wait, so twice as many as there are cores run at once.
+cargo_test() {
+  TMPDIR=$databases RUST_TEST_THREADS=${RUST_TEST_THREADS:-$(($(nproc) * 2))} cargo test --locked --workspace --no-fail-fast "$@"
+}
+
+compile_tests() {
+  touch "$scratch/before-compiling"
+  plain cargo_test --no-run || return
+
+  if [ -n "$(find "$built/debug/deps" -name 'libyepiao*.rlib' -newer "$scratch/before-compiling")" ]; then
+    echo "A library was compiled again for the tests. If a dev-dependency turns on a feature of a dependency, name that feature under" \
+      "[dependencies] in Cargo.toml." >&2
+    return 1
+  fi
+
+  # `--list` omits the reasons for ignoring tests. `--bench` prints them, and runs no test either.
+  cargo_test --tests -- --bench 2>&1 | tests/tools/list-tests > "$scratch/rust-tests"
+}
+
+build_tests() {
+  build_program
+  once "building the tests" compile_tests
+}
+
+# Writes the variables that link the program against glibc 2.28.
+fetch_old_glibc() {
+  [ "$(uname -sm)" = "Linux x86_64" ] || { echo "SKIPPED glibc 2.28: this machine is not Linux on x86-64" >&2; return 3; }
+  packaging/with-old-glibc x86_64 bash -c 'declare -p YEPIAO_SYSROOT CC_SHELL_ESCAPED_FLAGS CFLAGS_x86_64_unknown_linux_gnu' > "$scratch/old-glibc"
+}
+
+# as_packaged COMMAND…: runs cargo with the settings of packaging/release, where this machine can use them.
+as_packaged() {
+  # shellcheck disable=SC1091 # fetch_old_glibc writes this file.
+  [ ! -s "$scratch/old-glibc" ] || . "$scratch/old-glibc"
+  "$@"
+}
+
+build_release() {
+  [ -e "$scratch/old-glibc" ] || step "glibc 2.28" fetch_old_glibc
+  once "building the release" as_packaged plain cargo build --release --locked
+}
+
+# These tests measure time, so they run one by one.
+cargo_test_release() {
+  RUST_TEST_THREADS=1 YEPIAO_UNOPTIMISED_TESTS=1 RUSTC_WRAPPER=${RUSTC_WRAPPER:-$PWD/tests/tools/rustc-for-tests} \
+    as_packaged cargo_test --release "$@"
+}
+
+# count_tests COMMAND…: counts the results of cargo's test runner. A run that fails without a failed test, because it did not compile or
+# was killed, counts as one failure. So does a run without any test.
+count_tests() {
+  local code=0 passed failed output=$scratch/tests-$BASHPID
+  "$@" 2>&1 | tee "$output" || code=$?
+  read -r passed failed < <(awk '/^test result: / { passed += $4; failed += $6 } END { print passed + 0, failed + 0 }' "$output")
+
+  # `step` counts the first failure.
+  count "$passed" $((failed > 0 ? failed - 1 : 0))
+  [ "$code" -eq 0 ] && [ "$failed" -eq 0 ] && [ "$passed" -gt 0 ]
+}
+
+# run_rust_tests NAME [RUNNER]: runs the tests of a part or an area, and counts those whose conditions are not met as skipped.
+run_rust_tests() {
+  local selected=$scratch/selected-$1 names targets
+  build_tests
+
+  tests/tools/select-tests "$1" < "$scratch/rust-tests" > "$selected"
+  [ -s "$selected" ] || { step "Rust tests of $1 exist" false; return; }
+
+  mapfile -t targets < <(cut -f 1 "$selected" | sort -u | sed 's/^unit$/--lib/; t; s/^/--test=/')
+  mapfile -t names < <(tests/tools/runnable-tests "$scratch/conditions" "$scratch/skipped" < "$selected")
+  [ ${#names[@]} -gt 0 ] || return 0
+
+  step "Rust tests: $1" count_tests "${2:-cargo_test}" "${targets[@]}" -- --include-ignored --exact "${names[@]}"
+}
