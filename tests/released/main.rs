@@ -19,11 +19,13 @@ mod cluster;
 mod content;
 mod erasure;
 mod estate;
+mod exports;
 mod interface;
 mod old_client;
 mod output;
 #[path = "../vectors/pack.rs"]
 mod pack;
+mod paper_only;
 mod paths;
 mod poll;
 mod releases;
@@ -31,22 +33,34 @@ mod round_trips;
 mod service;
 mod stages;
 mod stored;
+mod team;
 
 use std::io::{Cursor, Read as _};
 
 use serde_json::{Value, json};
 
 use estate::governance_work_continues_after_an_upgrade;
+use exports::spreadsheets_keep_their_headings;
+use output::vote_json_output_matches_the_release;
+use paper_only::a_running_paper_only_poll_can_be_completed;
 use poll::{Poll, Trustee};
-use releases::{B8D6329, C2E1700F8, C77508635, C77508635_STAGES, E0D8F23, RELEASES};
+use releases::{B8D6329, C2E1700F8, C77508635, C77508635_STAGES, CA8683CD, E0D8F23, RELEASES};
 use service::{Service, program, yepiao};
 use stages::the_poll_elects_its_committee;
 use stored::Stored;
+use team::{
+    advance_checks_and_the_teams_keys_still_work, the_team_reviews_waiting_nomination_forms,
+};
 
 const DAY: i64 = 24 * 3600;
 
 /// Migrates the database, asserts that nothing was lost and starts the service.
 fn opened(stored: &Stored) -> Service {
+    opened_with(stored, &[])
+}
+
+/// Like [`opened`], but passes extra flags to `yepiao serve`.
+fn opened_with(stored: &Stored, flags: &[&str]) -> Service {
     let before = stored.content();
     let database = ["--database", stored.database()];
     yepiao(stored.folder(), &[&["migrate"], database.as_slice()].concat());
@@ -65,7 +79,7 @@ fn opened(stored: &Stored) -> Service {
         .filter(|line| line.starts_with("BAD") && !line.contains("messages waiting"))
         .collect();
     assert!(bad.is_empty(), "{seen}");
-    Service::start(stored)
+    Service::start(stored, flags)
 }
 
 /// The chair edits the agenda and announces the meeting, and an owner votes.
@@ -201,7 +215,7 @@ fn a_filed_poll_can_be_exported_and_later_erased(stored: &Stored) {
     }
 
     // In `b8d6329` the election was final before there were terms.
-    let terms = poll.path("").split("/polls/").next().unwrap().to_owned() + "/terms";
+    let terms = poll.community_path("terms");
     let term = service::waits("the term", || poll.chair.get(&terms)["items"].get(0).cloned());
     assert!(term["poll"] == poll.id.as_str() && term["members"][0]["unit"].is_object(), "{term}");
 
@@ -280,6 +294,35 @@ stories! { c77508635_closed, C77508635_STAGES: the_poll_elects_its_committee: "c
 stories! { c77508635_counted, C77508635_STAGES: the_poll_elects_its_committee: "counted", }
 stories! { c77508635_final, C77508635_STAGES: the_poll_elects_its_committee: "final", }
 
+stories! {
+    ca8683cd, CA8683CD:
+    an_open_poll_can_be_completed_and_counted: "open",
+    a_poll_with_a_published_roll_can_proceed_to_voting: "roll_published",
+    a_published_result_can_be_finalised_and_filed: "published",
+    a_filed_poll_can_be_exported_and_later_erased: "filed",
+    governance_work_continues_after_an_upgrade: "estate",
+    the_team_reviews_waiting_nomination_forms: "team_nominating",
+    advance_checks_and_the_teams_keys_still_work: "team_open",
+    a_running_paper_only_poll_can_be_completed: "paper_only",
+    spreadsheets_keep_their_headings: "exports",
+    vote_json_output_matches_the_release: "open",
+}
+
+stories! { ca8683cd_draft, CA8683CD: the_poll_elects_its_committee: "draft", }
+stories! {
+    ca8683cd_roll_published, CA8683CD:
+    the_poll_elects_its_committee: "roll_published",
+}
+stories! { ca8683cd_nominating, CA8683CD: the_poll_elects_its_committee: "nominating", }
+stories! {
+    ca8683cd_candidates_published, CA8683CD:
+    the_poll_elects_its_committee: "candidates_published",
+}
+stories! { ca8683cd_announced, CA8683CD: the_poll_elects_its_committee: "announced", }
+stories! { ca8683cd_closed, CA8683CD: the_poll_elects_its_committee: "closed", }
+stories! { ca8683cd_counted, CA8683CD: the_poll_elects_its_committee: "counted", }
+stories! { ca8683cd_final, CA8683CD: the_poll_elects_its_committee: "final", }
+
 #[test]
 fn credentials_made_outside_the_service_are_read() {
     for release in RELEASES {
@@ -298,6 +341,8 @@ fn credentials_made_outside_the_service_are_read() {
         yepiao(folder.path(), &[&["credentials", "slips"], poll.as_slice(), &private].concat());
 
         let slips = std::fs::read_to_string(folder.path().join("slips.csv")).unwrap();
+        assert_eq!(slips.lines().next(), Some("room,name,serial,link"));
+
         let points: Value = serde_json::from_slice(
             &std::fs::read(folder.path().join("authority/points.json")).unwrap(),
         )

@@ -15,7 +15,7 @@ const READ_ONLY: [&str; 3] = ["name", "photo", "unit"];
 fn sends_back_a_nomination_form() {
     let stored = Stored::on_sqlite(&C77508635, "roll_published");
     yepiao(stored.folder(), &["migrate", "--database", stored.database()]);
-    let service = Service::start(&stored);
+    let service = Service::start(&stored, &[]);
     service.wait(10 * DAY);
 
     let poll = Poll::new(&service, stored.folder());

@@ -4,9 +4,11 @@ use std::path::Path;
 
 use serde_json::Value;
 
+use super::opened;
+use super::poll::Poll;
 use super::releases::{RELEASES, Release};
 use super::service::program;
-use super::stored::unpacked;
+use super::stored::{Stored, unpacked};
 
 /// Human-readable fields, whose wording may change.
 const WORDS: [&str; 5] = ["text", "message", "says", "zh", "en"];
@@ -59,6 +61,15 @@ fn check_output(release: &Release, folder: &Path, command: &str, code: i32, prin
     let mut found = differences(&old, &serde_json::from_slice(&out.stdout).unwrap());
     found.retain(|line| release.commit != "e0d8f23" || !line.starts_with(CORRECTED));
     assert!(found.is_empty(), "{}, yepiao {command}:\n{}", release.commit, found.join("\n"));
+}
+
+/// The first slip has already voted, so the command returns its stored receipt.
+pub(crate) fn vote_json_output_matches_the_release(stored: &Stored) {
+    let service = opened(stored);
+    let slips = Poll::new(&service, stored.folder()).slips();
+
+    let command = format!("vote {} --server {}", slips[0]["link"].as_str().unwrap(), service.url());
+    check_output(stored.release, stored.folder(), &command, 0, "vote.json");
 }
 
 #[test]

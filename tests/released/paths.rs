@@ -63,6 +63,21 @@ mod library_2e1700f8;
 )]
 #[path = "77508635/library.rs"]
 mod library_77508635;
+/// Compiles only if the release's public items still exist.
+#[rustfmt::skip]
+#[allow(
+    clippy::all,
+    clippy::pedantic,
+    clippy::panic,
+    deprecated,
+    unreachable_patterns,
+    unreachable_pub,
+    unused_imports,
+    unused_qualifications,
+    reason = "generated"
+)]
+#[path = "ca8683cd/library.rs"]
+mod library_ca8683cd;
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -81,7 +96,7 @@ struct Release {
     openapi: &'static [u8],
 }
 
-const RELEASES: [Release; 4] = [
+const RELEASES: [Release; 5] = [
     Release {
         commit: "e0d8f23",
         commands: include_str!("e0d8f23/commands.tsv"),
@@ -109,6 +124,13 @@ const RELEASES: [Release; 4] = [
         command_count: 40,
         problems: include_str!("77508635/problems.tsv"),
         openapi: include_bytes!("77508635/openapi.yaml.zst"),
+    },
+    Release {
+        commit: "ca8683cd",
+        commands: include_str!("ca8683cd/commands.tsv"),
+        command_count: 42,
+        problems: include_str!("ca8683cd/problems.tsv"),
+        openapi: include_bytes!("ca8683cd/openapi.yaml.zst"),
     },
 ];
 

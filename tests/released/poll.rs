@@ -38,7 +38,7 @@ pub(crate) struct Poll<'s> {
     pub(crate) id: String,
     path: String,
     pub(crate) chair: Chair<'s>,
-    tellers: [Person<'s>; 2],
+    pub(crate) tellers: [Person<'s>; 2],
 }
 
 /// The chair, with a helper for requests that need the poll's ETag.
@@ -82,12 +82,18 @@ impl<'s> Poll<'s> {
         if rest.is_empty() { self.path.clone() } else { format!("{}/{rest}", self.path) }
     }
 
+    /// Returns a staff path under the poll's community.
+    pub(crate) fn community_path(&self, rest: &str) -> String {
+        let (community, _) = self.path.split_once("/polls/").unwrap();
+        format!("{community}/{rest}")
+    }
+
     /// Fetches a public resource under the poll.
-    fn public(&self, rest: &str) -> Vec<u8> {
+    pub(crate) fn public(&self, rest: &str) -> Vec<u8> {
         self.service.get(&format!("/api/v1/public/polls/{}/{rest}", self.id))
     }
 
-    fn json(&self, rest: &str) -> Value {
+    pub(crate) fn json(&self, rest: &str) -> Value {
         serde_json::from_slice(&self.public(rest)).unwrap()
     }
 
@@ -294,7 +300,6 @@ impl<'s> Poll<'s> {
 
     /// Each trustee gets a new link, checks and signs the record, and submits a partial decryption.
     pub(crate) fn opens_sums(&self, trustees: &[Trustee]) {
-        self.count_comes_to("signing");
         let links: Vec<String> = trustees
             .iter()
             .map(|trustee| {
@@ -305,12 +310,23 @@ impl<'s> Poll<'s> {
                 )
             })
             .collect();
+        self.decrypt(trustees, &links);
+    }
+
+    /// Requests a team member's own trustee link and returns its secret.
+    pub(crate) fn own_trustee_secret(&self, member: &Person<'_>) -> String {
+        secret(&member.ask("POST", &self.path("team/trustee-link"), &[], b"").0)
+    }
+
+    /// Like [`Self::opens_sums`], for trustees who already have the secrets of their links.
+    pub(crate) fn decrypt(&self, trustees: &[Trustee], links: &[String]) {
+        self.count_comes_to("signing");
         for (command, more, out, sent) in [
             ("sign", Some("--not-compared"), "signature", "signature"),
             ("decrypt", None, "part", "share"),
         ] {
             self.downloads_record("record-to-open.zip");
-            for (trustee, link) in trustees.iter().zip(&links) {
+            for (trustee, link) in trustees.iter().zip(links) {
                 let [key, passphrase, out] =
                     ["my.key", "passphrase", out].map(|file| format!("{}/{file}", trustee.key));
                 let mut line = vec![

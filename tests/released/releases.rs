@@ -10,8 +10,9 @@ pub(crate) struct Release {
     pub(crate) commit: &'static str,
     /// The files of `poll.tar.zst`, by name.
     pub(crate) files: LazyLock<BTreeMap<String, Vec<u8>>>,
-    /// The states that have a saved database, each with a time just after it was saved.
-    pub(crate) times: &'static [(&'static str, &'static str)],
+    /// The states that have a saved database, each with a time just after it was saved. From 0.5.0
+    /// on, the archive contains these times instead.
+    times: &'static [(&'static str, &'static str)],
     pub(crate) voters: usize,
     /// The turnout in the `open` snapshot.
     pub(crate) early_turnout: u64,
@@ -114,9 +115,28 @@ pub(crate) static C77508635_STAGES: Release = Release {
     has_evidence: true,
 };
 
-pub(crate) static RELEASES: [&Release; 4] = [&E0D8F23, &B8D6329, &C2E1700F8, &C77508635];
+pub(crate) static CA8683CD: Release = Release {
+    commit: "ca8683cd",
+    files: LazyLock::new(|| pack::files(include_bytes!("ca8683cd/poll.tar.zst"))),
+    times: &[],
+    voters: 24,
+    early_turnout: 3,
+    turnout: 18,
+    absent: [22, 23],
+    has_evidence: true,
+};
+
+pub(crate) static RELEASES: [&Release; 5] = [&E0D8F23, &B8D6329, &C2E1700F8, &C77508635, &CA8683CD];
 
 impl Release {
+    /// Returns the time on the test clock just after this state's database was saved.
+    pub(crate) fn time(&self, state: &str) -> &str {
+        match self.times.iter().find(|(known, _)| *known == state) {
+            Some((_, time)) => time,
+            None => std::str::from_utf8(&self.files[&format!("{state}.time")]).unwrap(),
+        }
+    }
+
     /// Reads a file from the release's `output` folder.
     pub(crate) fn output(&self, name: &str) -> String {
         std::fs::read_to_string(format!(

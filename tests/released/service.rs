@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use super::stored::{ORIGIN, Stored};
 
 /// The password of every stored account.
-const PASSWORD: &str = "four-words-nobody-guesses";
+pub(crate) const PASSWORD: &str = "four-words-nobody-guesses";
 
 /// Ends a test that hangs. It is far longer than any step takes on a busy machine.
 const HANG_SECONDS: u64 = 600;
@@ -60,11 +60,12 @@ pub(crate) struct Service {
 
 impl Service {
     /// Starts the service with the release's flags and resumes the clock at the snapshot's time.
-    pub(crate) fn start(stored: &Stored) -> Self {
+    pub(crate) fn start(stored: &Stored, flags: &[&str]) -> Self {
         let mut command =
             program(stored.folder(), &["serve", "--listen", "127.0.0.1:0", "--public-url", ORIGIN]);
         command.args(["--database", stored.database(), "--secrets-file", "secrets.toml"]);
         command.args(["--test-clock", "--test-clock-from", stored.time]);
+        command.args(flags);
         for rate in ["--rate-address", "--rate-attempts", "--rate-account"] {
             command.args([rate, "1000000"]);
         }
@@ -150,12 +151,12 @@ impl Drop for Service {
 /// A user who signs in again automatically when the session expires.
 pub(crate) struct Person<'s> {
     service: &'s Service,
-    login: &'static str,
+    login: &'s str,
     token: RefCell<String>,
 }
 
 impl<'s> Person<'s> {
-    pub(crate) fn new(service: &'s Service, login: &'static str) -> Self {
+    pub(crate) fn new(service: &'s Service, login: &'s str) -> Self {
         Self { service, login, token: RefCell::default() }
     }
 

@@ -68,11 +68,7 @@ fn announce(service: &Service, poll: &Poll<'_>) -> Vec<Trustee> {
 }
 
 /// One owner votes online, and the others on paper.
-fn vote(service: &Service, poll: &Poll<'_>, turnout: u64) {
-    let slips = poll.slips();
-    service.wait(17 * DAY + 60);
-    poll.comes_to("open");
-
+pub(crate) fn vote(poll: &Poll<'_>, slips: &[Value], turnout: u64) {
     poll.votes(slips[0]["link"].as_str().unwrap(), "new-receipt");
     let on_paper = &slips[1..usize::try_from(turnout).unwrap()];
     let area =
@@ -81,7 +77,7 @@ fn vote(service: &Service, poll: &Poll<'_>, turnout: u64) {
     poll.counts_papers(turnout - 1, area);
 }
 
-fn run_until_filed(service: &Service, poll: &Poll<'_>, turnout: u64) {
+pub(crate) fn run_until_filed(service: &Service, poll: &Poll<'_>, turnout: u64) {
     let mut trustees =
         Vec::from([1, 3].map(|place| Trustee { place, key: format!("keys/trustee{place}") }));
     loop {
@@ -97,7 +93,12 @@ fn run_until_filed(service: &Service, poll: &Poll<'_>, turnout: u64) {
             }
             "nominating" => take_step(poll, "publish-candidates", &json!({ "rule": "strokes" })),
             "candidates_published" => trustees = announce(service, poll),
-            "announced" => vote(service, poll, turnout),
+            "announced" => {
+                let slips = poll.slips();
+                service.wait(17 * DAY + 60);
+                poll.comes_to("open");
+                vote(poll, &slips, turnout);
+            }
             "closed" => poll.opens_sums(&trustees),
             "counted" => take_step(poll, "publish-result", &json!({})),
             "published" => {
@@ -117,13 +118,18 @@ fn run_until_filed(service: &Service, poll: &Poll<'_>, turnout: u64) {
 pub(crate) fn the_poll_elects_its_committee(stored: &Stored) {
     let service = opened(stored);
     let poll = Poll::new(&service, stored.folder());
-    run_until_filed(&service, &poll, stored.release.turnout);
+    assert_elects_committee(stored, &service, &poll);
+}
+
+/// Runs the poll to its end, and checks its record and the new committee.
+pub(crate) fn assert_elects_committee(stored: &Stored, service: &Service, poll: &Poll<'_>) {
+    run_until_filed(service, poll, stored.release.turnout);
 
     assert_eq!(poll.turnout(), stored.release.turnout);
     poll.downloads_record("result.zip");
     yepiao(stored.folder(), &["verify", "result.zip"]);
 
-    let terms = poll.path("").split("/polls/").next().unwrap().to_owned() + "/terms";
+    let terms = poll.community_path("terms");
     let term = waits("the term", || poll.chair.get(&terms)["items"].get(0).cloned());
     let members = term["members"].as_array().unwrap();
     assert_eq!(members.len(), 5, "{term}");

@@ -60,10 +60,9 @@ impl Stored {
         let folder = unpacked(release);
         let file = folder.path().join("yepiao.db");
         fs::write(&file, &release.files[&format!("{state}.db")]).unwrap();
-        let (_, time) = release.times.iter().find(|(known, _)| *known == state).unwrap();
         Self {
             release,
-            time,
+            time: release.time(state),
             folder,
             database: format!("sqlite:{}", file.display()),
             _postgres: None,
