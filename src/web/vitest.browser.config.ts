@@ -13,7 +13,11 @@ export default defineConfig({
   plugins: [assembly()],
   test: {
     env,
-    include: ['test/browser/**/*.test.ts', ...(process.env['YEPIAO_README_PICTURES'] ? ['test/browser/manual-pictures.ts'] : [])],
+    include: [
+      'test/browser/**/*.test.ts',
+      ...(process.env['YEPIAO_README_PICTURES'] ? ['test/browser/manual-pictures.ts'] : []),
+      ...(process.env['YEPIAO_RECORD_RELEASE'] ? ['test/browser/record-release.ts'] : []),
+    ],
     // These only catch a hung test, so they leave room for a slow or busy machine.
     testTimeout: 600_000,
     hookTimeout: 600_000,

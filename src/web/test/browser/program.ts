@@ -54,6 +54,22 @@ export class Program {
   }
   #common: readonly string[] = [];
 
+  /** Starts the service on a copy of a saved SQLite database and its secrets. */
+  static async restore(saved: { database: Uint8Array; secrets: Uint8Array }, more: readonly string[]): Promise<Program> {
+    const folder = mkdtempSync(join(tmpdir(), 'yepiao-browser-'));
+    const database = join(folder, 'yepiao.db');
+    const secrets = join(folder, 'secrets.toml');
+    writeFileSync(database, saved.database);
+    writeFileSync(secrets, saved.secrets, { mode: 0o600 });
+
+    const address = `127.0.0.1:${await freePort()}`;
+    const common = ['--database', `sqlite:${database}`, '--secrets-file', secrets, '--public-url', `http://${address}`];
+    const { url, child } = await serve(address, [...common, ...more]);
+    const program = new Program(url, child, folder);
+    program.#common = common;
+    return program;
+  }
+
   /** Makes a backup of SQLite, runs `meanwhile`, and goes on from the backup without what a poll's log got since. */
   async lose<T>(poll: string, meanwhile: () => Promise<T>): Promise<T> {
     const [copy, checkpoint, database] = [join(this.#folder, 'copy.db'), join(this.#folder, 'checkpoint'), `sqlite:${join(this.#folder, 'restored.db')}`];
