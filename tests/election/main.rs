@@ -15,6 +15,7 @@ mod archive_bytes;
 mod archives;
 mod bundles;
 mod ceremony;
+mod disclosure;
 mod forged;
 mod forged_hints;
 mod hostile_costs;

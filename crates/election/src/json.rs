@@ -61,7 +61,7 @@ pub(super) fn reread<T: DeserializeOwned>(
     Err(JsonFault::NotCanonical { at: same })
 }
 
-fn shape_fault<T: DeserializeOwned>(bytes: &[u8]) -> JsonFault {
+pub(super) fn shape_fault<T: DeserializeOwned>(bytes: &[u8]) -> JsonFault {
     let mut parser = serde_json::Deserializer::from_slice(bytes);
     match serde_path_to_error::deserialize::<_, T>(&mut parser) {
         Err(error) => JsonFault::Shape {

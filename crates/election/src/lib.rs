@@ -14,6 +14,7 @@
 //! | before the vote | [`roll`] (who may vote, with what weight), [`rules`], [`package`] (the items), [`credential`], [`trustees`], [`parameters`] (the election) |
 //! | the vote | [`ballot`], [`log`], [`channels`] (how each vote was cast), [`paper`], [`strike`] (candidates who withdrew or may not serve) |
 //! | the count | [`ballot_box`], [`tally`], [`strong`], [`outcome`] (民法典 278), [`certificate`] |
+//! | after the count | `disclosure` (what could change the result), `ruling` (recounts and annulments) |
 //! | the files | [`archive`] (`.bel`, for every Belenios program), [`record`] (`record.zip`, everything) |
 //! | the checks | [`audit`] (one archive), [`record::audit()`] (the whole record) |
 //! | consultations and the notice board | `evidence` (`evidence.zip`, with its count and its audit) |
@@ -36,6 +37,8 @@ pub mod count;
 pub mod credential;
 #[doc(hidden)]
 pub mod der;
+#[doc(hidden)]
+pub mod disclosure;
 #[cfg(feature = "service")]
 mod enums;
 pub mod envelope;
@@ -63,6 +66,8 @@ pub mod possession;
 pub mod record;
 pub mod roll;
 pub mod rules;
+#[doc(hidden)]
+pub mod ruling;
 pub mod serial;
 pub mod shape;
 #[doc(hidden)]

@@ -40,6 +40,19 @@ impl Weight {
         }
     }
 
+    /// Adds two weights, limiting each count to [`MAX`].
+    pub(crate) fn saturating_plus(self, other: Self) -> Self {
+        Self {
+            people: self.people.saturating_add(other.people).min(MAX),
+            area: self.area.saturating_add(other.area).min(MAX),
+        }
+    }
+
+    /// Limits each count to that of `bound`.
+    pub(crate) fn at_most(self, bound: Self) -> Self {
+        Self { people: self.people.min(bound.people), area: self.area.min(bound.area) }
+    }
+
     /// The sum of all; `None` above [`MAX`].
     pub(super) fn sum(weights: impl IntoIterator<Item = Self>) -> Option<Self> {
         weights.into_iter().try_fold(Self::ZERO, Self::plus)

@@ -21,12 +21,12 @@ fn notice(index: u64, text: &str) -> Vec<u8> {
     entry(index, Entry::Notice { sha256: Digest::of(text.as_bytes()) })
 }
 
-fn state(index: u64, state: State, reason: Option<&str>) -> Vec<u8> {
+pub(super) fn state(index: u64, state: State, reason: Option<&str>) -> Vec<u8> {
     entry(index, Entry::State { state, reason: reason.map(str::to_owned) })
 }
 
 /// Formats entries as a page of the API.
-fn page(entries: &[Vec<u8>]) -> Vec<u8> {
+pub(super) fn page(entries: &[Vec<u8>]) -> Vec<u8> {
     let item = |entry: &Vec<u8>| {
         json!({
             "index": 0,

@@ -5,7 +5,9 @@
 mod choice;
 mod cli;
 mod container;
+mod corrected;
 mod count;
+mod disclosed;
 mod envelopes;
 mod honest;
 mod later;

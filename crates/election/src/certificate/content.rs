@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
 
 use crate::channels::turnout::Participation;
@@ -35,7 +35,7 @@ pub struct Certificate {
 }
 
 /// A log checkpoint.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Head {
     /// The number of leaves.
     pub size: u64,
@@ -55,7 +55,7 @@ pub enum ItemResult {
 
 /// An item's turnout by channel. Assisted ballots are decrypted together with the other electronic
 /// ones.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TurnoutByChannel {
     /// The turnout from the decrypted electronic ballots.
     pub electronic: Turnout,
@@ -66,7 +66,7 @@ pub struct TurnoutByChannel {
 }
 
 /// Votes for one answer by channel.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct OptionTotals {
     /// `favour`, `against`, `abstain`, or the name of a candidate or option as shown on the ballot.
     pub name: String,
@@ -79,7 +79,7 @@ pub struct OptionTotals {
 }
 
 /// A sentence of the result. The Chinese one is the one that is announced.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Sentence {
     /// Chinese.
     pub zh: String,
@@ -88,7 +88,7 @@ pub struct Sentence {
 }
 
 /// The result of a proposal.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MatterResult {
     /// The title from the package.
     pub title: String,
@@ -108,7 +108,7 @@ pub struct MatterResult {
 }
 
 /// The result of a committee election.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CommitteeResult {
     /// The title from the package.
     pub title: String,
@@ -137,7 +137,7 @@ pub struct CommitteeResult {
 }
 
 /// A candidate, or an option in a multiple-choice item.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Candidate {
     /// Position in the published order.
     pub position: usize,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
 
 use super::content::{
@@ -16,7 +16,7 @@ use crate::roll;
 
 /// The payload of a certificate. Unless it has a multiple-choice item or a limited scope, it
 /// serialises exactly like a [`Certificate`].
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Decision {
     /// The election's fingerprint φ.
@@ -30,7 +30,7 @@ pub struct Decision {
     /// SHA-256 of `rules.toml`.
     pub rules: Digest,
     /// The poll's scope from the package. Empty if the whole community votes.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub extent: Vec<Part>,
     /// The size of the electorate, with and without parking spaces.
     pub roll: roll::Totals,
@@ -44,7 +44,7 @@ pub struct Decision {
 }
 
 /// The result of an agenda item. `type` is `committee`, `matter` or `choice`.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "type", rename_all = "snake_case")]
 pub enum DecisionItem {
     /// An election.
@@ -56,7 +56,7 @@ pub enum DecisionItem {
 }
 
 /// The result of a multiple-choice item.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ChoiceResult {
     /// The title from the package.

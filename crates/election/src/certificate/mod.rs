@@ -4,7 +4,7 @@
 //! in the record, the electorate, the turnout, each item's totals by people, area and channel, and
 //! the outcome in the wording of the law. Every field is derived from the record's other files, so
 //! a verifier builds the same certificate ([`expected`]) and compares the two ([`check`]). Nothing
-//! in it has to be taken on trust, and programs read it only for this comparison.
+//! in it has to be taken on trust, and verifiers read it only for this comparison.
 //!
 //! [`Decision`] supports both package versions. [`Certificate`] converts into it, but cannot
 //! represent multiple-choice items or a limited scope.
@@ -21,6 +21,8 @@ mod tests;
 
 use std::collections::BTreeMap;
 
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 pub use compare::Difference;
 pub use content::{
     Candidate, Certificate, CommitteeResult, Head, ItemResult, MatterResult, OptionTotals,
@@ -34,13 +36,14 @@ pub(crate) use second_tally::follow_majorities;
 #[doc(hidden)]
 pub use second_tally::{SecondTallyItem as Followed, second_tally as followed};
 pub use second_tally::{SecondTallyItem, second_tally, second_tally_without};
+use serde::Serialize;
 use serde_json::Value;
 use yepiao_crypto::ed25519::{SigningKey, VerifyingKey};
 use yepiao_crypto::hash::Digest;
 
 use crate::channels::turnout::Participation;
 use crate::jcs::{from_jcs, to_jcs};
-use crate::json::JsonFault;
+use crate::json::{JsonFault, shape_fault};
 use crate::jws::{self, JwsFault, Purpose};
 use crate::log::opening::Opening;
 use crate::log::replay::History;
@@ -213,20 +216,42 @@ impl Decision {
         strikes: &[Strike],
     ) -> Result<Self, CertificateFault> {
         let items = CountedItem::list(agenda, sources.rules.rules());
-        let mut decision =
+        let decision =
             Self { extent: agenda.extent.clone(), ..decide_all(sources, &items, strikes)? };
+        Ok(decision.with_scope_sentences())
+    }
 
-        if !agenda.extent.is_empty() {
-            // Each item repeats the scope, because its sentences may be quoted on their own.
-            let describe = |language| extent_sentence(language, &extent_label(&agenda.extent));
+    /// Reads a certificate from the service's own storage, without checking its signature.
+    #[doc(hidden)]
+    pub fn read(certificate: &str) -> Result<Self, JwsFault> {
+        let payload = certificate.split('.').nth(1).ok_or(JwsFault::Parts)?;
+        let payload =
+            URL_SAFE_NO_PAD.decode(payload).map_err(|_| JwsFault::Base64 { part: "payload" })?;
+        serde_json::from_slice(&payload).map_err(|_| shape_fault::<Self>(&payload).into())
+    }
+
+    /// Decides the same poll again with other totals.
+    pub(crate) fn with_totals(
+        &self,
+        items: &[CountedItem],
+        totals: &Totals<'_>,
+        strikes: &[Strike],
+    ) -> Result<Self, DecideFault> {
+        let items = decide::decide(items, totals, strikes)?;
+        Ok(Self { items, ..self.clone() }.with_scope_sentences())
+    }
+
+    /// Repeats a limited scope in each item, because its sentences may be quoted on their own.
+    fn with_scope_sentences(mut self) -> Self {
+        if !self.extent.is_empty() {
+            let describe = |language| extent_sentence(language, &extent_label(&self.extent));
             let sentence =
                 Sentence { zh: describe(Language::Chinese), en: describe(Language::English) };
-            decision
-                .items
-                .iter_mut()
-                .for_each(|item| item.sentences_mut().insert(0, sentence.clone()));
+            for item in &mut self.items {
+                item.sentences_mut().insert(0, sentence.clone());
+            }
         }
-        Ok(decision)
+        self
     }
 
     /// Signs the certificate. `key` must match the opening statement's `certificate` key.
@@ -237,7 +262,10 @@ impl Decision {
     /// Checks that `bytes` are this certificate, signed by `key`. Returns the first difference in
     /// each top-level field.
     pub fn faults(&self, bytes: &[u8], key: &VerifyingKey) -> Vec<CertificateFault> {
-        find_differences(bytes, key, self).unwrap_or_else(|fault| vec![fault])
+        let legacy = self
+            .to_certificate()
+            .and_then(|certificate| first_words::with_legacy_wording(&certificate));
+        find_differences(bytes, key, self, legacy).unwrap_or_else(|fault| vec![fault])
     }
 }
 
@@ -264,15 +292,14 @@ pub fn faults(bytes: &[u8], key: &VerifyingKey, expected: &Certificate) -> Vec<C
     Decision::from(expected.clone()).faults(bytes, key)
 }
 
-fn find_differences(
+/// Compares a signed certificate with the `expected` payload. The `legacy` one is accepted too.
+pub(crate) fn find_differences(
     bytes: &[u8],
     key: &VerifyingKey,
-    expected: &Decision,
+    expected: &impl Serialize,
+    legacy: Option<Certificate>,
 ) -> Result<Vec<CertificateFault>, CertificateFault> {
     let found = jws::payload(Purpose::Certificate, key, bytes).map_err(CertificateFault::Jws)?;
-    let legacy = expected
-        .to_certificate()
-        .and_then(|certificate| first_words::with_legacy_wording(&certificate));
     let legacy = legacy.map(|legacy| to_jcs(&legacy)).transpose()?;
     let expected = to_jcs(expected)?;
     if found == expected || legacy.is_some_and(|legacy| found == legacy) {

@@ -49,6 +49,37 @@ pub fn find_impossible(areas: &[u64], totals: &[Weight]) -> Vec<Weight> {
     Voters::new(areas).find_impossible(totals, BUDGET)
 }
 
+/// Counts the paper voters who can be identified from the difference between two counts.
+///
+/// If a recount moves a few ballots to another answer, the difference is a total of just those
+/// ballots. Ballots that moved in opposite directions are not analysed.
+pub fn count_exposed_by_recount(
+    areas: &[u64],
+    before: &[QuestionTotals],
+    after: &[QuestionTotals],
+) -> u64 {
+    fn list_totals(question: &QuestionTotals) -> impl Iterator<Item = Weight> {
+        question.options.iter().copied().chain([question.blank, question.invalid])
+    }
+
+    let pairs = before.iter().flat_map(list_totals).zip(after.iter().flat_map(list_totals));
+    let differences: Vec<Weight> = pairs
+        .flat_map(|(old, new)| [old.less(new), new.less(old)])
+        .filter(|moved| moved.people > 0 && moved.area > 0)
+        .collect();
+    if differences.is_empty() {
+        return 0;
+    }
+
+    let voters = Voters::new(areas);
+    let found = voters.find_memberships(&differences, BUDGET);
+    let is_exposed = |class: usize| {
+        found.values().any(|classes| classes.get(class) == Some(&Membership::Inside))
+    };
+    let classes = voters.class_sizes().enumerate();
+    classes.filter(|(class, _)| is_exposed(*class)).map(|(_, size)| size).sum()
+}
+
 /// The totals of one question in one channel.
 #[derive(Debug, Clone)]
 struct Answers {

@@ -4,7 +4,7 @@
 //! Its own votes are in favour, "none of these" is against, and all other valid votes are
 //! abstentions. At most one offer can win a majority.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use super::committee::compare;
 use super::majority::{Approval, Both, Majority, Standing};
@@ -15,7 +15,7 @@ use crate::weight::Weight;
 
 /// The outcome of a choice under one definition of turnout. Offers are identified by their position
 /// in the published list.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct ChoiceReading {
     /// Those who took part.

@@ -52,7 +52,7 @@ pub struct Committee {
 
 /// A tie that affects the result. It is only reported here, and is broken by a run-off or by
 /// drawing lots, as the rule set specifies.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Tie {
     /// Positions in the published order, ascending.
     pub candidates: Vec<usize>,
@@ -80,7 +80,7 @@ pub enum CommitteeVerdict {
 
 /// An election outcome under one definition of turnout. Candidates are identified by their position
 /// in the published list.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CommitteeReading {
     /// Those who took part.
     pub took_part: Weight,
@@ -205,7 +205,7 @@ impl Committee {
 }
 
 /// Compares two candidates or offers by rank: `Less` comes first, `Equal` is a tie.
-pub(super) fn compare(ranking: Ranking, a: Weight, b: Weight, took_part: Weight) -> Ordering {
+pub(crate) fn compare(ranking: Ranking, a: Weight, b: Weight, took_part: Weight) -> Ordering {
     let people = b.people.cmp(&a.people);
     let area = b.area.cmp(&a.area);
     match ranking {

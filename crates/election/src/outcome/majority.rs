@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use crate::weight::Weight;
 
 /// Whether a number is below, at or above a threshold.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Standing {
     /// Below the threshold (未达到).
@@ -22,7 +22,7 @@ pub enum Standing {
 }
 
 /// A value for people and one for area.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Both<T> {
     /// The value by head count (人数).
     pub people: T,
@@ -102,6 +102,15 @@ impl Majority {
         }
     }
 
+    /// Returns the fewest votes in favour that are enough at this turnout.
+    pub(crate) fn least_approval(self, took_part: Weight) -> Weight {
+        let least = |whole: u64| match self {
+            Self::Ordinary => whole.div_euclid(2).saturating_add(1),
+            Self::Special => whole.saturating_sub(whole.div_euclid(4)).max(1),
+        };
+        Weight { people: least(took_part.people), area: least(took_part.area) }
+    }
+
     /// Compares the votes in favour with the threshold, and says whether they are enough.
     pub fn approval(self, favour: Weight, took_part: Weight) -> Approval {
         let (numerator, denominator) = self.fraction();
@@ -116,7 +125,7 @@ impl Majority {
 }
 
 /// The votes in favour compared with a threshold.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Approval {
     /// Below, at or above the threshold, by people and by area.
     pub standing: Both<Standing>,

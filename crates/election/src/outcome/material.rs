@@ -26,7 +26,7 @@ pub struct Disputed {
 
 /// The totals and disputed amounts of one question, measured either by people or by area.
 #[derive(Clone, Copy)]
-struct Measure {
+pub(super) struct Measure {
     favour: u64,
     took_part: u64,
     total: u64,
@@ -107,7 +107,7 @@ pub fn material_to_candidate(
     }
 }
 
-fn measures(
+pub(super) fn measures(
     favour: Weight,
     took_part: Weight,
     total: Weight,
@@ -136,7 +136,7 @@ fn measures(
 
 /// Whether this count could fall short. Turnout is lowest if every removable ballot is removed.
 /// Approval is lowest if the removed ballots were in favour and the added ones are not.
-fn can_fail(majority: Majority, measure: Measure) -> bool {
+pub(super) fn can_fail(majority: Majority, measure: Measure) -> bool {
     let fewest = measure.took_part.saturating_sub(measure.removed);
     let lost = measure.removed.min(measure.favour);
     let favour = measure.favour.saturating_sub(lost);
@@ -146,7 +146,7 @@ fn can_fail(majority: Majority, measure: Measure) -> bool {
 
 /// Whether this count could become sufficient. In the best case, every added ballot is in favour,
 /// and ballots that are not in favour are removed for as long as the quorum holds.
-fn can_carry(majority: Majority, measure: Measure) -> bool {
+pub(super) fn can_carry(majority: Majority, measure: Measure) -> bool {
     let favour = measure.favour.saturating_add(measure.added);
     let took_part = measure.took_part.saturating_add(measure.added);
     if !has_quorum(took_part, measure.total) {
@@ -176,16 +176,16 @@ fn has_majority(majority: Majority, favour: u64, took_part: u64) -> bool {
 }
 
 /// The inputs needed to decide whether disputed ballots could change the ranking.
-struct RankingBounds {
-    ranking: Ranking,
-    took_part: Weight,
-    disputed: Disputed,
+pub(super) struct RankingBounds {
+    pub(super) ranking: Ranking,
+    pub(super) took_part: Weight,
+    pub(super) disputed: Disputed,
 }
 
 impl RankingBounds {
     /// Whether `a` could tie with or overtake `b`, assuming that removed ballots voted only for `b`
     /// and added ballots vote only for `a`.
-    fn can_reach(&self, a: Weight, b: Weight) -> bool {
+    pub(super) fn can_reach(&self, a: Weight, b: Weight) -> bool {
         let Disputed { removed, added } = self.disputed;
         let best = Weight {
             people: a.people.saturating_add(added.people),

@@ -48,7 +48,7 @@ pub enum MatterVerdict {
 }
 
 /// The outcome of a matter under one definition of turnout.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MatterReading {
     /// Those who took part.
     pub took_part: Weight,

@@ -17,12 +17,14 @@ mod majority;
 mod material;
 mod matter;
 mod sentence;
+mod stable;
 mod turnout;
 
 #[cfg(test)]
 mod tests;
 
 pub use choice::{Choice, ChoiceReading};
+pub(crate) use committee::compare as compare_ranks;
 pub use committee::{
     Committee, CommitteeReading, CommitteeVerdict, CommitteeVotes, Tie, choose_up_to_is_unreachable,
 };
@@ -37,8 +39,9 @@ pub use sentence::{
     participation_sentence, reading_label, struck_sentence,
 };
 pub(crate) use sentence::{
-    extent_sentence, matter_in_figures, nobody_sentence, participation_in_figures,
+    describe_weight, extent_sentence, matter_in_figures, nobody_sentence, participation_in_figures,
 };
+pub(crate) use stable::Uncertainty;
 pub use turnout::{OutcomeFault, Readings, Turnout, few_paper_ballots_show_choices};
 
 pub use super::language::Language;

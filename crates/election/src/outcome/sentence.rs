@@ -11,7 +11,7 @@ use crate::strike::{Strike, StrikeCause};
 use crate::weight::{SquareMetres, Weight};
 
 /// Formats a weight, for example `489 人、面积 41523.45 ㎡`.
-fn describe_weight(language: Language, weight: Weight) -> String {
+pub(crate) fn describe_weight(language: Language, weight: Weight) -> String {
     let people = weight.people;
     let area = SquareMetres(weight.area);
     match language {

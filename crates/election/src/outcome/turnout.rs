@@ -1,13 +1,13 @@
 //! Computes an item's turnout, with and without blank and invalid ballots.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
 use super::majority::{Both, Standing, participates, participation};
 use crate::rules::BlankBallots;
 use crate::weight::{MAX, Weight};
 
 /// The ballots received for one item, and all voters of the roll.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Turnout {
     /// All voters of the roll.
     pub total: Weight,
@@ -71,7 +71,7 @@ impl Participation {
 
 /// An outcome computed both with and without blank and invalid ballots in the turnout. Both
 /// versions are published.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Readings<T> {
     /// The official result under the rule set.
     pub by_rule: T,

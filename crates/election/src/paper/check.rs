@@ -111,6 +111,19 @@ pub fn faults(
         Some(logged) if logged.sha256 != Digest::of(bytes) => faults.push(PaperFault::OtherSheet),
         Some(_) => {}
     }
+
+    faults.extend(content_faults(sheet, election, history, areas));
+    faults
+}
+
+/// Like [`faults`], but does not expect the sheet in the log, which ends before any recount.
+pub(crate) fn content_faults(
+    sheet: &Sheet,
+    election: &Election,
+    history: &History,
+    areas: &[u64],
+) -> Vec<PaperFault> {
+    let mut faults = Vec::new();
     if sheet.phi != election.phi() {
         faults.push(PaperFault::OtherElection);
     }

@@ -5,7 +5,7 @@ use std::io::{self, Read, Seek};
 use yepiao_crypto::hash::Digest;
 
 use super::audit::streams::{Lines, MAX_LEAF, MIN_LEAF, MaybeStream};
-use super::files::{self, CERTIFICATE, CLOSING, LOG, OPENING};
+use super::files::{self, CERTIFICATE, CLOSING, LOG, OPENING, RULINGS};
 use super::reader::Record;
 use crate::log::closing::Closing;
 use crate::log::tree::leaf_hash;
@@ -36,8 +36,8 @@ pub enum RecordComparison {
     },
     /// The records have different closing statements, so a trustee signed twice.
     OtherStatement,
-    /// The older record is at a later stage: the trustees' shares or the certificate were removed
-    /// since.
+    /// The older record is at a later stage: the trustees' shares, the certificate or a ruling were
+    /// removed since.
     Withdrawn,
 }
 
@@ -79,6 +79,12 @@ pub fn compare<O: Read + Seek, N: Read + Seek>(
         |name: &&str| matches!(*name, CLOSING | CERTIFICATE) || files::strong_owner(name).is_some();
     let has = |name: &str| newer.container().lists(name);
     if older.container().names().filter(is_decryption_file).any(|name| !has(name)) {
+        return Ok(RecordComparison::Withdrawn);
+    }
+
+    if let Some(earlier) = older.file(RULINGS)?
+        && !newer.file(RULINGS)?.is_some_and(|later| later.bytes.starts_with(&earlier.bytes))
+    {
         return Ok(RecordComparison::Withdrawn);
     }
 

@@ -39,6 +39,8 @@ pub const TURNOUT: &str = "turnout.json";
 pub const CLOSING: &str = "closing.json";
 /// The signed tally, [`crate::certificate`].
 pub const CERTIFICATE: &str = "certificate.jws";
+/// The rulings that corrected the result, if there were any, with the superseded certificates.
+pub const RULINGS: &str = "rulings.jsonl";
 /// The log entries lost in a restore from backup, if there were any. See [`crate::log::loss`].
 pub const LOSSES: &str = "losses.json";
 /// Receipts that voters submitted for lost ballots, if there were any.
@@ -79,7 +81,7 @@ pub fn limit(name: &str) -> Option<u64> {
         OPENING | CLOSING | TURNOUT | RULES | STRIKES => MIB,
         PAPER | CERTIFICATE => 8 * MIB,
         PACKAGE => 4 * MIB,
-        ROLL | CHANNELS | LOST_RECEIPTS | ENVELOPES => 32 * MIB,
+        ROLL | CHANNELS | LOST_RECEIPTS | ENVELOPES | RULINGS => 32 * MIB,
         LOG => 128 * MIB,
         CAST | PEOPLE | AREA => 4 * GIB,
         _ => strong_owner(name).map(|_| 4 * KIB)?,
@@ -87,9 +89,9 @@ pub fn limit(name: &str) -> Option<u64> {
 }
 
 /// Whether the certificate includes this file's digest. It covers every file except itself, the
-/// manifest and the READMEs.
+/// manifest, the READMEs and the rulings, which it signs separately.
 pub fn is_certified(name: &str) -> bool {
-    !matches!(name, MANIFEST | CERTIFICATE | README_ZH | README_EN)
+    !matches!(name, MANIFEST | CERTIFICATE | README_ZH | README_EN | RULINGS)
 }
 
 /// Whether a file is streamed instead of being read into memory.

@@ -12,6 +12,7 @@ use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
 
 use super::audit::AuditedRecord;
+use crate::disclosure::Facts;
 use crate::json::JsonFault;
 use crate::log::leaf::{Leaf, State};
 use crate::log::replay::{LogFault, LogProblem};
@@ -75,6 +76,7 @@ impl AuditedRecord {
 
             let Ok(checked) = stage.check(&leaf, &mut EmptyLookup);
             checked.map_err(|problem: LogProblem| LogFault { index: stage.size, problem })?;
+            Facts::from_entry(&leaf.entry)?;
             stage.advance(&leaf);
             stage.size = stage.size.saturating_add(1);
             leaf_hashes.push(hash);

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
 
-use super::files::STRIKES;
+use super::files::{RULINGS, STRIKES};
 use crate::jcs::{from_jcs, to_jcs};
 use crate::json::{JsonFault, shown};
 
@@ -14,6 +14,8 @@ pub const FORMAT: &str = "yepiao/record/v1";
 /// The value of `format` if candidates were struck off. It makes older verifiers reject the record
 /// instead of reporting the wrong winners.
 pub const FORMAT_2: &str = "yepiao/record/v2";
+/// The value of `format` if a ruling corrected the result.
+const FORMAT_3: &str = "yepiao/record/v3";
 
 /// The manifest: canonical JSON (RFC 8785).
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -21,7 +23,7 @@ pub const FORMAT_2: &str = "yepiao/record/v2";
 pub struct Manifest {
     /// Every file but the manifest.
     pub files: BTreeMap<String, Digest>,
-    /// [`FORMAT`], or [`FORMAT_2`] with `strikes.jsonl`.
+    /// [`FORMAT`], [`FORMAT_2`] with `strikes.jsonl`, or `yepiao/record/v3` with `rulings.jsonl`.
     pub format: String,
 }
 
@@ -47,7 +49,13 @@ pub enum ManifestFault {
 
 /// The format of a record with these files.
 fn format_of(files: &BTreeMap<String, Digest>) -> &'static str {
-    if files.contains_key(STRIKES) { FORMAT_2 } else { FORMAT }
+    if files.contains_key(RULINGS) {
+        FORMAT_3
+    } else if files.contains_key(STRIKES) {
+        FORMAT_2
+    } else {
+        FORMAT
+    }
 }
 
 impl Manifest {

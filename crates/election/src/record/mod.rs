@@ -20,7 +20,8 @@
 //! | `checkpoint` | the signed checkpoint of this log, [`crate::log::checkpoint`] | always |
 //! | `closing.json` | what the trustees signed, [`crate::log::closing`] | from `signed` on |
 //! | `strong/<owner>.json` | each trustee's strong proof, [`crate::strong`] | with the owner's shares |
-//! | `certificate.jws` | the signed tally, [`crate::certificate`] | from `counted` on |
+//! | `rulings.jsonl` | recounts and annulments, with the tallies that they superseded | only if there are any |
+//! | `certificate.jws` | the current signed tally, [`crate::certificate`] | from `counted` on |
 //! | `manifest.json` | SHA-256 of every other file, [`Manifest`] | always, the last |
 //!
 //! Election, trustees and credentials are only in the archives' Setup events, so that nothing is

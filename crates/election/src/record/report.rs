@@ -52,7 +52,7 @@ pub struct RecordReport {
     /// The recomputed turnout.
     pub participation: Option<Participation>,
     /// The expected certificate, recomputed from the totals. It is `None` if the poll has a choice
-    /// item or a limited scope. Use [`super::AuditedRecord::decision`] for those.
+    /// item, an annulled item or a limited scope. Use [`super::AuditedRecord::decision`] for those.
     pub outcome: Option<Certificate>,
     /// Remarks on the result that are not faults.
     pub remarks: Remarks,

@@ -4,12 +4,13 @@
 use std::path::Path;
 
 use serde_json::{Value, json};
+use yepiao_crypto::hash::Digest;
 use yepiao_election::audit::Status;
 use yepiao_election::extract::{Extract, ExtractFault};
 use yepiao_election::language::Language;
 use yepiao_election::log::note::Note;
-use yepiao_election::record::RecordReport;
-use yepiao_election::record::files::{CERTIFICATE, OPENING};
+use yepiao_election::record::AuditedRecord;
+use yepiao_election::record::files::{CERTIFICATE, OPENING, RULINGS};
 use yepiao_election::stamp::{MAX_STAMP_BYTES, Stamp, StampFault};
 
 use super::kept::Agreement;
@@ -53,19 +54,31 @@ impl<'p> SidecarFiles<'p> {
         })
     }
 
-    pub(super) fn check(&self, report: &RecordReport) -> SidecarResults {
+    pub(super) fn check(&self, record: &AuditedRecord) -> SidecarResults {
+        let report = &record.report;
+        // What was issued for an earlier certificate stays genuine after a ruling.
+        let superseded: Vec<Digest> =
+            record.rulings.iter().map(|ruling| Digest::of(ruling.superseded.as_bytes())).collect();
+
         let check_stamp = |(path, reply): &(&Path, Vec<u8>)| -> Result<CheckedStamp, StampFault> {
             let stamp = Stamp::parse(reply)?;
             let subject = [OPENING, CERTIFICATE]
                 .into_iter()
-                .find(|name| report.digests.get(*name) == Some(&stamp.digest));
+                .find(|name| report.digests.get(*name) == Some(&stamp.digest))
+                .or_else(|| superseded.contains(&stamp.digest).then_some(RULINGS));
             let command = stamp.openssl_command(&path.to_string_lossy());
             Ok(CheckedStamp { stamp, subject: subject.ok_or(StampFault::OtherDigest)?, command })
         };
 
         let check_extract = |note: &Note| match &report.opening {
             _ if !Extract::is_claimed_by(note) => Err(ExtractFault::Form),
-            Some(opening) => Extract::open(note, opening, report.digests.get(CERTIFICATE).copied()),
+            Some(opening) => {
+                let open = |certificate: Option<&Digest>| {
+                    Extract::open(note, opening, certificate.copied())
+                };
+                let earlier = superseded.iter().find_map(|digest| open(Some(digest)).ok());
+                earlier.map_or_else(|| open(report.digests.get(CERTIFICATE)), Ok)
+            }
             None => Err(ExtractFault::OtherPoll),
         };
 

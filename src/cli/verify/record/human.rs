@@ -1,5 +1,7 @@
 //! The full text report on a record.
 
+use std::collections::BTreeSet;
+
 use yepiao_election::audit::{Report, Status};
 use yepiao_election::certificate::{Decision, DecisionItem};
 use yepiao_election::language::Language;
@@ -12,7 +14,7 @@ use yepiao_election::weight::{SquareMetres, Weight};
 
 use super::kept::{Agreement, OTHER_POLL};
 use super::warnings::list_warnings;
-use super::{Checked, Given, ballots, remarks};
+use super::{Checked, Given, ballots, disclosure, remarks};
 use crate::cli::terminal::{pad, printable, shown, width, wrap, wrap_hanging};
 use crate::cli::text::{
     Chinese as _, RECORD_LIMITS, meaning, name, record_check, record_conclusion, record_meaning,
@@ -44,12 +46,14 @@ pub(super) fn report(given: &Given<'_>, checked: &Checked, lang: Language) -> St
 
     text.push_str(&page.render_turnout());
     if let Some(outcome) = &checked.record.decision {
-        text.push_str(&page.render_outcome(outcome));
+        text.push_str(&page.render_outcome(outcome, &checked.record.annulled()));
+        let lines = disclosure::list_lines(checked, lang, |_| true);
+        text.extend(lines.iter().map(|line| wrap_hanging("  · ", line)));
     }
     text.push_str(&page.render_remarks(&checked.record));
     text.push_str(&page.render_limitations());
 
-    let warnings = list_warnings(&checked.record, lang);
+    let warnings = list_warnings(checked, lang);
     if !warnings.is_empty() {
         text.push_str(&page.heading("请注意", "Please note"));
         text.push_str(&write_warnings(&warnings));
@@ -259,16 +263,17 @@ impl RecordPage<'_> {
         text
     }
 
-    fn render_outcome(&self, outcome: &Decision) -> String {
+    fn render_outcome(&self, outcome: &Decision, annulled: &BTreeSet<usize>) -> String {
         let mut text = self.heading("结果", "Result");
         text.push_str(&self.render_warning());
-        for (number, item) in (1_u32..).zip(&outcome.items) {
-            text.push_str(&self.render_item(number, item));
+        for (position, item) in outcome.items.iter().enumerate() {
+            let number = position.saturating_add(1);
+            text.push_str(&self.render_item(number, item, annulled.contains(&position)));
         }
         text
     }
 
-    fn render_item(&self, number: u32, item: &DecisionItem) -> String {
+    fn render_item(&self, number: usize, item: &DecisionItem, is_annulled: bool) -> String {
         let turnout = item.turnout();
         let lang = self.lang;
         let head = match lang {
@@ -322,6 +327,11 @@ impl RecordPage<'_> {
                 pad(&last, names),
                 both.people
             ));
+        }
+
+        if is_annulled {
+            text.push_str(&wrap_hanging("    → ", lang.pick("已撤销。", "Annulled.")));
+            return text;
         }
 
         for sentence in item.sentences() {
@@ -459,7 +469,12 @@ pub(super) fn conclude(checked: &Checked, lang: Language) -> String {
     }
 
     let sentence = match checked.agreement() {
-        Agreement::Confirmed => return record_conclusion(report, lang),
+        Agreement::Confirmed | Agreement::Superseded => {
+            return match disclosure::find_reservation(checked) {
+                Some([zh, en]) => lang.select([format!("{zh}。"), format!("{en}.")]),
+                None => record_conclusion(report, lang),
+            };
+        }
         Agreement::OtherPoll => lang.select(OTHER_POLL),
         Agreement::Newer => {
         lang.pick(

@@ -1,21 +1,24 @@
 //! The JSON report on a record, in the format `yepiao/verify-record/v1`. [`DESCRIPTION`] documents
 //! its fields.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Serialize;
 use serde_json::Value;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::audit::{Report, Status};
-use yepiao_election::certificate::DecisionItem;
+use yepiao_election::certificate::{DecisionItem, Sentence};
+use yepiao_election::disclosure::Disclosure;
 use yepiao_election::envelope::EnvelopeCounts;
 use yepiao_election::language::Language;
 use yepiao_election::log::leaf::State;
 use yepiao_election::log::loss::{Loss, LostVotes};
 use yepiao_election::log::replay::{Fate, LoggedVoid};
 use yepiao_election::record::{RecordCheckResult, RecordComparison};
+use yepiao_election::ruling::{Remedy, Ruling};
 
 use super::json_remarks::{RemarksObject, remarks};
+use super::warnings::list_warnings;
 use super::{Checked, Given};
 use crate::cli::terminal::json_line as line;
 use crate::cli::text::{RECORD_LIMITS, record_stage_code};
@@ -42,6 +45,15 @@ pub(in crate::cli::verify) const DESCRIPTION: &str = r#"JSON (--json) for a reco
   items         null, or the outcome of each item, as in the certificate:
                 totals by channel, readings, elected, sentences {zh, en}.
                 Do not rely on these unless the verdict is "valid".
+                They follow any recount. An annulled item keeps its figures
+  annulled      only if there are any: the annulled items, counted from 0
+  rulings       only if there are any: [{remedy: {type: "recount" | "annul" |
+                "order" | "revoke", ...}, by, reason, time, supersedes}]
+  disclosure    null, or for a valid result {stated, facts: {doubts, periods,
+                miscount, stands, corrections}, items: [{could_change,
+                contested, non_voters_could_change, depends_on_invalid,
+                annulled, margin}], lines: [{item, warning, zh, en}]}
+  warnings      [{zh, en}], the warnings of the text report
   remarks       {rules: null or {id, name, assumed: [key]}, parking: null or
                 {parking_counts, with_parking, without_parking}, window: null
                 or {from, until, min_days, max_days, kept}, uncosigned,
@@ -88,6 +100,12 @@ struct Object<'r> {
     log: Log<'r>,
     participation: Option<Value>,
     items: Option<&'r [DecisionItem]>,
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    annulled: BTreeSet<usize>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    rulings: Vec<RulingObject<'r>>,
+    disclosure: Option<&'r Disclosure>,
+    warnings: Vec<Sentence>,
     remarks: RemarksObject<'r>,
     statement: Option<String>,
     checks: Vec<RecordCheckObject<'r>>,
@@ -105,6 +123,15 @@ struct Object<'r> {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     extracts: Vec<Value>,
     not_proven: Vec<NotProven>,
+}
+
+#[derive(Serialize)]
+struct RulingObject<'r> {
+    remedy: &'r Remedy,
+    by: &'r [String],
+    reason: &'r str,
+    time: u64,
+    supersedes: Digest,
 }
 
 #[derive(Serialize)]
@@ -246,6 +273,10 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
             .as_ref()
             .and_then(|participation| serde_json::to_value(participation).ok()),
         items: checked.record.decision.as_ref().map(|outcome| outcome.items.as_slice()),
+        annulled: checked.record.annulled(),
+        rulings: checked.record.rulings.iter().map(ruling_object).collect(),
+        disclosure: checked.disclosure.as_ref(),
+        warnings: list_bilingual_warnings(checked),
         remarks: remarks(&checked.record),
         statement: report.statement.as_ref().map(ToString::to_string),
         checks: report.checks.iter().map(check_object).collect(),
@@ -286,6 +317,17 @@ pub(super) fn object(given: &Given<'_>, checked: &Checked) -> String {
             })
             .collect(),
     })
+}
+
+fn ruling_object(ruling: &Ruling) -> RulingObject<'_> {
+    let Ruling { remedy, by, reason, time, superseded, .. } = ruling;
+    RulingObject { remedy, by, reason, time: *time, supersedes: Digest::of(superseded.as_bytes()) }
+}
+
+fn list_bilingual_warnings(checked: &Checked) -> Vec<Sentence> {
+    let chinese = list_warnings(checked, Language::Chinese);
+    let english = list_warnings(checked, Language::English);
+    chinese.into_iter().zip(english).map(|(zh, en)| Sentence { zh, en }).collect()
 }
 
 fn list_receipts(given: &Given<'_>, checked: &Checked) -> Vec<KeptReceipt> {

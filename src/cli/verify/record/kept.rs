@@ -26,6 +26,8 @@ pub(super) enum Agreement {
     Newer,
     /// The entry was lost in a restore that the log declares.
     Lost,
+    /// Later entries show that the result has since been corrected.
+    Superseded,
     Contradicted,
 }
 
@@ -45,7 +47,7 @@ impl Agreement {
     pub(super) const fn status(self) -> Status {
         match self {
             Self::Confirmed => Status::Passed,
-            Self::OtherPoll | Self::Newer => Status::Impossible,
+            Self::OtherPoll | Self::Newer | Self::Superseded => Status::Impossible,
             Self::Lost | Self::Contradicted => Status::Failed,
         }
     }

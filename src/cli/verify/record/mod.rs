@@ -2,6 +2,7 @@
 
 mod ballots;
 mod beside;
+mod disclosure;
 mod human;
 mod json;
 mod json_remarks;
@@ -19,6 +20,7 @@ pub(in crate::cli) use kept::{OTHER_POLL, names_other_poll};
 pub(in crate::cli) use later::{address, entries};
 pub(in crate::cli) use remarks::describe_exposure;
 use yepiao_crypto::hash::Digest;
+use yepiao_election::disclosure::Disclosure;
 use yepiao_election::evidence::kept::decode_link;
 use yepiao_election::language::Language;
 use yepiao_election::log::checkpoint::{Checkpoint, CheckpointFault};
@@ -112,6 +114,7 @@ pub(super) struct Given<'p> {
 /// The results of all checks.
 pub(super) struct Checked {
     record: AuditedRecord,
+    disclosure: Option<Disclosure>,
     against: Option<RecordComparison>,
     checkpoint: Option<KeptCheckpoint>,
     later: Option<Result<ContinuedLog, LaterFault>>,
@@ -165,8 +168,11 @@ impl Checked {
         });
         let checkpoint = checkpoint.map(|note| KeptCheckpoint::compare(&note, &record, longer_log));
         let receipts = receipts.iter().map(|note| KeptReceipt::compare(note, &record)).collect();
-        let beside = beside_files.check(&record.report);
-        Ok(Self { record, against, checkpoint, later, receipts, beside })
+        let beside = beside_files.check(&record);
+
+        let valid_entries = if matches!(later, Some(Ok(_))) { since.as_slice() } else { &[] };
+        let disclosure = record.disclosure(valid_entries);
+        Ok(Self { record, disclosure, against, checkpoint, later, receipts, beside })
     }
 
     /// Whether every requested check passed.
@@ -184,8 +190,15 @@ impl Checked {
         let receipts = self.receipts.iter().map(|kept| kept.agreement);
         receipts
             .chain(self.checkpoint.as_ref().map(|kept| kept.agreement))
+            .chain(self.is_superseded().then_some(Agreement::Superseded))
             .chain([self.beside.agreement])
             .fold(Agreement::from_match(continues), Agreement::max)
+    }
+
+    /// Whether later entries show that the result was corrected after this record was made.
+    fn is_superseded(&self) -> bool {
+        let known = self.record.rulings.len();
+        self.disclosure.as_ref().is_some_and(|disclosure| disclosure.facts.corrections > known)
     }
 
     fn has_newer_checkpoint(&self) -> bool {

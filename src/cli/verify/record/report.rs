@@ -1,5 +1,7 @@
 //! The one-page report on a record.
 
+use std::collections::BTreeSet;
+
 use yepiao_crypto::hash::Digest;
 use yepiao_election::audit::{Report, Status};
 use yepiao_election::certificate::{Decision, DecisionItem, OptionTotals};
@@ -12,7 +14,7 @@ use yepiao_election::record::{RecordCheck, RecordCheckResult, RecordReport, Reco
 
 use super::kept::Agreement;
 use super::warnings::list_warnings;
-use super::{Checked, human, remarks};
+use super::{Checked, disclosure, human, remarks};
 use crate::cli::terminal::printable;
 use crate::cli::text::{Chinese as _, record_check};
 use crate::cli::verify::figures::{Row, describe_electorate};
@@ -56,7 +58,7 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
     let [people, _] = &report.archives;
     let verdict = match checked.agreement() {
         _ if !report.is_valid() => Verdict::Invalid,
-        Agreement::Confirmed => Verdict::Valid,
+        Agreement::Confirmed | Agreement::Superseded => Verdict::Valid,
         Agreement::OtherPoll | Agreement::Newer | Agreement::Lost => Verdict::Incomplete,
         Agreement::Contradicted => Verdict::Invalid,
     };
@@ -86,9 +88,16 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
         human::conclude(checked, lang)
     };
 
+    // The file is valid, but a green tick would endorse its result too.
+    let (verdict, headline) = match (verdict, disclosure::find_reservation(checked)) {
+        (Verdict::Valid, Some(reservation)) => (Verdict::Incomplete, reservation),
+        _ => (verdict, headline),
+    };
+
     let valid_record = report.is_valid().then_some(&checked.record);
     let decision = valid_record.and_then(|record| record.decision.as_ref());
     let majorities = decision.map(|decision| describe_majorities(decision, lang));
+    let disclosed = disclosure::list_lines(checked, lang, |line| !line.warning);
     let levels = valid_record.and_then(|record| remarks::levels(record, lang));
 
     let mut commands = checked.beside.list_commands();
@@ -107,15 +116,17 @@ pub(super) fn build_sheet(checked: &Checked, digest: Option<Digest>, lang: Langu
         headline: lang.select(headline).to_owned(),
         caveat,
         period: valid_record.and_then(|record| describe_period(&record.report, lang)),
-        warnings: valid_record.map(|record| list_warnings(record, lang)).unwrap_or_default(),
+        warnings: valid_record.map(|_| list_warnings(checked, lang)).unwrap_or_default(),
         findings: list_groups(report, lang),
         kept: human::list_given(checked, lang),
         electorate: decision.map_or_else(String::new, |decision| {
             describe_electorate(&decision.extent, decision.participation.entitled, lang)
         }),
         rows_heading: lang.pick("重算的结果", "Recounted result"),
-        rows: decision.map(|decision| list_rows(decision, lang)).unwrap_or_default(),
-        notes: majorities.into_iter().chain(levels).collect(),
+        rows: decision
+            .map(|decision| list_rows(decision, &checked.record.annulled(), lang))
+            .unwrap_or_default(),
+        notes: majorities.into_iter().chain(disclosed).chain(levels).collect(),
         printed_notes: valid_record
             .map(|record| remarks::list_printed_notes(record, lang))
             .unwrap_or_default(),
@@ -285,10 +296,11 @@ fn describe_majorities(decision: &Decision, lang: Language) -> String {
     text
 }
 
-fn list_rows(decision: &Decision, lang: Language) -> Vec<Row> {
+fn list_rows(decision: &Decision, annulled: &BTreeSet<usize>, lang: Language) -> Vec<Row> {
     let turnout = decision.participation;
     let mut rows = vec![Row::for_turnout(turnout.took_part, turnout.entitled, lang)];
-    for (number, item) in (1_usize..).zip(&decision.items) {
+    for (position, item) in decision.items.iter().enumerate() {
+        let number = position.saturating_add(1);
         let took_part = match item {
             DecisionItem::Committee(result) => result.readings.by_rule.took_part,
             DecisionItem::Matter(result) => result.readings.by_rule.took_part,
@@ -301,6 +313,11 @@ fn list_rows(decision: &Decision, lang: Language) -> Vec<Row> {
                 lang.pick("同意票数", "votes in favour").to_owned()
             } else {
                 shorten(&human::answer(item, &option.name, lang))
+            };
+            let conclusion = if annulled.contains(&position) {
+                lang.pick("已撤销", "annulled")
+            } else {
+                conclusion
             };
             let row = Row { conclusion, ..Row::new(&label, option.both, Some(took_part)) };
             rows.push(row.in_item(number, (index == 0).then(|| item.title())));

@@ -3,20 +3,20 @@
 use yepiao_election::certificate::DecisionItem;
 use yepiao_election::envelope::EnvelopeCounts;
 use yepiao_election::language::{Language, Text};
-use yepiao_election::outcome::{CommitteeVerdict, Readings};
-use yepiao_election::record::AuditedRecord;
+use yepiao_election::outcome::CommitteeVerdict;
 use yepiao_election::rules::Identification;
 
-use super::{ballots, remarks};
+use super::{Checked, ballots, disclosure, remarks};
 use crate::cli::verify::sheet::describe_counts;
 
-pub(super) fn list_warnings(record: &AuditedRecord, lang: Language) -> Vec<String> {
+pub(super) fn list_warnings(checked: &Checked, lang: Language) -> Vec<String> {
+    let record = &checked.record;
     let report = &record.report;
-    let mut warnings = Vec::new();
+    let mut warnings = disclosure::list_lines(checked, lang, |line| line.warning);
 
     let items = record.decision.iter().flat_map(|decision| &decision.items);
     for (number, item) in (1_usize..).zip(items) {
-        for [zh, en] in find_open_seats(item).into_iter().chain(find_other_reading(item)) {
+        if let Some([zh, en]) = find_open_seats(item) {
             warnings.push(
                 lang.select([format!("第 {number} 项：{zh}"), format!("Item {number}: {en}")]),
             );
@@ -60,26 +60,4 @@ fn find_open_seats(item: &DecisionItem) -> Option<Text> {
         | CommitteeVerdict::TooFewElected
         | CommitteeVerdict::TooFewTookPart => None,
     }
-}
-
-fn find_other_reading(item: &DecisionItem) -> Option<Text> {
-    let differs = match item {
-        DecisionItem::Committee(result) => {
-            let Readings { by_rule, otherwise } = &result.readings;
-            by_rule.verdict != otherwise.verdict
-                || by_rule.elected.len() != otherwise.elected.len()
-                || by_rule.elected.iter().any(|candidate| !otherwise.elected.contains(candidate))
-        }
-        DecisionItem::Matter(result) => {
-            result.readings.by_rule.verdict != result.readings.otherwise.verdict
-        }
-        DecisionItem::Choice(result) => {
-            result.readings.by_rule.verdict != result.readings.otherwise.verdict
-        }
-    };
-    differs.then_some([
-        "结果取决于空白票、无效票算不算参与，这里按本次的规则算。",
-        "the result depends on whether blank and invalid ballots count as turnout. This report \
-         follows the poll's rules.",
-    ])
 }

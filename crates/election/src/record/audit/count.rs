@@ -92,8 +92,8 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         }
     }
 
-    /// Computes the outcome from the totals and checks that the certificate says the same. Returns
-    /// the expected certificate.
+    /// Computes the outcome from the totals and checks that the original certificate says the same.
+    /// Returns the expected certificate.
     pub(super) fn outcome(
         &mut self,
         setup: &Setup,
@@ -103,7 +103,12 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         participation: Option<Participation>,
         strikes: &[Strike],
     ) -> Option<Decision> {
-        let bytes = self.files.get(CERTIFICATE)?;
+        let current = self.files.get(CERTIFICATE)?.as_slice();
+        let (file, bytes) = match self.rulings.first() {
+            Some(first) => (files::RULINGS, first.superseded.as_bytes()),
+            None => (CERTIFICATE, current),
+        };
+
         let opening = setup.opening.as_ref()?;
         let rules = setup.rules.as_ref()?;
         let package = setup.package.as_ref()?;
@@ -135,7 +140,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 
         self.findings.examine(RecordCheck::Certificate, 1);
         for fault in expected.faults(bytes, &opening.keys.certificate) {
-            self.findings.fail(classify_fault(&fault), CERTIFICATE, fault);
+            self.findings.fail(classify_fault(&fault), file, fault);
         }
         Some(expected)
     }
@@ -164,7 +169,7 @@ pub(super) fn channel_totals(
 }
 
 /// The decrypted totals of one archive.
-fn result(side: &AuditedArchive) -> Option<ElectionResult> {
+pub(super) fn result(side: &AuditedArchive) -> Option<ElectionResult> {
     let Some(Totals::Published(rows)) = &side.report.totals else { return None };
     Some(ElectionResult {
         result: rows.iter().map(|row| row.iter().map(|number| Count(*number)).collect()).collect(),

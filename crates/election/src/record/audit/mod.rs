@@ -7,15 +7,17 @@
 //! in addition to the archive audits ([`crate::audit`]).
 
 mod count;
+mod disclosure;
 mod envelopes;
 mod lost;
 mod rebuild;
+mod rulings;
 mod setup;
 pub(super) mod streams;
 mod strikes;
 mod votes;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Read, Seek};
 
 use streams::MaybeStream;
@@ -32,6 +34,7 @@ use super::remarks::{RecordFacts, Remarks};
 use super::report::{LogCounts, RecordFindings, RecordReport, RecordStage};
 use crate::audit::{AuditedArchive, Progress, Stage, audit_pair};
 use crate::certificate::{CountedItem, Decision};
+use crate::disclosure::Facts;
 use crate::envelope::EnvelopeNote;
 use crate::exposure::{ByChannel, ChannelTotals};
 use crate::log::closing::{Closing, Statement};
@@ -44,7 +47,8 @@ use crate::log::stage::Stage as LogStage;
 use crate::package::Agenda;
 use crate::parameters::Election;
 use crate::roll::MaskedRoll;
-use crate::rules::{Identification, RuleSet};
+use crate::rules::{Identification, Ranking, RuleSet};
+use crate::ruling::{Ruling, annulled_items};
 use crate::strike::Strike;
 use crate::trustees::Trustees;
 
@@ -54,7 +58,8 @@ pub struct AuditedRecord {
     pub report: RecordReport,
     /// The announced agenda, if it could be parsed.
     pub agenda: Option<Agenda>,
-    /// The expected certificate, recomputed from the totals.
+    /// The expected certificate, recomputed from the totals after any recount. An item that was
+    /// annulled keeps its figures, so check [`Self::annulled`] too.
     pub decision: Option<Decision>,
     /// The tallies to sign and decrypt. `None` unless the record has no fault.
     pub decryption: Option<ToDecrypt>,
@@ -76,9 +81,22 @@ pub struct AuditedRecord {
     /// The totals of a valid record by channel, used to count how many choices they reveal.
     #[doc(hidden)]
     pub totals: ByChannel<ChannelTotals>,
+    /// The rulings that corrected the result.
+    #[doc(hidden)]
+    pub rulings: Vec<Ruling>,
+    /// The last facts that the log states.
+    logged_facts: Option<Facts>,
+    /// The facts that follow from the log's `void` entries.
+    void_facts: Facts,
+    ranking: Option<Ranking>,
 }
 
 impl AuditedRecord {
+    /// Returns the positions of the items whose result was annulled.
+    pub fn annulled(&self) -> BTreeSet<usize> {
+        annulled_items(&self.rulings)
+    }
+
     /// Finds the declared loss that explains why a receipt's ballot is missing. Ballots logged
     /// after a restore must be newer than the lost ones.
     #[doc(hidden)]
@@ -138,10 +156,13 @@ pub fn audit<R: Read + Seek + Send>(
         read: 0,
         losses: Vec::new(),
         notices: Notices::default(),
+        logged_facts: None,
+        rulings: Vec::new(),
     };
 
     work.check_container();
     work.load();
+    work.load_rulings();
     let setup = work.setup();
     let history = work.log(&setup);
     progress(Progress { bytes: work.read, ballots: 0 });
@@ -205,6 +226,9 @@ struct Work<'r, R> {
     read: u64,
     /// The losses that the log declares.
     losses: Vec<Loss>,
+    /// The last facts that the log states.
+    logged_facts: Option<Facts>,
+    rulings: Vec<Ruling>,
 }
 
 impl<R: Read + Seek + Send> Work<'_, R> {
@@ -323,7 +347,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 RecordStage::Counted
             }
             Stage::Result => RecordStage::Counted,
-            _ if has_file(CERTIFICATE) => RecordStage::Counted,
+            _ if has_file(CERTIFICATE) || has_file(files::RULINGS) => RecordStage::Counted,
             Stage::Decrypting => RecordStage::Decrypting,
             _ if strong => RecordStage::Decrypting,
             _ if has_file(CLOSING) => RecordStage::Signed,
@@ -344,6 +368,10 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 (true, false) => self.findings.fail(RecordCheck::Files, name, RecordFault::Extra),
                 _ => {}
             }
+        }
+
+        if container.lists(files::RULINGS) && stage != RecordStage::Counted {
+            self.findings.fail(RecordCheck::Files, files::RULINGS, RecordFault::Extra);
         }
 
         for (name, from) in later {
@@ -381,6 +409,13 @@ impl<R: Read + Seek + Send> Work<'_, R> {
         let envelopes = self.check_envelopes(&setup, history.as_ref());
         let outcome =
             self.outcome(&setup, history.as_ref(), &sides, paper.as_ref(), participation, &strikes);
+        let correction = outcome.as_ref().and_then(|original| {
+            self.check_rulings(&setup, history.as_ref(), &sides, paper.as_ref(), &strikes, original)
+        });
+        let (outcome, paper) = match correction {
+            Some(correction) => (Some(correction.decision), Some(correction.sheet)),
+            None => (outcome, paper),
+        };
         let cosigned = self.check_checkpoint(&setup, history.as_ref());
 
         let ballots_by_level = history
@@ -419,6 +454,9 @@ impl<R: Read + Seek + Send> Work<'_, R> {
 
         let Sides { people, area } = sides;
         let history = history.unwrap_or_default();
+        let mut void_facts = Facts::default();
+        void_facts.add_voids(&history, &area.facts.credentials);
+
         let count = |items: usize| u64::try_from(items).unwrap_or(u64::MAX);
         let log = LogCounts {
             leaves: count(history.leaf_hashes.len()),
@@ -435,7 +473,10 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             voids: history.voids,
             cancelled: history.cancelled,
             participation,
-            outcome: outcome.as_ref().and_then(Decision::to_certificate),
+            outcome: outcome
+                .as_ref()
+                .filter(|_| annulled_items(&self.rulings).is_empty())
+                .and_then(Decision::to_certificate),
             remarks,
             statement: statement.clone(),
             digests: self.digests,
@@ -470,6 +511,10 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             lost_votes: None,
             strikes,
             envelopes,
+            rulings: self.rulings,
+            logged_facts: self.logged_facts,
+            void_facts,
+            ranking: setup.rules.map(|rules| rules.rules().ranking.value),
         }
     }
 }

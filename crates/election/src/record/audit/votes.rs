@@ -43,6 +43,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
                 Some(Ok(line)) if line.len() >= MIN_LEAF && replay.faults() < MAX_FAULTS => {
                     replay.read(&line);
                     self.notices.read(&line);
+                    self.read_facts(&line);
                     let (declared, others) =
                         losses.into_iter().partition(|loss| declares_loss(&line, loss));
                     self.losses.extend::<Vec<Loss>>(declared);

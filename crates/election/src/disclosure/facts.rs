@@ -1,0 +1,175 @@
+//! The facts behind a disclosure, and their encoding in the log.
+
+use std::collections::{BTreeMap, HashMap};
+
+use serde::{Deserialize, Serialize};
+use yepiao_crypto::group::Encoding;
+
+use crate::credential::CredentialList;
+use crate::jcs::{from_jcs, to_jcs};
+use crate::json::JsonFault;
+use crate::log::leaf::{Entry, State};
+use crate::log::replay::{Fate, History};
+use crate::weight::Weight;
+
+/// The prefix that marks the reason of a `state` entry as a statement of facts.
+pub(crate) const TAG: &str = "yepiao/disclosure/v1 ";
+/// The size limit for the facts' JSON. Even if escaping doubles it, the leaf stays below 64 KiB.
+const MAX_BYTES: usize = 30 << 10;
+
+/// Everything that casts doubt on a result at one moment. It holds only sums, so its size does not
+/// depend on the number of voters.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Facts {
+    /// The affected voters. Each voter belongs under one kind of doubt.
+    pub doubts: BTreeMap<Doubt, Weight>,
+    /// The legal periods that were shortened.
+    pub periods: Vec<ShortPeriod>,
+    /// Whether a miscount was admitted and the paper has not been recounted since.
+    pub miscount: bool,
+    /// The ruling that the result stands despite these doubts.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub stands: Option<Stands>,
+    /// How many rulings have corrected the result. A record with fewer is out of date.
+    pub corrections: usize,
+}
+
+/// Why a voter's ballot may have been wrongly counted or wrongly left out.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Doubt {
+    /// The ballot was voided, and the voter has no counted vote.
+    Voided,
+    /// The voter's last ballot was voided, so an earlier one counts.
+    Reverted,
+    /// The ballot was lost in a restore, and the voter has no counted vote.
+    Lost,
+    /// The voter disowned an envelope and voted on a replacement paper, which settles the doubt.
+    Replaced,
+    /// An upheld objection names the voter, who has a counted vote.
+    Challenged,
+    /// An upheld objection names the voter, who has no counted vote.
+    Excluded,
+    /// The envelope was rejected, and nobody has successfully objected.
+    Rejected,
+    /// The paper ballot was handed out but never returned.
+    Unreturned,
+}
+
+impl Doubt {
+    /// Whether this doubt can hold up a result. Rejected and unreturned papers cannot, or any owner
+    /// could delay a close result by keeping a ballot.
+    pub const fn is_blocking(self) -> bool {
+        !matches!(self, Self::Replaced | Self::Rejected | Self::Unreturned)
+    }
+}
+
+/// A legal period that was shorter than the rules require.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct ShortPeriod {
+    pub period: Period,
+    pub required_days: u16,
+    /// Whether `required_days` counts working days instead of calendar days.
+    pub working_days: bool,
+    pub actual_ms: u64,
+    pub reason: String,
+}
+
+/// A legal period that has a minimum length.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Period {
+    Roll,
+    Candidates,
+    Notice,
+    VoteWindow,
+    ResultComment,
+}
+
+/// A ruling that leaves the result as it is.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Stands {
+    /// The names of the people who ruled.
+    pub by: Vec<String>,
+    pub reason: String,
+}
+
+impl Facts {
+    /// Adds voters to a kind of doubt.
+    pub fn add(&mut self, doubt: Doubt, weight: Weight) {
+        if weight != Weight::ZERO {
+            let sum = self.doubts.entry(doubt).or_default();
+            *sum = sum.saturating_plus(weight);
+        }
+    }
+
+    /// Adds the voters whose ballot was voided and who did not vote again.
+    pub fn add_voids(&mut self, history: &History, areas: &CredentialList) {
+        let mut last_voided: HashMap<Encoding, (u64, Doubt)> = history
+            .ballots
+            .iter()
+            .filter(|ballot| matches!(ballot.fate, Fate::Void(_)))
+            .map(|ballot| (ballot.credential, (ballot.index, Doubt::Voided)))
+            .collect();
+
+        for paper in &history.papers {
+            last_voided.remove(&paper.credential);
+        }
+        for ballot in history.counting() {
+            if let Some((voided, _)) = last_voided.remove(&ballot.credential)
+                && voided > ballot.index
+            {
+                last_voided.insert(ballot.credential, (voided, Doubt::Reverted));
+            }
+        }
+
+        for (credential, (_, doubt)) in last_voided {
+            if let Some((_, entry)) = areas.find(&credential) {
+                self.add(doubt, Weight { people: 1, area: entry.weight });
+            }
+        }
+    }
+
+    /// Adds whatever these facts leave out of the `proven` ones, so that the service cannot hide
+    /// what the record itself shows.
+    pub(crate) fn include(&mut self, proven: &Self) {
+        for (doubt, weight) in &proven.doubts {
+            let stated = self.doubts.get(doubt).copied().unwrap_or_default();
+            self.add(*doubt, weight.less(stated));
+        }
+
+        self.miscount |= proven.miscount;
+        self.periods.retain(|own| proven.periods.iter().all(|other| other.period != own.period));
+        self.periods.splice(..0, proven.periods.iter().cloned());
+    }
+
+    /// Encodes the facts as the reason of a `state` entry.
+    pub fn to_reason(&self) -> Result<String, JsonFault> {
+        let json = to_jcs(self)?;
+        if json.len() > MAX_BYTES {
+            let reason = format!("the facts are longer than {MAX_BYTES} bytes");
+            return Err(JsonFault::Shape { path: ".".into(), reason });
+        }
+
+        Ok(format!("{TAG}{}", String::from_utf8_lossy(&json)))
+    }
+
+    /// Decodes the reason of a `state` entry. Returns `None` if it is ordinary text.
+    pub fn from_reason(reason: &str) -> Result<Option<Self>, JsonFault> {
+        reason.strip_prefix(TAG).map(|json| from_jcs(json.as_bytes())).transpose()
+    }
+
+    /// Returns the facts that a log entry states, if any.
+    pub fn from_entry(entry: &Entry) -> Result<Option<Self>, JsonFault> {
+        match entry {
+            // Staff type the reason for a cancellation, so it could imitate the tag.
+            Entry::State { state, reason: Some(reason) } if *state != State::Cancelled => {
+                Self::from_reason(reason)
+            }
+            _ => Ok(None),
+        }
+    }
+}

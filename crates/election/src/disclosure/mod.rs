@@ -1,0 +1,162 @@
+//! Accounts for the ballots that were not counted or are disputed, and for shortened legal periods,
+//! and says whether they could change a result (protocol.md Part I, 20).
+//!
+//! The service and the verifier both use [`Disclosure`], so that they always say the same.
+
+mod facts;
+mod item;
+mod sentences;
+
+pub(crate) use facts::TAG;
+pub use facts::{Doubt, Facts, Period, ShortPeriod, Stands};
+pub use item::Margin;
+pub use sentences::Line;
+use serde::Serialize;
+
+use self::item::Item;
+use crate::certificate::Decision;
+use crate::outcome::Disputed;
+use crate::rules::{Ranking, Rules};
+use crate::ruling::{Ruling, annulled_items};
+use crate::strike::Strike;
+use crate::weight::Weight;
+
+/// The doubts about a result, and their possible effect on each item.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct Disclosure {
+    /// False for an older record, which states no facts and shows only voided and lost ballots.
+    pub stated: bool,
+    pub facts: Facts,
+    /// One entry for each agenda item.
+    pub items: Vec<ItemDisclosure>,
+    /// The whole disclosure in words.
+    pub lines: Vec<Line>,
+}
+
+/// The possible effect of the doubts on one item.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize)]
+pub struct ItemDisclosure {
+    /// Whether all doubts together could change the outcome.
+    pub could_change: bool,
+    /// Whether the blocking doubts alone could change it. See [`Doubt::is_blocking`].
+    pub contested: bool,
+    /// Whether a shortened period may have kept enough owners from voting to change it.
+    pub non_voters_could_change: bool,
+    /// Whether it depends on the rule for counting blank and invalid ballots as turnout.
+    pub depends_on_invalid: bool,
+    pub annulled: bool,
+    pub margin: Margin,
+}
+
+/// A current result, with everything that determined it apart from the votes.
+pub(crate) struct Subject<'a> {
+    pub(crate) decision: &'a Decision,
+    pub(crate) ranking: Ranking,
+    pub(crate) strikes: &'a [Strike],
+    pub(crate) rulings: &'a [Ruling],
+    /// Whether the facts come from a record, which cannot know about later objections.
+    pub(crate) is_record: bool,
+}
+
+impl Disclosure {
+    /// Weighs the facts against `decision`, which must be the result after all `rulings`.
+    pub fn of(
+        decision: &Decision,
+        rules: &Rules,
+        strikes: &[Strike],
+        facts: Facts,
+        rulings: &[Ruling],
+    ) -> Self {
+        let subject =
+            Subject { decision, ranking: rules.ranking.value, strikes, rulings, is_record: false };
+        Self::weigh(&subject, Some(facts), &Facts::default())
+    }
+
+    /// Weighs what the service `stated` together with what a record has `proven`.
+    pub(crate) fn weigh(subject: &Subject<'_>, stated: Option<Facts>, proven: &Facts) -> Self {
+        let is_stated = stated.is_some();
+        let mut facts = stated.unwrap_or_default();
+        facts.include(proven);
+
+        let items = weigh_items(subject, &facts);
+        let mut disclosure = Self { stated: is_stated, facts, items, lines: Vec::new() };
+        disclosure.lines = sentences::describe(&disclosure, subject);
+        disclosure
+    }
+
+    /// Whether the result may only become final through a ruling. The caller decides whether an
+    /// earlier ruling that the result stands still applies.
+    pub fn needs_ruling(&self) -> bool {
+        self.items.iter().any(|item| !item.annulled && (item.contested || self.facts.miscount))
+    }
+
+    /// Whether there is nothing to disclose.
+    pub fn is_clean(&self) -> bool {
+        self.stated && self.facts == Facts::default() && self.lines.iter().all(|line| !line.warning)
+    }
+}
+
+fn weigh_items(subject: &Subject<'_>, facts: &Facts) -> Vec<ItemDisclosure> {
+    let participation = subject.decision.participation;
+    let non_voters = participation.entitled.less(participation.took_part);
+    let all = Sums::of(facts, non_voters, |_| true);
+    let blocking = Sums::of(facts, non_voters, Doubt::is_blocking);
+    let with_non_voters = Sums { uncounted: non_voters, ..all };
+    let annulled = annulled_items(subject.rulings);
+
+    let weigh_item = |(position, result)| {
+        let item = Item::new(subject, position, result);
+        ItemDisclosure {
+            could_change: item.could_change(all.to_disputed()),
+            contested: item.could_change(blocking.to_disputed()),
+            non_voters_could_change: may_have_lowered_turnout(facts)
+                && non_voters != Weight::ZERO
+                && item.could_change(with_non_voters.to_disputed()),
+            depends_on_invalid: item.depends_on_invalid(),
+            annulled: annulled.contains(&position),
+            margin: item.margin(),
+        }
+    };
+    subject.decision.items.iter().enumerate().map(weigh_item).collect()
+}
+
+/// Whether a period was shortened before voting ended.
+fn may_have_lowered_turnout(facts: &Facts) -> bool {
+    facts.periods.iter().any(|short| short.period != Period::ResultComment)
+}
+
+/// The doubts, grouped by what it would take to put them right.
+#[derive(Clone, Copy, Default)]
+struct Sums {
+    /// Voters whose ballot might have to be added.
+    uncounted: Weight,
+    /// Voters whose ballot might have to be removed, or replaced by a different one.
+    replaceable: Weight,
+}
+
+impl Sums {
+    fn of(facts: &Facts, non_voters: Weight, is_included: fn(Doubt) -> bool) -> Self {
+        let mut sums = Self::default();
+        for (doubt, weight) in facts.doubts.iter().filter(|(doubt, _)| is_included(**doubt)) {
+            let sum = match doubt {
+                Doubt::Replaced => continue,
+                Doubt::Reverted | Doubt::Challenged => &mut sums.replaceable,
+                Doubt::Voided
+                | Doubt::Lost
+                | Doubt::Excluded
+                | Doubt::Rejected
+                | Doubt::Unreturned => &mut sums.uncounted,
+            };
+            *sum = sum.saturating_plus(*weight);
+        }
+
+        Self { uncounted: sums.uncounted.at_most(non_voters), ..sums }
+    }
+
+    fn to_disputed(self) -> Disputed {
+        Disputed {
+            removed: self.replaceable,
+            added: self.uncounted.saturating_plus(self.replaceable),
+        }
+    }
+}

@@ -1,0 +1,330 @@
+//! Puts a disclosure into Chinese and English. The sentences are not signed, so they can be
+//! reworded without affecting older records.
+
+use serde::Serialize;
+
+use super::{
+    Disclosure, Doubt, Facts, ItemDisclosure, Margin, Period, ShortPeriod, Stands, Subject,
+    may_have_lowered_turnout,
+};
+use crate::certificate::DecisionItem;
+use crate::language::{Language, Text};
+use crate::outcome::describe_weight;
+use crate::ruling::{Remedy, Ruling};
+use crate::time::{DAY_MS, HOUR_MS, MINUTE_MS};
+use crate::weight::Weight;
+
+const CLEAN: Text = [
+    "没有未计入或有争议的选票，各项期限没有缩短。",
+    "No ballots are uncounted or disputed, and no legal period was shortened.",
+];
+const CLEAN_AT_COUNT: Text = [
+    "计票时没有未计入或有争议的选票，各项期限没有缩短。",
+    "At the count, no ballots were left out or disputed, and no period was shortened.",
+];
+const NOT_STATED: Text = [
+    "这份档案没有说明期限是否缩短、纸质选票有无争议，请查公告。",
+    "This record does not state shortened periods or disputed paper ballots. Check the notices.",
+];
+const SUPERSEDED: Text = [
+    "这个结果后来被更正或撤销过，请重新下载选举档案。",
+    "This result was later corrected or annulled. Download the record again.",
+];
+const MISCOUNT: Text = [
+    "工作人员确认纸质选票数错了，这里的票数没有更正。",
+    "The staff admit that the paper ballots were miscounted. These totals are not corrected.",
+];
+const COURT: Text = [
+    "期限不足的，即使不影响结果，法院也可能应业主的请求撤销决定。",
+    "If an owner asks, a court may annul a decision because of a shortened period, even if it did \
+     not affect the outcome.",
+];
+const DEPENDS_ON_INVALID: Text = [
+    "结果取决于空白票、无效票算不算参与，这里按本次的规则算。",
+    "the result depends on whether blank and invalid ballots count as turnout. It follows the \
+     poll's rules.",
+];
+
+/// One paragraph of a disclosure. It can contain names and reasons that people typed.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+pub struct Line {
+    /// The position of the item, unless the line concerns the whole poll.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub item: Option<usize>,
+    /// Whether the line could change what a reader concludes from the result.
+    pub warning: bool,
+    /// Whether the line reports a ruling, for pages that list the rulings separately.
+    #[serde(skip)]
+    pub is_ruling: bool,
+    pub zh: String,
+    pub en: String,
+}
+
+impl Line {
+    fn note<S: Into<String>>([zh, en]: Text<S>) -> Self {
+        Self { item: None, warning: false, is_ruling: false, zh: zh.into(), en: en.into() }
+    }
+
+    fn warn<S: Into<String>>(text: Text<S>) -> Self {
+        Self { warning: true, ..Self::note(text) }
+    }
+
+    fn ruling(text: Text<String>) -> Self {
+        Self { is_ruling: true, ..Self::warn(text) }
+    }
+
+    fn about_item(self, position: usize) -> Self {
+        let number = position.saturating_add(1);
+        Self {
+            item: Some(position),
+            zh: format!("第 {number} 项：{}", self.zh),
+            en: format!("Item {number}: {}", self.en),
+            ..self
+        }
+    }
+}
+
+pub(super) fn describe(disclosure: &Disclosure, subject: &Subject<'_>) -> Vec<Line> {
+    let Disclosure { stated, facts, items, .. } = disclosure;
+    let Subject { decision, rulings, .. } = subject;
+    let mut lines = Vec::new();
+
+    if facts.corrections > rulings.len() {
+        lines.push(Line::warn(SUPERSEDED));
+    }
+    lines.extend(rulings.iter().map(|ruling| Line::ruling(describe_ruling(ruling, rulings))));
+    if facts.miscount {
+        lines.push(Line::warn(MISCOUNT));
+    }
+
+    let could_change = items.iter().any(|item| item.could_change);
+    for (doubt, weight) in &facts.doubts {
+        let line = Line::note(describe_doubt(*doubt, *weight));
+        lines.push(Line { warning: could_change || doubt.is_blocking(), ..line });
+    }
+
+    lines.extend(facts.periods.iter().map(|period| Line::warn(describe_period(period))));
+    if !facts.periods.is_empty() {
+        lines.push(Line::note(COURT));
+    }
+
+    let has_non_voters = decision.participation.took_part != decision.participation.entitled;
+    for (position, (item, result)) in items.iter().zip(&decision.items).enumerate() {
+        let item_lines = describe_item(item, result, facts, has_non_voters);
+        lines.extend(item_lines.into_iter().map(|line| line.about_item(position)));
+    }
+
+    lines.extend(facts.stands.iter().map(|stands| Line::ruling(describe_stands(stands))));
+    if !stated {
+        lines.push(Line::note(NOT_STATED));
+    }
+    if lines.is_empty() {
+        lines.push(Line::note(if subject.is_record { CLEAN_AT_COUNT } else { CLEAN }));
+    }
+    lines
+}
+
+fn describe_item(
+    item: &ItemDisclosure,
+    result: &DecisionItem,
+    facts: &Facts,
+    has_non_voters: bool,
+) -> Vec<Line> {
+    if item.annulled {
+        return vec![Line::warn([
+            "结果已撤销，不再有效。",
+            "the result was annulled and has no effect.",
+        ])];
+    }
+
+    let mut lines = Vec::new();
+    if item.could_change {
+        lines.push(Line::warn([
+            "未计入或有争议的选票可能改变结果。",
+            "the uncounted or disputed ballots could change the outcome.",
+        ]));
+    } else if facts.doubts.keys().any(|doubt| *doubt != Doubt::Replaced) {
+        lines.push(Line::note([
+            "未计入或有争议的选票不会改变结果。",
+            "the uncounted or disputed ballots could not change the outcome.",
+        ]));
+    }
+
+    if item.non_voters_could_change {
+        lines.push(Line::warn([
+            "没有投票的业主如果投了票，可能改变结果。",
+            "the owners who did not vote could have changed the outcome.",
+        ]));
+    } else if has_non_voters && may_have_lowered_turnout(facts) {
+        lines.push(Line::note([
+            "没有投票的业主即使都投票，也不会改变结果。",
+            "the owners who did not vote could not have changed the outcome.",
+        ]));
+    }
+
+    if item.depends_on_invalid {
+        lines.push(Line::warn(DEPENDS_ON_INVALID));
+    }
+    if !lines.is_empty() {
+        lines.push(Line::note(describe_margin(&item.margin, result)));
+    }
+    lines
+}
+
+fn format_weight(weight: Weight) -> Text<String> {
+    [Language::Chinese, Language::English].map(|language| describe_weight(language, weight))
+}
+
+fn describe_margin(margin: &Margin, result: &DecisionItem) -> Text<String> {
+    let [took_part_zh, took_part_en] = format_weight(margin.took_part);
+    let [quorum_zh, quorum_en] = format_weight(margin.quorum);
+    let [votes_zh, votes_en] = format_weight(margin.votes);
+    let [majority_zh, majority_en] = format_weight(margin.majority);
+    let [name_zh, name_en] = match (result, result.options().get(margin.option)) {
+        (DecisionItem::Matter(_), _) | (_, None) => ["“同意”", "The proposal"],
+        (_, Some(option)) => [option.name.as_str(); 2],
+    };
+
+    let mut zh = format!(
+        "参与 {took_part_zh}（至少要 {quorum_zh}）。{name_zh}得到 {votes_zh}（至少要 {majority_zh}）。"
+    );
+    let mut en = format!(
+        "{took_part_en} took part (needed: {quorum_en}). {name_en} has the votes of {votes_en} \
+         (needed: {majority_en})."
+    );
+
+    if let Some(rival) = margin.rival.and_then(|position| result.options().get(position)) {
+        let name = &rival.name;
+        let [rival_zh, rival_en] = format_weight(rival.both);
+        zh.push_str(&format!("下一名{name}得到 {rival_zh}。"));
+        en.push_str(&format!(" The next candidate, {name}, has those of {rival_en}."));
+    }
+    [zh, en]
+}
+
+fn describe_doubt(doubt: Doubt, weight: Weight) -> Text<String> {
+    let [zh, en] = match doubt {
+        Doubt::Voided => {
+            ["选票被工作人员作废，没有重投", "Ballots voided by staff and not cast again"]
+        }
+        Doubt::Reverted => [
+            "最后一张选票被工作人员作废，计入的是先前投的",
+            "Ballots voided by staff, so that an earlier ballot counts",
+        ],
+        Doubt::Lost => {
+            ["选票在恢复备份时丢失，没有重投", "Ballots lost in a restore and not cast again"]
+        }
+        Doubt::Replaced => [
+            "业主否认交过信封，已换票重投",
+            "Envelopes that the owners disowned and replaced with a new ballot",
+        ],
+        Doubt::Challenged => {
+            ["异议成立，涉及的选票仍然计入", "Ballots that are counted despite an upheld objection"]
+        }
+        Doubt::Excluded => [
+            "异议成立，涉及的业主没有选票计入",
+            "Owners named in an upheld objection who have no counted ballot",
+        ],
+        Doubt::Rejected => ["交回的信封不合要求，没有计入", "Envelopes rejected and not counted"],
+        Doubt::Unreturned => {
+            ["领了纸质选票，没有交回", "Paper ballots handed out and not returned"]
+        }
+    };
+
+    let [weight_zh, weight_en] = format_weight(weight);
+    [format!("{zh}：{weight_zh}。"), format!("{en}: {weight_en}.")]
+}
+
+fn describe_period(short: &ShortPeriod) -> Text<String> {
+    let [name_zh, name_en] = match short.period {
+        Period::Roll => ["名册公示期", "The display of the roll"],
+        Period::Candidates => ["候选人公示期", "The display of the candidates"],
+        Period::Notice => ["会议公告期", "The notice period"],
+        Period::VoteWindow => ["投票期", "The voting period"],
+        Period::ResultComment => ["结果公示期", "The objection period"],
+    };
+    let unit = if short.working_days { ["个工作日", "working day"] } else { ["天", "day"] };
+    let [required_zh, required_en] = format_count(short.required_days.into(), unit);
+    let [actual_zh, actual_en] = format_duration(short.actual_ms);
+
+    // Legal periods consist of whole days, so 15 times 24 hours can be less than 15 days.
+    let summary = [
+        format!("{name_zh}不足：应满 {required_zh}，实际历时 {actual_zh}。"),
+        format!(
+            "{name_en} lasted {actual_en} and ended before the required {required_en} were up."
+        ),
+    ];
+    append_reason(summary, &short.reason)
+}
+
+/// Rounds a duration down to its largest unit.
+fn format_duration(millis: u64) -> Text<String> {
+    let units =
+        [(DAY_MS, ["天", "day"]), (HOUR_MS, ["小时", "hour"]), (MINUTE_MS, ["分钟", "minute"])];
+    let (length, unit) = units
+        .into_iter()
+        .find(|(length, _)| millis >= length.unsigned_abs())
+        .unwrap_or((1000, ["秒", "second"]));
+    format_count(millis.div_euclid(length.unsigned_abs()), unit)
+}
+
+fn format_count(count: u64, [zh, en]: Text) -> Text<String> {
+    let plural = if count == 1 { "" } else { "s" };
+    [format!("{count} {zh}"), format!("{count} {en}{plural}")]
+}
+
+fn describe_ruling(ruling: &Ruling, rulings: &[Ruling]) -> Text<String> {
+    let [by_zh, by_en] = join_names(&ruling.by);
+    let summary = match &ruling.remedy {
+        Remedy::Recount { .. } => [
+            format!("经{by_zh}决定，纸质选票已重新计票，原来的结果由本结果取代。"),
+            format!(
+                "{by_en} had the paper ballots recounted. This result replaces the earlier one."
+            ),
+        ],
+        Remedy::Annul { items } => {
+            let [items_zh, items_en] = name_items(items);
+            [format!("{by_zh}决定撤销{items_zh}的结果。"), format!("{by_en} annulled {items_en}.")]
+        }
+        Remedy::Order { items, issuer, number, .. } => {
+            let [items_zh, items_en] = name_items(items);
+            [
+                format!("{issuer}撤销了{items_zh}的结果（{number}），由{by_zh}登记确认。"),
+                format!("{issuer} annulled {items_en} in order {number}, as recorded by {by_en}."),
+            ]
+        }
+        Remedy::Revoke { ruling: position } => {
+            let items = rulings.get(*position).and_then(|revoked| revoked.remedy.annuls());
+            let [items_zh, items_en] = name_items(items.unwrap_or_default());
+            [
+                format!("{by_zh}收回了对{items_zh}的撤销。"),
+                format!("{by_en} revoked the annulment of {items_en}."),
+            ]
+        }
+    };
+    append_reason(summary, &ruling.reason)
+}
+
+fn describe_stands(stands: &Stands) -> Text<String> {
+    let [by_zh, by_en] = join_names(&stands.by);
+    let summary =
+        [format!("{by_zh}决定维持结果。"), format!("{by_en} ruled that the result stands.")];
+    append_reason(summary, &stands.reason)
+}
+
+fn join_names(names: &[String]) -> Text<String> {
+    [names.join("、"), names.join(" and ")]
+}
+
+fn name_items(positions: &[usize]) -> Text<String> {
+    let numbers: Vec<String> =
+        positions.iter().map(|position| position.saturating_add(1).to_string()).collect();
+    let noun = if numbers.len() == 1 { "item" } else { "items" };
+    [format!("第 {} 项", numbers.join("、")), format!("{noun} {}", numbers.join(", "))]
+}
+
+/// Quotes a reason on the same line, so that it cannot pass for one of our own sentences.
+fn append_reason([zh, en]: Text<String>, reason: &str) -> Text<String> {
+    let reason = reason.replace('\n', " ");
+    [format!("{zh}理由：“{reason}”"), format!("{en} Reason: “{reason}”")]
+}

@@ -1,0 +1,126 @@
+//! Records whose log states the facts of a disclosure.
+
+use serde_json::{Value, json};
+use yepiao::election::disclosure::{Doubt, Facts};
+use yepiao::election::log::leaf::{Entry, State};
+use yepiao::election::weight::Weight;
+
+use crate::bundles::cli::{Workspace, strip_whitespace};
+use crate::bundles::later::{page, state};
+use crate::bundles::scenario::Scenario;
+use crate::bundles::struck::compare_with_vector;
+use crate::bundles::world::{AREAS, END, Setup, World};
+use crate::disclosure::short_notice;
+
+fn insert(scenario: &mut Scenario<'_>, time: u64, entry: Entry) {
+    let position = scenario.entries.partition_point(|(earlier, _)| *earlier <= time);
+    scenario.entries.insert(position, (time, entry));
+    scenario.lines = scenario.annex();
+}
+
+fn with_reason(world: &World, reason: String) -> Scenario<'_> {
+    let mut scenario = Scenario::honest(world);
+    let entry = Entry::State { state: State::Closed, reason: Some(reason) };
+    insert(&mut scenario, END + 1_900_000, entry);
+    scenario
+}
+
+pub(super) fn with_facts<'w>(world: &'w World, facts: &Facts) -> Scenario<'w> {
+    with_reason(world, facts.to_reason().unwrap())
+}
+
+fn void(ballot: u64) -> Entry {
+    Entry::Void { voided: ballot, reason: "冒用".into(), authority: "组长".into() }
+}
+
+#[test]
+fn only_a_record_that_states_its_facts_is_called_clean() {
+    let world = World::new();
+    let stated = with_facts(&world, &Facts::default()).build().audit().disclosure(&[]).unwrap();
+    assert!(stated.is_clean() && stated.lines.len() == 1, "{stated:?}");
+
+    let older = Scenario::honest(&world).build().audit().disclosure(&[]).unwrap();
+    assert!(!older.is_clean() && older.lines[0].en.contains("does not state"), "{older:?}");
+}
+
+#[test]
+fn a_shortened_period_is_shown_to_people_and_to_scripts() {
+    let world = World::new();
+    let mut facts = Facts { periods: vec![short_notice()], ..Facts::default() };
+    facts.add(Doubt::Unreturned, Weight { people: 1, area: AREAS[7] });
+    let zip = with_facts(&world, &facts).build().zip();
+    let workspace = Workspace::with(&[("record.zip", &zip)]);
+
+    let sentence = "会议公告期不足：应满 15 天，实际历时 12 秒。理由：“街道同意”";
+    let (_, text, _) = workspace.verify(&["record.zip", "--lang", "zh"]);
+    assert!(strip_whitespace(&text).contains(&strip_whitespace(sentence)), "{text}");
+
+    let (_, report, _) = workspace.verify(&["record.zip", "--json"]);
+    let report: Value = serde_json::from_str(&report).unwrap();
+    assert_eq!(report["warnings"][0]["zh"], sentence);
+    assert_eq!(report["disclosure"]["facts"], json!(facts));
+    compare_with_vector("record-disclosed", &zip);
+}
+
+#[test]
+fn voided_ballots_are_disclosed_even_if_the_service_states_none() {
+    let world = World::new();
+    let mut scenario = with_facts(&world, &Facts::default());
+    insert(&mut scenario, END - 10, void(5));
+    scenario.counted = [0, 1].map(|_| vec![0, 1, 2, 3, 6]);
+    let bundle = scenario.build();
+
+    // Another voter's ballot was voided too, but that voter cast a new one.
+    let doubts = bundle.audit().disclosure(&[]).unwrap().facts.doubts;
+    assert_eq!(doubts, [(Doubt::Voided, Weight { people: 1, area: AREAS[4] })].into());
+
+    let workspace = Workspace::with(&[("record.zip", &bundle.zip())]);
+    let (code, text, _) = workspace.verify(&["record.zip", "--lang", "zh"]);
+    assert_eq!(code, Some(0));
+    assert!(text.contains("结论：档案检查通过，但结果有疑问"), "{text}");
+}
+
+#[test]
+fn voiding_a_second_ballot_so_that_the_first_counts_is_disclosed() {
+    let rules = vec![("[revote]\nvalue = \"no\"", "[revote]\nvalue = \"once\"")];
+    let world = World::with(Setup { rules, ..Setup::default() });
+    let mut scenario = with_facts(&world, &Facts::default());
+    scenario.entries.retain(|(_, entry)| !matches!(entry, Entry::Void { .. }));
+    insert(&mut scenario, END - 10, void(7));
+    scenario.counted = [0, 1].map(|_| vec![0, 1, 2, 3, 4, 5]);
+
+    let doubts = scenario.build().audit().disclosure(&[]).unwrap().facts.doubts;
+    assert_eq!(doubts, [(Doubt::Reverted, Weight { people: 1, area: AREAS[5] })].into());
+}
+
+#[test]
+fn malformed_facts_are_refused() {
+    let world = World::new();
+    let reason = Facts::default().to_reason().unwrap().replace("miscount", "other");
+    assert_eq!(with_reason(&world, reason).build().failed_checks(), ["log"]);
+}
+
+#[test]
+fn later_entries_can_add_doubts_or_supersede_a_record_but_clear_nothing() {
+    let world = World::new();
+    let mut signed = Facts { periods: vec![short_notice()], ..Facts::default() };
+    signed.add(Doubt::Challenged, Weight { people: 1, area: AREAS[0] });
+    let scenario = with_facts(&world, &signed);
+    let size = u64::try_from(scenario.entries.len()).unwrap();
+    let zip = scenario.build().zip();
+
+    let verify = |later: Facts| {
+        let entries = page(&[state(size, State::Published, Some(&later.to_reason().unwrap()))]);
+        let workspace = Workspace::with(&[("record.zip", &zip), ("later", &entries)]);
+        let (code, report, _) = workspace.verify(&["record.zip", "--later", "later", "--json"]);
+        (code, serde_json::from_str::<Value>(&report).unwrap())
+    };
+
+    let (code, report) = verify(Facts { miscount: true, ..Facts::default() });
+    assert_eq!(code, Some(0));
+    assert_eq!(report["disclosure"]["facts"], json!(Facts { miscount: true, ..signed }));
+
+    let (code, report) = verify(Facts { corrections: 1, ..Facts::default() });
+    assert_eq!(code, Some(1));
+    assert_eq!(report["warnings"][0]["zh"], "这个结果后来被更正或撤销过，请重新下载选举档案。");
+}

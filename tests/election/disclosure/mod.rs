@@ -1,0 +1,161 @@
+//! Tests what a result discloses, and whether its doubts could change it.
+
+mod brute_force;
+mod poll;
+mod vectors;
+
+use yepiao::crypto::hash::Digest;
+use yepiao::election::disclosure::{Disclosure, Doubt, Facts, Period, ShortPeriod, Stands};
+use yepiao::election::exposure::count_exposed_by_recount;
+use yepiao::election::log::leaf::{Entry, Leaf, Nonce, State};
+use yepiao::election::paper::QuestionTotals;
+use yepiao::election::ruling::{Remedy, Ruling};
+use yepiao::election::weight::Weight;
+
+use poll::{Kind, Poll, Vote};
+
+const FAVOUR: Vote = Vote::Marks(0b01);
+const AGAINST: Vote = Vote::Marks(0b10);
+
+pub(crate) fn short_notice() -> ShortPeriod {
+    ShortPeriod {
+        period: Period::Notice,
+        required_days: 15,
+        working_days: false,
+        actual_ms: 12_000,
+        reason: "街道同意".into(),
+    }
+}
+
+pub(crate) fn ruling(remedy: Remedy) -> Ruling {
+    Ruling {
+        remedy,
+        by: vec!["周敏".into(), "吴刚".into()],
+        reason: "异议成立".into(),
+        time: 1_795_400_000_000,
+        facts: Facts::default(),
+        superseded: String::new(),
+    }
+}
+
+pub(crate) fn order() -> Remedy {
+    Remedy::Order {
+        items: vec![0],
+        issuer: "湖光街道办事处".into(),
+        number: "湖街发〔2026〕7号".into(),
+        scan: Digest::of(b"order"),
+    }
+}
+
+fn list_chinese(disclosure: &Disclosure) -> Vec<&str> {
+    disclosure.lines.iter().map(|line| line.zh.as_str()).collect()
+}
+
+#[test]
+fn a_clean_election_gets_one_line_however_close_it_is() {
+    let groups = [(5, FAVOUR, None), (4, AGAINST, None), (3, Vote::Absent, None)];
+    let disclosure = Poll::new(Kind::Matter, &groups).disclose();
+
+    assert!(disclosure.is_clean() && !disclosure.needs_ruling());
+    assert_eq!(list_chinese(&disclosure), ["没有未计入或有争议的选票，各项期限没有缩短。"]);
+}
+
+#[test]
+fn three_voided_ballots_put_five_to_four_in_doubt() {
+    let groups = [(5, FAVOUR, None), (4, AGAINST, None), (3, Vote::Absent, Some(Doubt::Voided))];
+    let disclosure = Poll::new(Kind::Matter, &groups).disclose();
+
+    assert!(disclosure.needs_ruling());
+    assert_eq!(
+        list_chinese(&disclosure),
+        [
+            "选票被工作人员作废，没有重投：3 人、面积 300.00 ㎡。",
+            "第 1 项：未计入或有争议的选票可能改变结果。",
+            "第 1 项：参与 9 人、面积 900.00 ㎡（至少要 8 人、面积 800.00 ㎡）。\
+             “同意”得到 5 人、面积 500.00 ㎡（至少要 5 人、面积 450.01 ㎡）。",
+        ]
+    );
+}
+
+#[test]
+fn doubts_add_up_but_an_unreturned_paper_never_holds_up_a_result() {
+    let weigh = |second: Option<Doubt>| {
+        let voided = (1, Vote::Absent, Some(Doubt::Voided));
+        let groups = [(6, FAVOUR, None), (4, AGAINST, None), voided, (1, Vote::Absent, second)];
+        let disclosure = Poll::new(Kind::Matter, &groups).disclose();
+        (disclosure.items[0].could_change, disclosure.needs_ruling())
+    };
+
+    assert_eq!(weigh(None), (false, false));
+    assert_eq!(weigh(Some(Doubt::Unreturned)), (true, false));
+    assert_eq!(weigh(Some(Doubt::Excluded)), (true, true));
+}
+
+#[test]
+fn a_close_race_matters_only_if_a_seat_or_an_alternate_depends_on_it() {
+    // The candidates have 12, 9 and 8 votes.
+    let groups = [
+        (8, Vote::Marks(0b111), None),
+        (1, Vote::Marks(0b011), None),
+        (3, Vote::Marks(0b001), None),
+        (1, Vote::Absent, Some(Doubt::Voided)),
+    ];
+    let mut poll = Poll::new(Kind::Committee, &groups);
+    assert!(!poll.disclose().needs_ruling());
+
+    poll.committee.alternates = 1;
+    assert!(poll.disclose().needs_ruling());
+
+    poll.struck = vec![1];
+    let item = poll.disclose().items[0];
+    assert!(!item.could_change);
+    assert_eq!((item.margin.option, item.margin.rival), (0, Some(2)));
+}
+
+#[test]
+fn a_quorum_that_rests_on_an_invalid_vote_is_disclosed() {
+    let groups = [(7, FAVOUR, None), (1, Vote::Invalid, None), (4, Vote::Absent, None)];
+    let disclosure = Poll::new(Kind::Matter, &groups).disclose();
+
+    assert!(disclosure.items[0].depends_on_invalid && disclosure.lines[0].warning);
+    assert!(!disclosure.is_clean() && !disclosure.needs_ruling());
+}
+
+#[test]
+fn the_longest_facts_fit_into_a_log_entry() {
+    for character in ["𠮷", "\""] {
+        let reason = character.repeat(1_000);
+        let mut facts = Facts {
+            periods: vec![ShortPeriod { reason: reason.clone(), ..short_notice() }; 5],
+            stands: Some(Stands { by: vec![character.repeat(100); 2], reason }),
+            ..Facts::default()
+        };
+        for _ in 0..30_000 {
+            facts.add(Doubt::Unreturned, Weight { people: 1, area: 12_000 });
+        }
+
+        let entry = Entry::State { state: State::Closed, reason: Some(facts.to_reason().unwrap()) };
+        assert_eq!(Facts::from_entry(&entry), Ok(Some(facts)));
+        let leaf = Leaf { index: 0, nonce: Nonce([0; 16]), time: 0, entry };
+        assert!(leaf.to_bytes().unwrap().len() < 1 << 16);
+    }
+
+    let too_many = Facts { periods: vec![short_notice(); 1_000], ..Facts::default() };
+    assert!(too_many.to_reason().is_err());
+}
+
+#[test]
+fn a_recount_that_moves_one_paper_exposes_a_voter_with_a_unique_area() {
+    let areas = [80, 80, 80, 80, 95];
+    let valid = Weight { people: 5, area: 415 };
+    let count = |people: u64, area: u64| {
+        let favour = Weight { people, area };
+        let options = vec![favour, valid.less(favour)];
+        [QuestionTotals { options, valid, blank: Weight::ZERO, invalid: Weight::ZERO }]
+    };
+
+    let before = count(2, 160);
+    assert_eq!(count_exposed_by_recount(&areas, &before, &before), 0);
+    assert_eq!(count_exposed_by_recount(&areas, &before, &count(3, 240)), 0);
+    assert_eq!(count_exposed_by_recount(&areas, &before, &count(3, 255)), 1);
+}
