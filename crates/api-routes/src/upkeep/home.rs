@@ -19,9 +19,10 @@ use yepiao_flows::accounts::communities;
 use yepiao_flows::owners::phone_changes::removal;
 use yepiao_flows::owners::{pass, rolls};
 use yepiao_flows::upkeep::home::{self, Home};
+use yepiao_flows::voting::disclosure::own_ballots::BallotNote;
 
-/// An owner's personal overview. It does not reveal whether they have cast a secret ballot, or
-/// signed or opened a petition.
+/// An owner's personal overview. It does not reveal whether they have a secret ballot that counts,
+/// or have signed or opened a petition.
 #[derive(Serialize, ToSchema)]
 struct OwnerHome {
     /// The owner's masked number. Missing if the roll has none.
@@ -38,6 +39,11 @@ struct OwnerHome {
     /// The ids of the polls that cover one of these units, from the publication of the roll until
     /// voting ends.
     polls: Vec<String>,
+    /// The ballots in the owner's name that staff voided or replaced, until the result is final.
+    /// Missing if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    ballot_notes: Vec<HomeBallotNote>,
     /// The lists that the owner can respond to now, and those with a response for their flats. Only
     /// the 20 newest ended lists are searched.
     lists: Vec<HomeList>,
@@ -58,6 +64,7 @@ impl From<Home> for OwnerHome {
             phone_changed_at: home.phone_changed_at.map(to_rfc3339),
             units: convert_all(home.units),
             polls: home.polls,
+            ballot_notes: convert_all(home.ballot_notes),
             lists: convert_all(home.lists),
             issues: convert_all(home.issues),
             objections: convert_all(home.objections),
@@ -66,6 +73,23 @@ impl From<Home> for OwnerHome {
             claims: convert_all(home.claims),
             nominations: convert_all(home.nominations),
         }
+    }
+}
+
+/// Tells an owner that staff voided or replaced a ballot in their name.
+#[derive(Serialize, ToSchema)]
+struct HomeBallotNote {
+    /// The poll's id.
+    poll: String,
+    /// The poll's title.
+    title: String,
+    zh: String,
+    en: String,
+}
+
+impl From<BallotNote> for HomeBallotNote {
+    fn from(BallotNote { poll, title, text: [zh, en] }: BallotNote) -> Self {
+        Self { poll, title, zh, en }
     }
 }
 

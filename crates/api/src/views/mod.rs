@@ -4,6 +4,7 @@ pub mod agenda;
 pub mod audit_labels;
 pub mod claims;
 pub mod demo;
+pub mod disclosure;
 pub mod identity_checks;
 pub mod invitations;
 pub mod law;

@@ -529,8 +529,8 @@ refusals! {
             409,
             "counted_already",
             [
-                "已经开始计票，不能再登记退出或除名；当选后不愿或不能任职的，向业主委员会书面辞职，由候补委员依次递补",
-                "Candidates cannot be struck off once counting has started. A winner who cannot serve should resign to the committee in writing, and the next alternate will take the seat"
+                "投票已经截止，不能再登记退出或除名；当选后不愿或不能任职的，向业主委员会书面辞职，由候补委员依次递补",
+                "Candidates cannot be struck off once voting has ended. A winner who cannot serve should resign to the committee in writing, and the next alternate will take the seat"
             ]
         ),
         /// This person is nominated already.

@@ -1,8 +1,9 @@
 //! Collects one owner's data for the My Home (我家) page.
 //!
 //! The chair could change a phone number on the roll and receive that owner's code, so the page
-//! shows only what the chair can already read. It never includes petitions or ballots. It also
-//! omits choices in recorded votes, because a remembered browser can open it without a code.
+//! shows only what the chair can already read. It never includes petitions, and mentions a ballot
+//! only if staff voided it. It also omits choices in recorded votes, because a remembered browser
+//! can open it without a code.
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::{Purpose, Way};
@@ -19,6 +20,7 @@ use crate::owners::rolls::{self, Unit, lookup};
 use crate::owners::{claims, identity_checks, phone_changes};
 use crate::voting::casting::factor::mask_phone;
 use crate::voting::casting::request_states::{self, RequestProgress};
+use crate::voting::disclosure::own_ballots::{self, BallotNote};
 use crate::voting::{nominations, own_objections, polls};
 use crate::{Context, Error, Refusal, Result};
 
@@ -32,6 +34,7 @@ pub struct Home {
     pub units: Vec<HomeUnit>,
     /// The ids of the polls that cover one of the units, until their voting ends.
     pub polls: Vec<String>,
+    pub ballot_notes: Vec<BallotNote>,
     pub lists: Vec<HomeList>,
     pub issues: Vec<issues::own::OwnIssue>,
     pub objections: Vec<own_objections::OwnObjection>,
@@ -73,11 +76,13 @@ pub struct HomeResponse {
 pub fn load(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Home> {
     pass::check_on_roll(ctx, community, owner)?;
     let units = list_units(ctx, community, owner)?;
+    let addresses: Vec<&UnitAddress> = units.iter().map(|unit| &unit.address).collect();
     Ok(Home {
         phone: rolls::find_sms_number(ctx, community, &owner.holder)?
             .map(|number| mask_phone(&number)),
         phone_changed_at: phone_changes::find_last_change(ctx, community, &owner.holder)?,
         polls: list_polls(ctx, community, &units)?,
+        ballot_notes: own_ballots::list_for_owner(ctx, community, owner, &addresses)?,
         lists: load_named_lists(ctx, community, owner, &units)?,
         issues: issues::own::list_own(ctx, community, owner)?,
         objections: own_objections::list_own(ctx, community, owner)?,

@@ -189,3 +189,19 @@ pub fn page(
     let rows = ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::idx.gt(after));
     Ok(rows.order(ballots::idx).limit(limit).select((ballots::idx, ballots::ballot)).load(conn)?)
 }
+
+/// Returns the credential and the leaf index of each voided ballot.
+pub fn list_voided(conn: &mut Connection, poll: &str) -> Result<Vec<(String, i64)>> {
+    let rows =
+        ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::void_idx.is_not_null());
+    Ok(rows.select((ballots::credential, ballots::idx)).load(conn)?)
+}
+
+/// Returns the indexes of the leaves that voided one voter's ballots.
+pub fn list_void_indexes(conn: &mut Connection, poll: &str, credential: &str) -> Result<Vec<i64>> {
+    let rows =
+        ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::credential.eq(credential));
+    let indexes: Vec<Option<i64>> =
+        rows.order(ballots::idx).select(ballots::void_idx).load(conn)?;
+    Ok(indexes.into_iter().flatten().collect())
+}

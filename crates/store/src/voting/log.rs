@@ -382,6 +382,12 @@ pub fn participations(
     Ok(all)
 }
 
+/// Returns the participation rows of all of a poll's voters who have one.
+pub fn list_participations(conn: &mut Connection, poll: &str) -> Result<Vec<Participation>> {
+    let rows = participation::table.filter(participation::poll_id.eq(poll));
+    Ok(rows.select(Participation::as_select()).load(conn)?)
+}
+
 /// The public credentials of all voters who took part.
 pub fn voted_credentials(conn: &mut Connection, poll: &str) -> Result<Vec<String>> {
     let rows = participation::table.filter(participation::poll_id.eq(poll));

@@ -234,6 +234,19 @@ pub fn mark_returned(conn: &mut Connection, id: &str, change: &PaperReturn) -> R
         == 1)
 }
 
+/// Voids a paper that was accepted but did not come from its voter, and frees its log entry.
+pub fn mark_disowned(conn: &mut Connection, id: &str) -> Result<()> {
+    let change = (
+        papers::fate.eq(PaperStatus::Void),
+        papers::because.eq(InvalidReason::NotTheVoter),
+        papers::log_idx.eq(None::<i64>),
+        papers::serial_digest.eq(None::<String>),
+        papers::attested_by.eq(None::<String>),
+    );
+    diesel::update(papers::table.find(id)).set(change).execute(conn)?;
+    Ok(())
+}
+
 /// The state of the count, if it has begun.
 pub fn find_count(conn: &mut Connection, poll: &str) -> Result<Option<Count>> {
     Ok(paper_counts::table.find(poll).select(Count::as_select()).first(conn).optional()?)

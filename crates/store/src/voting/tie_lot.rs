@@ -29,6 +29,12 @@ pub fn add(conn: &mut Connection, lot: &TieDraw) -> Result<()> {
     Ok(())
 }
 
+/// Deletes a poll's draw, if it has one.
+pub fn remove(conn: &mut Connection, poll: &str) -> Result<()> {
+    diesel::delete(tie_lots::table.find(poll)).execute(conn)?;
+    Ok(())
+}
+
 pub fn find(conn: &mut Connection, poll: &str) -> Result<Option<TieDraw>> {
     Ok(tie_lots::table.find(poll).select(TieDraw::as_select()).first(conn).optional()?)
 }

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::problem::{Code, refusal_code};
 use yepiao_api::http::reply;
+use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rolls::Address;
 use yepiao_api::views::shares::OwnShare;
 use yepiao_api::{
@@ -105,6 +106,11 @@ struct VotingSession {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     tracker: Option<String>,
+    /// A sentence for each ballot in the voter's name that staff voided or replaced. Missing if
+    /// there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    ballot_notes: Vec<BilingualText>,
     /// Whether a ballot can be replaced.
     revote: Revote,
     /// Whether the voter has not voted and has a pending request for a paper ballot.
@@ -378,6 +384,7 @@ async fn begin_session(
         }),
         paper_requested: started.paper_requested,
         tracker: started.last_ballot_digest.map(Digest::to_base64),
+        ballot_notes: started.ballot_notes.into_iter().map(BilingualText::from).collect(),
         revote: started.revote,
         hindrance: started.cast_refusal.map(refusal_code),
         shares: started.shares.into_iter().map(OwnShare::from).collect(),

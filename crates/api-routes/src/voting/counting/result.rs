@@ -8,12 +8,14 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::agenda::ExtentPart;
+use yepiao_api::views::disclosure::ResultDisclosure;
 use yepiao_api::{
     Answer, Call, PathParams, PendingAnswer, PublicPollPath, Result, Router, add_routes, to_rfc3339,
 };
 use yepiao_assembly::course::Phase;
 use yepiao_election::outcome::{CommitteeVerdict, Majority, MatterVerdict, Subject};
 use yepiao_flows::voting::counting::{self, CertifiedResult};
+use yepiao_flows::voting::disclosure;
 use yepiao_flows::voting::polls::signed_result::parse_payload;
 
 pub(super) fn routes(router: &mut Router) {
@@ -54,6 +56,7 @@ struct PollResult {
     /// SHA-256 of the record.
     record_digest: String,
     certified: Certificate,
+    disclosure: ResultDisclosure,
 }
 
 /// The content of the signed certificate.
@@ -346,7 +349,7 @@ struct RankedCandidate {
 }
 
 impl PollResult {
-    fn new(certified: CertifiedResult) -> Result<Self> {
+    fn new(certified: CertifiedResult, disclosure: ResultDisclosure) -> Result<Self> {
         let CertifiedResult {
             poll,
             counted_at,
@@ -366,6 +369,7 @@ impl PollResult {
             certificate_digest: digest.to_string(),
             record_digest: record,
             certified: parse_payload(&certificate)?,
+            disclosure,
             poll: poll.row.id,
             title: poll.row.title,
         })
@@ -389,7 +393,9 @@ impl PollResult {
 )]
 fn show_result(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
-        let result = PollResult::new(counting::certified_result(ctx, &path.poll)?)?;
+        let certified = counting::certified_result(ctx, &path.poll)?;
+        let disclosure = disclosure::load(ctx, &certified.poll)?;
+        let result = PollResult::new(certified, disclosure.into())?;
         Ok(reply::with_one_minute_cache(reply::json(200, &result)?))
     })
 }

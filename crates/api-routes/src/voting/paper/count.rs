@@ -48,6 +48,11 @@ struct Papers {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(format = DateTime, nullable = false)]
     sealed_at: Option<String>,
+    /// The serials of envelopes that their voters disowned and replaced. Take them out of the box,
+    /// keep them sealed and count them as void. Missing if there are none.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    set_aside: Vec<String>,
     /// The restarts of the count that happened after two tellers had agreed on the totals.
     begun_anew: Vec<PaperRestart>,
     /// Whether so few people voted on paper that the totals may reveal a choice.
@@ -83,6 +88,7 @@ impl From<paper::PaperProgress> for Papers {
         Self {
             balance: state.serials.into(),
             reasons: state.reasons,
+            set_aside: state.set_aside,
             round: state.round,
             entered: state.tellers.into_iter().map(PaperTeller::from).collect(),
             differences: state.differences,

@@ -346,6 +346,9 @@ fn record_handover(
 /// A valid envelope that arrived in time is recorded in the public log. If the voter also voted
 /// electronically, the response says which vote counts. Only tellers of the poll may do this, but
 /// not the teller who handed out the paper ballot.
+///
+/// If an objection to the voter's earlier envelope was upheld, the new one replaces it. This works
+/// once, while voting is open, and only if the voter brings the envelope in person.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/return",

@@ -39,6 +39,10 @@ pub(super) fn instruction_for(verdict: Verdict, is_voting_open: bool) -> Instruc
             "已登记，不要拆。截止以前投入票箱，截止以后留着计票。这一户在网上投过票；按规则以纸质选票为准，网上那张不再计。",
             "Recorded. Keep the envelope sealed. Put it in the ballot box, or keep it for the count if voting has ended. This voter also voted online. Under the rules, the paper ballot replaces their online vote.",
         ],
+        Verdict::Replacement => [
+            "补投的票已登记，不要拆，投入票箱。这一户原来那个信封已作废：开箱时按计票页上的编号挑出来，不要拆。",
+            "The replacement is recorded. Put it in the ballot box sealed. This voter's earlier envelope is now void. When you open the box, find it by the serial on the counting page and keep it sealed.",
+        ],
         Verdict::Invalid(InvalidReason::VotedElectronically) => [
             "不拆封，放入重复票袋。这一户已经在网上投过票；按规则先投的有效，这张不计。",
             "Keep the envelope sealed and put it with the duplicates. This voter has already voted online, and only their first vote counts.",

@@ -6,6 +6,7 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::outside::gateway::host;
 use yepiao_api::state::clock::parse_time_field;
+use yepiao_api::views::disclosure::ResultDisclosure;
 use yepiao_api::views::plan::{PlanStage, StepWarning};
 use yepiao_api::views::{NoticePart, to_notice_parts};
 use yepiao_api::{Body, Call, PathParams, PendingAnswer, PollPath, Router, add_routes};
@@ -14,7 +15,7 @@ use yepiao_assembly::notice::Kind;
 use yepiao_assembly::relay::Enterer;
 use yepiao_flows::voting::polls::Meeting;
 use yepiao_flows::voting::review::ReviewOptions;
-use yepiao_flows::voting::{notices, polls, review};
+use yepiao_flows::voting::{disclosure, notices, polls, review};
 use yepiao_flows::{Error, Right};
 
 use crate::voting::polls::lock_for_update;
@@ -71,6 +72,10 @@ struct StepPreview {
     /// The same warnings as in the timeline (`…/road`). For an announcement, warnings about its
     /// dates are included too.
     warnings: Vec<StepWarning>,
+    /// Present for the step `publish_result`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    disclosure: Option<ResultDisclosure>,
     /// The poll's schedule after the step.
     plan: Vec<PlanStage>,
 }
@@ -162,9 +167,16 @@ fn preview_step(
         let warnings = findings.into_iter().map(StepWarning::from).collect();
         let plan =
             polls::plan_calendar(ctx, &poll)?.stages.into_iter().map(PlanStage::from).collect();
+        let disclosure = match kind {
+            Kind::Result => Some(disclosure::load(ctx, &poll)?.into()),
+            _ => None,
+        };
         let relayed_by = notice.find_mark(ctx)?;
         let state = poll.phase();
         let notice = to_notice_parts(notice.text.parts);
-        reply::json(200, &StepPreview { state, kind, notice, relayed_by, warnings, plan })
+        reply::json(
+            200,
+            &StepPreview { state, kind, notice, relayed_by, warnings, disclosure, plan },
+        )
     })
 }

@@ -148,6 +148,7 @@ pub fn render_entry(
         title: format!("{}（{series}第\u{a0}{}\u{a0}号{remark}）", content.title, content.number),
         digest: Some(&entry.row.digest),
         corrected_by: &[],
+        is_superseded: false,
         fingerprint: &describe_fingerprint(ctx, &community.id)?,
         check_link: Some(&check_link),
         frame: &frame.with_qr(QrLink { link: check_link.clone(), caption }),

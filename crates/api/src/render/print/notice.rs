@@ -44,6 +44,8 @@ pub struct NoticePage<'n> {
     pub digest: Option<&'n str>,
     /// Digests of the notices that correct this notice.
     pub corrected_by: &'n [String],
+    /// Whether the notice states a result that was corrected later.
+    pub is_superseded: bool,
     /// The fingerprint of the community's key, with its label.
     pub fingerprint: &'n str,
     /// The link of the QR code, if it holds the board's checkpoint.
@@ -213,8 +215,11 @@ impl NoticePage<'_> {
         let issuer = part_text(self.text, Part::Signature);
         let lines = build_lines(self.text);
 
-        let warning_count =
-            self.corrected_by.len().saturating_add(usize::from(self.digest.is_none()));
+        let warning_count = self
+            .corrected_by
+            .len()
+            .saturating_add(usize::from(self.digest.is_none()))
+            .saturating_add(usize::from(self.is_superseded));
         let imprint = self.list_digests();
         let has_checkpoint = self.check_link.is_some();
         let extra_heights = [
@@ -250,6 +255,7 @@ impl NoticePage<'_> {
 
         let body = html! {
             @if self.digest.is_none() { p.marked { "草稿，还没有定稿，不能张贴。" } }
+            @if self.is_superseded { p.marked { "这份公告里的结果后来有更正，请以最新的公告为准。" } }
             @for correction in self.corrected_by {
                 p.marked {
                     "这份公告已有更正：" a href={
@@ -366,6 +372,7 @@ mod tests {
                 title,
                 digest: Some(&digest),
                 corrected_by: &[],
+                is_superseded: false,
                 fingerprint: "小区印记 3f2a 91c0 77be 04d1 a9e5",
                 check_link: None,
                 frame,

@@ -106,6 +106,7 @@ pub fn render_notice(
         title: part_text(&text, Part::Title).to_owned(),
         digest,
         corrected_by: &notice.corrected_by,
+        is_superseded: notices::is_superseded(ctx, poll, notice)?,
         fingerprint: &describe_fingerprint(ctx, &poll.row.community_id)?,
         check_link: None,
         frame: &frame,

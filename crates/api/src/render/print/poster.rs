@@ -23,6 +23,7 @@ const TWO_THIRDS: u32 = 6_667;
 /// The outcome of an item in a few words.
 pub const fn verdict_label(item: &ItemTotals) -> &'static str {
     match item.readings.by_rule.verdict {
+        _ if item.is_annulled => "已撤销，未形成有效决定",
         Verdict::Carried if matches!(item.kind, ItemKind::Choice) => "已选定",
         Verdict::Rejected if matches!(item.kind, ItemKind::Choice) => "各方案均未通过",
         Verdict::Carried => "通过",
@@ -98,6 +99,9 @@ impl Poster<'_> {
             .filter(|item| item.readings.by_rule.verdict == Verdict::TooFewTookPart)
             .count();
         let verdict = match no_quorum_count {
+            _ if figures.items.iter().all(|item| item.is_annulled) => "表决已撤销",
+            _ if figures.items.iter().any(|item| item.is_annulled) => "部分事项已撤销",
+            0 if figures.disclosure.has_warning => "请先看下面的说明",
             0 => "表决有效",
             _ if no_quorum_count == figures.items.len() => "未达参与比例",
             _ => "部分事项参与不足",
@@ -125,6 +129,7 @@ impl Poster<'_> {
                     ))
                 }
             }
+            @for line in &figures.disclosure.lines { p { (line) } }
             @for (number, item) in (1_usize..).zip(&figures.items) {
                 div.decided {
                     div.ends {
@@ -180,7 +185,6 @@ impl Poster<'_> {
             .enumerate()
             .filter(|(index, _)| !elected_indices.contains(index))
             .collect();
-        let is_decided = reading.verdict != Verdict::Tied || !by_lot.is_empty();
         let is_alternate =
             |index: &usize| reading.alternates.contains(index) || alternates_by_lot.contains(index);
         unelected.sort_by_key(|(index, answer)| {
@@ -205,9 +209,8 @@ impl Poster<'_> {
                         }
                         h3 { (render_label(&answer.name)) }
                         p {
-                            b {
-                                @if by_lot.contains(&index) { "抽签当选" } @else if reading.verdict == Verdict::TooFewElected { "过半，不就任" } @else { "当选" }
-                            } br; (render_weight(answer.votes.both))
+                            b { (self.result.label_candidate(item, index)) }
+                            br; (render_weight(answer.votes.both))
                         }
                     }
                 }
@@ -215,7 +218,8 @@ impl Poster<'_> {
             div.figures {
                 @for (index, answer) in &unelected {
                     p {
-                        b { (answer.name) } @if is_alternate(index) { "（候补）" } @else if is_decided { "（未当选）" } br; (render_weight(answer.votes.both))
+                        b { (answer.name) } "（" (self.result.label_candidate(item, *index)) "）"
+                        br; (render_weight(answer.votes.both))
                     }
                 }
             }

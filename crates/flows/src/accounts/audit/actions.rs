@@ -597,6 +597,11 @@ actions! {
             "papers.boxes_in_use",
             ["票箱留到截止后再取信封", "Chose to empty the ballot boxes after voting ends"]
         ),
+        /// A voter's own paper ballot replaced an envelope that somebody else had handed in.
+        EnvelopeReplaced => (
+            "papers.envelope_replaced",
+            ["用补投的票换下冒投的信封", "Replaced an envelope that its voter disowned"]
+        ),
         /// Somebody confirmed the time at which a ballot box was sealed.
         BoxSealConfirmed => (
             "papers.box_seal_confirmed",

@@ -51,6 +51,9 @@ pub struct OpenDuty {
     pub about: Option<String>,
     /// The deadline.
     pub due: Ruled<Date>,
+    /// Whether the duty falls on a committee that is elected but whose term has not begun. It has
+    /// nowhere to enter a meeting yet, so it marks the duty as done instead.
+    pub precedes_term: bool,
 }
 
 impl OpenDuty {
@@ -63,12 +66,16 @@ impl OpenDuty {
         about: Option<String>,
     ) -> Option<Self> {
         let due = law.duty(duty)?.with_value(law.due(duty, since)?);
-        Some(Self { duty, subject: subject.to_owned(), about, due })
+        Some(Self { duty, subject: subject.to_owned(), about, due, precedes_term: false })
     }
 
     /// Whether the duty can be fulfilled outside this service, so that a person has to mark it as
     /// done.
     pub const fn can_be_ticked(&self) -> bool {
+        if self.precedes_term {
+            return true;
+        }
+
         matches!(
             self.duty,
             Duty::ReportDecision
@@ -159,8 +166,9 @@ fn derive_duties(
         let is_needed = |open_duty: &OpenDuty| {
             !(has_successor && matches!(open_duty.duty, Duty::FirstMeeting | Duty::EnterOffices))
         };
-        open_duties
-            .extend(term::list_term_duties(day, facts, stored_term)?.into_iter().filter(is_needed));
+        open_duties.extend(
+            term::list_term_duties(day, facts, stored_term, ticks)?.into_iter().filter(is_needed),
+        );
         open_duties.extend(term::list_meeting_duties(day, facts, stored_term)?);
         open_duties
             .extend(term::find_accounts_duty(day, facts, stored_term, ticks).map(|(_, duty)| duty));
@@ -219,10 +227,10 @@ pub(crate) fn list_duties_of(
 pub fn list_term_duties(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<Vec<TermDuty>> {
     let estate = community::by_id(ctx.conn, &stored_term.community)?.ok_or(Error::NotFound)?;
     let facts = load_community_facts(ctx, &estate, Some(stored_term))?;
-    let mut duties =
-        term::list_outstanding(&CommunityDay::new(&estate, ctx.now)?, &facts, stored_term)?;
-
     let ticks = duty_tick::list(ctx.conn, &estate.id, DutyHolder::Committee)?;
+    let day = CommunityDay::new(&estate, ctx.now)?;
+
+    let mut duties = term::list_outstanding(&day, &facts, stored_term, &ticks)?;
     duties.retain(|open_duty| {
         !ticks.iter().any(|(duty, subject)| {
             duty == open_duty.duty.as_str() && open_duty.event.as_ref() == Some(subject)

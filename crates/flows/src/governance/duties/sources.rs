@@ -34,7 +34,13 @@ pub(crate) fn list_poll_duties(law: &Law, poll: &Poll) -> Result<Vec<OpenDuty>> 
         // If the year's holidays are unknown, this is the earliest day on which the period can end.
         let last_day = Planner::new(rules).last_day(counted_on, rule.value).ok()?;
         let due = cite_poll_rule(rule, last_day, is_statutory);
-        Some(OpenDuty { duty, subject: id.to_owned(), about: title.clone(), due })
+        Some(OpenDuty {
+            duty,
+            subject: id.to_owned(),
+            about: title.clone(),
+            due,
+            precedes_term: false,
+        })
     };
 
     if poll.phase() == Phase::Counted {
@@ -54,8 +60,9 @@ pub(crate) fn list_poll_duties(law: &Law, poll: &Poll) -> Result<Vec<OpenDuty>> 
     // Once the result is final, the new term has this duty.
     let awaits_term = poll.phase() == Phase::Published
         && election.is_some_and(|election| election.scope == Scope::Whole);
-    let first_meeting =
-        OpenDuty::new(law, Duty::FirstMeeting, counted_on, id, None).filter(|_| awaits_term);
+    let first_meeting = OpenDuty::new(law, Duty::FirstMeeting, counted_on, id, None)
+        .filter(|_| awaits_term)
+        .map(|duty| OpenDuty { precedes_term: true, ..duty });
     Ok(filing.into_iter().chain(first_meeting).collect())
 }
 
@@ -94,7 +101,13 @@ pub(super) fn list_petition_duties(
         let rules: PetitionRules = column::from_json("petitions.rules", &row.rules)?;
         let Some(due) = rules.due(communities::local_date(estate, at)?) else { continue };
         let about = Some(row.kind.title().to_owned());
-        open_duties.push(OpenDuty { duty: row.kind.duty(), subject: row.id.clone(), about, due });
+        open_duties.push(OpenDuty {
+            duty: row.kind.duty(),
+            subject: row.id.clone(),
+            about,
+            due,
+            precedes_term: false,
+        });
     }
     Ok(open_duties)
 }

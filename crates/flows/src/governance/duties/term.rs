@@ -8,6 +8,7 @@ use yepiao_assembly::notice::Window;
 use yepiao_assembly::notice::draft::spoken;
 use yepiao_assembly::term::TermDuty;
 use yepiao_election::rules::Ruled;
+use yepiao_store::TextEnum as _;
 use yepiao_store::governance::meeting::MeetingState;
 
 use crate::Result;
@@ -33,6 +34,7 @@ pub(super) fn list_outstanding(
     day: &CommunityDay<'_>,
     facts: &Facts,
     stored_term: &StoredTerm,
+    ticks: &Ticks,
 ) -> Result<Vec<TermDuty>> {
     let term = &stored_term.term;
     let mut duties = term.list_duties(day.law, day.today);
@@ -43,10 +45,13 @@ pub(super) fn list_outstanding(
         .meetings
         .iter()
         .any(|row| matches!(row.state, MeetingState::Held | MeetingState::Posted));
+    let met_before_term = ticks.iter().any(|(duty, subject)| {
+        duty == Duty::FirstMeeting.as_str() && term.poll.as_ref() == Some(subject)
+    });
     if let Some(first_meeting) =
         duties.iter_mut().find(|duty| duty.duty == Duty::FirstMeeting && !term.has_lost_director())
     {
-        if has_minutes || election.is_some_and(|poll| poll.has_member_list) {
+        if has_minutes || met_before_term || election.is_some_and(|poll| poll.has_member_list) {
             first_meeting.duty = Duty::EnterOffices;
             first_meeting.since = term.known_since();
         } else if let Some(result) = election.and_then(|poll| poll.result.as_ref()) {
@@ -63,12 +68,13 @@ pub(super) fn list_term_duties(
     day: &CommunityDay<'_>,
     facts: &Facts,
     stored_term: &StoredTerm,
+    ticks: &Ticks,
 ) -> Result<Vec<OpenDuty>> {
     let to_open = |TermDuty { duty, since, event, member }: TermDuty| {
         OpenDuty::new(day.law, duty, since, event.as_deref().unwrap_or(&stored_term.id), member)
     };
     let mut open_duties: Vec<OpenDuty> =
-        list_outstanding(day, facts, stored_term)?.into_iter().filter_map(to_open).collect();
+        list_outstanding(day, facts, stored_term, ticks)?.into_iter().filter_map(to_open).collect();
     open_duties.retain(|duty| {
         duty.duty != Duty::BeginRenewal || duty.is_due_within(day.today, RENEWAL_LEAD_TIME)
     });

@@ -87,7 +87,13 @@ pub(crate) fn apply_tie_draw(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
         && !stored_term.term.has_ended(today)
         && let Some((ranking, names)) = load_ranking(ctx, &poll)?
     {
+        let tied_seats = stored_term.term.tied_seats.take();
         seat_winners(ctx, &mut stored_term, &poll, &ranking, &names, Some(today))?;
+
+        // A draw among alternates must not reopen a tie for a seat that a re-vote has settled.
+        if !awaits_tie_draw {
+            stored_term.term.tied_seats = tied_seats;
+        }
         stored_term.save(ctx)?;
     }
     Ok(())
@@ -201,8 +207,8 @@ fn load_ranking(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<(Ranking, V
                 .filter_map(|name| names.iter().position(|known_name| known_name == name))
                 .collect()
         };
-        for (tie, result) in std::mem::take(&mut ranking.ties).into_iter().zip(results) {
-            ranking.resolve_tie(&tie, find(&result.seats), find(&result.alternates));
+        for result in results {
+            ranking.resolve_tie(&result.tie, find(&result.seats), find(&result.alternates));
         }
     }
 
@@ -221,6 +227,7 @@ impl Ranking {
         let lower_ranked = self.alternates.split_off(rank.min(self.alternates.len()));
         self.alternates.extend(alternates.into_iter().chain(lower_ranked));
         self.elected.extend(seated_candidates);
+        self.ties.retain(|open| open.candidates != tie.candidates);
     }
 }
 
@@ -251,10 +258,12 @@ fn seat_winners(
     // them, because they tied for a seat.
     let is_by_election =
         poll.revote_of.is_none() && stored_term.term.poll.as_ref() != Some(&poll.row.id);
+    let may_follow_revote = poll.revote_of.is_none() && tied_count > 0;
+    let ranks_last = is_by_election || may_follow_revote;
     let members = &mut stored_term.term.members;
     let first_alternate = members.iter().position(|member| member.seated_on.is_none());
     let lower_ranked =
-        members.split_off(first_alternate.filter(|_| !is_by_election).unwrap_or(members.len()));
+        members.split_off(first_alternate.filter(|_| !ranks_last).unwrap_or(members.len()));
     members.extend(ranked_members.into_iter().chain(lower_ranked));
 
     for id in winners {

@@ -54,7 +54,7 @@ pub(super) fn find_form_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Optio
 pub(super) fn describe_doubt(candidate: &DoubtedCandidate, phase: Phase) -> Task {
     let (hint, stakes) = match phase {
         Phase::CandidatesPublished => (CHECK_CANDIDATE.wording.hint, Stakes::Vote),
-        Phase::Announced | Phase::Open | Phase::Closed => (
+        Phase::Announced | Phase::Open => (
             [
                 "不能任职的，请在投票截止以前登记除名",
                 "If the candidate cannot serve, strike them off before voting ends",
@@ -62,10 +62,10 @@ pub(super) fn describe_doubt(candidate: &DoubtedCandidate, phase: Phase) -> Task
             Stakes::High,
         ),
         // It is too late to strike anyone off, and the seat does not exist yet.
-        Phase::Counted | Phase::Published => (
+        Phase::Closed | Phase::Counted | Phase::Published => (
             [
-                "已经计票，不能再除名。当选的，结果生效后请到“业委会”里核对",
-                "The votes are counted. If the candidate won, check their seat under “Committee” once the result is final",
+                "投票已经截止，不能再除名。当选的，结果生效后请到“业委会”里核对",
+                "Voting has ended. If the candidate won, check their seat under “Committee” once the result is final",
             ],
             Stakes::Nothing,
         ),

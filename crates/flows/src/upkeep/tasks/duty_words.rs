@@ -48,7 +48,10 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
                 "开会推选主任、副主任",
                 "Meet to choose the committee director and deputy directors",
             ],
-            hint: ["推选以后登记在这里", "Enter them here afterwards"],
+            hint: [
+                "期限是开会的期限。已经按时推选的，现在补登记就行",
+                "The deadline is for the meeting. If it was held in time, just enter who was chosen",
+            ],
             button: ["去登记", "Enter"],
             screen: TERM,
         },

@@ -61,6 +61,7 @@ pub enum Todo {
     MemberInDoubt,
     RecordSale,
     SettleTie,
+    DrawAlternates,
     CorrectTerm,
     TermEnded,
     InviteCaretaker,

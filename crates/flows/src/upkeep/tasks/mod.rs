@@ -323,7 +323,7 @@ fn list_all_duties(
 /// Builds the default task for a legal duty. `poll` is the id of the poll that the duty arises
 /// from.
 fn describe_duty(open_duty: &OpenDuty, poll: Option<&str>) -> Task {
-    let OpenDuty { duty, subject, about, due } = open_duty;
+    let OpenDuty { duty, subject, about, due, .. } = open_duty;
     // A duty that follows from a decision outlasts the poll, so its task is not attached to the
     // poll.
     let poll = poll.filter(|_| polls::is_about_result(*duty) || *duty == Duty::FirstMeeting);
@@ -344,12 +344,12 @@ fn describe_duty(open_duty: &OpenDuty, poll: Option<&str>) -> Task {
         return task;
     }
 
-    // Until the result is final there is no term, and the meeting is recorded with the poll's
-    // documents.
+    // Until the result is final there is no term, and the meeting is marked as done or recorded
+    // with the poll's documents.
     Task {
         hint: [
-            "不用等结果生效；打印《当选名单》，开完会手填分工、签字，先只传这一份",
-            "You do not need to wait for the final result. Print the list of elected members, write in their positions, then sign and upload it",
+            "现在就开，不要等结果生效。打印《当选名单》，会上手填分工、签字；开完会记为办好，名单可以以后再传",
+            "Meet now, without waiting for the final result. Write the positions on the printed list of elected members and sign it. Then mark this as done. You can upload the list later",
         ]
         .map(str::to_owned),
         button: ["去打印、上传", "Print and upload"],

@@ -9,6 +9,19 @@ use crate::upkeep::tasks::task::{
     Area, CANVASSING_ROLES, CHAIR, GROUP, Screen, Stakes, TELLER, Template, Wording,
 };
 
+pub(super) const DRAW_ALTERNATES: Template = Template {
+    kind: TaskKind::Todo(Todo::DrawAlternates),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::Nothing,
+    wording: Wording {
+        title: ["得票相同：抽签定候补委员", "Draw lots among the tied alternates"],
+        hint: ["不影响结果生效", "The result can become final in the meantime"],
+        button: ["去抽签", "Draw lots"],
+        screen: Screen::Poll("result"),
+    },
+};
+
 pub(super) const WRITE_NOTICE: Template = Template {
     kind: TaskKind::Todo(Todo::WriteNotice),
     area: Area::Poll,

@@ -150,7 +150,11 @@ pub(super) fn list_poll_tasks(
     }
 
     tasks.extend(list_notice_tasks(ctx, &facts)?);
-    if sees_all_tasks && facts.history.is_some() && poll.phase() <= Phase::Open {
+    if sees_all_tasks && notices::find_notice_without_ruling(ctx, poll)?.is_some() {
+        tasks.push(describe_notices(&[Kind::Correction], false));
+    }
+    let is_counting = matches!(poll.phase(), Phase::Closed | Phase::Counted);
+    if sees_all_tasks && facts.history.is_some() && !is_counting {
         tasks.extend(
             notices::list_unposted_corrections(ctx, poll)?.iter().map(|id| describe_correction(id)),
         );

@@ -29,7 +29,7 @@ use crate::upkeep::tasks::{days, describe_duty, doors, poll_words as words};
 use crate::voting::filing::{self, FilingWait};
 use crate::voting::polls::{self, Poll};
 use crate::voting::timeline::{self, PhaseProgress};
-use crate::voting::{nominations, review};
+use crate::voting::{nominations, review, ties};
 use crate::{Context, Error, Refusal, Result, Right};
 
 /// Results become final automatically. A task appears only if that has not happened within this
@@ -481,6 +481,10 @@ fn list_result_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
         {
             tasks.push(words::MAKE_FINAL.build().with_step(StepAction::MakeFinal));
         }
+    }
+
+    if ties::awaits_alternate_draw(ctx, poll)? {
+        tasks.push(words::DRAW_ALTERNATES.build());
     }
 
     // Submitting the filing fulfils the duty, so the remaining tasks have no deadline.

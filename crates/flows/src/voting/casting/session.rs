@@ -6,6 +6,7 @@ use rand_core::Rng as _;
 use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
 use yepiao_crypto::proof::Proof;
+use yepiao_election::language::Text;
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::possession::Possession;
 use yepiao_election::roll::UnitAddress;
@@ -20,6 +21,7 @@ use zeroize::Zeroizing;
 
 use crate::base::{column, token};
 use crate::voting::casting::{CastingPoll, challenge, holders, remote};
+use crate::voting::disclosure::own_ballots;
 use crate::voting::log;
 use crate::voting::opening::slips::{self, SlipLookup};
 use crate::voting::opening::{slip_origins, voters};
@@ -62,6 +64,8 @@ pub struct NewVotingSession {
     /// The digest of the last ballot cast with this credential, whether or not it counts. Its
     /// receipt can be fetched again.
     pub last_ballot_digest: Option<Digest>,
+    /// What staff have done to earlier ballots in the voter's name.
+    pub ballot_notes: Vec<Text<String>>,
     /// Whether the rule set lets a ballot be replaced.
     pub revote: Revote,
     /// Why this voter's ballot would be refused now. Shown early, so that the voter does not fill
@@ -244,6 +248,13 @@ pub fn begin(
         && voter_request::find_open_request(ctx.conn, poll.poll_id(), number, RequestKind::Paper)?
             .is_some();
 
+    // Most sessions are a voter's first, so spare them the queries.
+    let ballot_notes = if current_ballot.is_some() || last_ballot.is_some() {
+        own_ballots::list_for_voter(ctx, &rules.calendar.value, &voter)?
+    } else {
+        Vec::new()
+    };
+
     Ok(NewVotingSession {
         secret,
         pairing,
@@ -254,6 +265,7 @@ pub fn begin(
         other_units,
         current_ballot,
         last_ballot_digest: last_ballot,
+        ballot_notes,
         revote,
         cast_refusal,
         paper_requested,

@@ -8,6 +8,7 @@ use yepiao_election::weight::Weight;
 use yepiao_store::voting::voter;
 
 use crate::voting::casting::turnout::voted_credentials;
+use crate::voting::disclosure::{self, PrintedDisclosure};
 use crate::voting::polls::Poll;
 use crate::voting::polls::signed_result::ItemTotals;
 use crate::voting::{counting, opening};
@@ -24,6 +25,8 @@ pub struct CertifiedTotals {
     /// SHA-256 of the record.
     #[serde(skip)]
     pub record: String,
+    #[serde(skip)]
+    pub disclosure: PrintedDisclosure,
 }
 
 /// Reads the certificate of a counted poll.
@@ -32,6 +35,7 @@ pub fn read(ctx: &mut Context<'_>, poll: &Poll) -> Result<CertifiedTotals> {
     Ok(CertifiedTotals {
         certificate: certified.digest.to_string(),
         record: certified.record,
+        disclosure: disclosure::load_printed(ctx, poll)?,
         participation: certified.result.participation,
         items: certified.result.items,
     })

@@ -12,6 +12,7 @@ use yepiao_election::log::note::Note;
 use yepiao_election::log::receipt::Receipt;
 use yepiao_store::voting::{log, lost_receipt, restoration};
 
+use crate::voting::disclosure;
 use crate::voting::log::{Purpose, append, note_signer, to_i64, to_u64};
 use crate::{Context, Error, Fault, Refusal, Result, ResultExt as _};
 
@@ -78,7 +79,9 @@ impl SignedReceipt {
             return to_u64(index).map(Some);
         }
         if log_exists && !restoration::awaits_checkpoint(ctx.conn, poll)? {
-            return log_receipt(ctx, poll, &self.text).map(Some);
+            let index = log_receipt(ctx, poll, &self.text)?;
+            disclosure::log_lost_ballots(ctx, poll)?;
+            return Ok(Some(index));
         }
 
         lost_receipt::add_pending_receipt(ctx.conn, poll, &digest, &self.text)?;
@@ -119,10 +122,25 @@ fn log_receipt(ctx: &mut Context<'_>, poll: &str, text: &str) -> Result<u64> {
 }
 
 pub(super) fn log_pending_receipts(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
-    for text in lost_receipt::take_pending_receipts(ctx.conn, poll)? {
+    let receipts = lost_receipt::take_pending_receipts(ctx.conn, poll)?;
+    if receipts.is_empty() {
+        return Ok(());
+    }
+
+    for text in receipts {
         log_receipt(ctx, poll, &text)?;
     }
-    Ok(())
+    disclosure::log_lost_ballots(ctx, poll)
+}
+
+/// Returns the public credential on each logged receipt.
+pub(crate) fn list_credentials(ctx: &mut Context<'_>, poll: &str) -> Result<Vec<String>> {
+    let mut credentials = Vec::new();
+    for text in lost_receipt::list(ctx.conn, poll, i64::MAX)? {
+        let note = Note::parse(text.as_bytes()).or_corrupt("lost_receipts.receipt")?;
+        credentials.push(SignedReceipt::verify(ctx, poll, &note)?.credential);
+    }
+    Ok(credentials)
 }
 
 /// Returns the lost receipts recorded in the first `size` entries of the log.

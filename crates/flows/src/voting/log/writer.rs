@@ -94,11 +94,6 @@ impl Writer {
         Ok(Self { row, stage, tree })
     }
 
-    /// Whether the count sheet of the paper ballots is in the log.
-    pub(crate) const fn has_count_sheet(&self) -> bool {
-        self.stage.sheet.is_some()
-    }
-
     /// Returns the log's head, including everything appended so far.
     pub fn checkpoint(&self) -> Checkpoint {
         Checkpoint {

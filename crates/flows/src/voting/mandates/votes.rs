@@ -13,7 +13,7 @@ use yepiao_store::voting::mandate::MandateKind;
 use crate::voting::mandates::{
     Context, Fault, Mandate, Poll, Refusal, Terms, documents, folder_name,
 };
-use crate::voting::paper::EnvelopeVerdict;
+use crate::voting::paper::{EnvelopeVerdict, list_replacements};
 use crate::{Result, ResultExt as _};
 
 /// Returns the mandate, if any, that applies to a valid envelope received at `received_at`. If the
@@ -97,10 +97,12 @@ pub(crate) fn find_assisted_voters(
 /// For each item, the total weight of voters whose proxy handed in a paper ballot but was not
 /// authorised for that item.
 pub(crate) fn unauthorised_weights(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Weight>> {
+    let replacements = list_replacements(ctx, &poll.row.id)?;
     let mut sums = vec![Weight::ZERO; poll.items.len()];
     for row in mandate::list_by_kind(ctx.conn, &poll.row.id, MandateKind::Proxy)?
         .into_iter()
         .filter(|row| row.used_at.is_some())
+        .filter(|row| replacements.iter().all(|replacement| replacement.voter != row.number))
     {
         let Mandate { terms: Terms::Proxy { items, .. }, area, .. } =
             Mandate::read(ctx, poll, row)?

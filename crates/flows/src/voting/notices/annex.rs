@@ -12,6 +12,7 @@ use yepiao_election::roll::MaskedVoter;
 use crate::owners::rolls;
 use crate::voting::filing::figures::{self, CertifiedTotals};
 use crate::voting::notices::Notice;
+use crate::voting::polls::signed_result::{ItemTotals, Verdict};
 use crate::voting::polls::{self, Poll};
 use crate::voting::shares::{self, ShareTable};
 use crate::voting::ties;
@@ -58,12 +59,40 @@ pub struct ResultFigures {
     pub alternates_by_lot: Vec<String>,
 }
 
+impl ResultFigures {
+    /// Describes in a few words what the candidate at `position` has won.
+    pub fn label_candidate(&self, item: &ItemTotals, position: usize) -> &'static str {
+        let outcome = &item.readings.by_rule;
+        let is_among = |names: &[String], candidate: usize| {
+            item.options.get(candidate).is_some_and(|option| names.contains(&option.name))
+        };
+        let has_won_draw = |candidate: &usize| {
+            is_among(&self.elected_by_lot, *candidate)
+                || is_among(&self.alternates_by_lot, *candidate)
+        };
+        let open_tie = outcome.ties.iter().find(|tie| {
+            tie.candidates.contains(&position) && !tie.candidates.iter().any(has_won_draw)
+        });
+        let is_elected = outcome.elected.contains(&position);
+        let is_alternate = outcome.alternates.contains(&position);
+
+        match open_tie {
+            Some(tie) if tie.seats > 0 => "得票相同，席位待定",
+            Some(_) if is_alternate => "候补，次序待定",
+            Some(_) => "得票相同，候补待定",
+            None if item.is_annulled => "已撤销",
+            None if is_elected && outcome.verdict == Verdict::TooFewElected => "过半，不就任",
+            None if is_elected => "当选",
+            None if is_among(&self.elected_by_lot, position) => "抽签当选",
+            None if is_alternate || is_among(&self.alternates_by_lot, position) => "候补",
+            None => "未当选",
+        }
+    }
+}
+
 pub fn read_result(ctx: &mut Context<'_>, poll: &Poll) -> Result<ResultFigures> {
     let figures = figures::read(ctx, poll)?;
-    let ties = match ties::get_tie_draw(ctx, &poll.row.id) {
-        Err(Error::NotFound) => Vec::new(),
-        lot => lot?.outcome.map(|(_, ties)| ties).unwrap_or_default(),
-    };
+    let (ties, _) = ties::read_tie_break(ctx, &poll.row.id)?.unwrap_or_default();
     let elected_by_lot = ties.iter().flat_map(|tie| tie.seats.clone()).collect();
     Ok(ResultFigures {
         figures,

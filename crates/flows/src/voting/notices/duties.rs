@@ -107,12 +107,14 @@ pub(crate) fn list_required_notices(
     Ok(required)
 }
 
-/// The ids of the corrections that are final, but not posted in all their places.
+/// The ids of the corrections that are final, but not posted in all their places. After voting,
+/// only those that announce a ruling still matter.
 pub(crate) fn list_unposted_corrections(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
     let mut ids = Vec::new();
     for notice in page(ctx, poll, "", i64::MAX)?
         .into_iter()
         .filter(|notice| notice.text.kind == Kind::Correction)
+        .filter(|notice| poll.phase() <= Phase::Open || !notice.meaning.disclosure.is_empty())
     {
         if posting_summary(ctx, &notice, ctx.now)?.is_some_and(|summary| summary.since.is_none()) {
             ids.push(notice.row.id);
@@ -199,4 +201,17 @@ pub(crate) fn find_nomination_dates(
         .filter(|notice| notice.row.frozen_at.is_some())
         .max_by_key(|notice| notice.row.frozen_at);
     Ok(latest_call.and_then(|notice| notice.text.window).map(|window| (window.from, window.until)))
+}
+
+/// Returns when a notice of this kind was first on display in all of its places.
+pub(crate) fn find_first_posting(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    kind: Kind,
+) -> Result<Option<Millis>> {
+    let mut times = Vec::new();
+    for notice in page(ctx, poll, "", i64::MAX)?.iter().filter(|notice| notice.text.kind == kind) {
+        times.extend(posting_summary(ctx, notice, ctx.now)?.and_then(|summary| summary.since));
+    }
+    Ok(times.into_iter().min())
 }

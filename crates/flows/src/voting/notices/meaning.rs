@@ -15,6 +15,9 @@ pub(super) struct NoticeMeaning {
     /// Whether a result notice is printed with the participation list.
     #[serde(default)]
     pub(super) lists_participants: bool,
+    /// The lines of the disclosure that were added to the draft.
+    #[serde(default)]
+    pub(super) disclosure: Vec<String>,
 }
 
 #[derive(Debug, Clone, Copy, Serialize, Deserialize)]
@@ -28,7 +31,7 @@ impl NoticeMeaning {
         let election = poll.election().filter(|_| kind == Kind::CallForCandidates);
         let places =
             election.map(|item| CommitteePlaces { seats: item.seats, alternates: item.alternates });
-        Self { is_delivery, lists_participants: false, places }
+        Self { is_delivery, lists_participants: false, places, disclosure: Vec::new() }
     }
 }
 

@@ -8,6 +8,7 @@
 mod annex;
 mod candidates;
 mod current;
+mod disclosed;
 mod duties;
 mod meaning;
 mod participation;
@@ -21,9 +22,12 @@ mod write;
 
 pub use annex::{Annex, Audience, ResultFigures, list_annexes, read_result};
 pub(crate) use current::{CurrentNotice, find_current_notice, load_meeting_notices};
+pub(crate) use disclosed::find_notice_without_ruling;
+pub use disclosed::is_superseded;
 pub use duties::PostingStatus;
 pub(crate) use duties::{
-    RequiredNotice, find_nomination_dates, list_required_notices, list_unposted_corrections,
+    RequiredNotice, find_first_posting, find_nomination_dates, list_required_notices,
+    list_unposted_corrections,
 };
 pub use posting::{PostingCheck, list_postings, open_photo, posting_summary, record_posting_check};
 pub(crate) use seats::find_outdated_seats;

@@ -12,7 +12,7 @@ use crate::accounts::communities;
 use crate::accounts::roles::Role;
 use crate::voting::notices::result_text::describe_result;
 use crate::voting::notices::{CommunityAccess, Context, Poll, page};
-use crate::voting::{counting, nominations, polls, repeat};
+use crate::voting::{counting, nominations, polls, repeat, ties};
 
 /// Maximum number of rows to read, both for the people listed in a notice and for a poll's steps.
 const MAX_ROWS: i64 = 500;
@@ -94,6 +94,10 @@ pub(super) fn collect_prefill(
         Kind::Result => {
             prefill.result =
                 describe_result(&counting::certified_result(ctx, id)?.result, prefill.access);
+            if let Some((_, sentence)) = ties::read_tie_break(ctx, id)? {
+                prefill.result.push('\n');
+                prefill.result.push_str(&sentence);
+            }
         }
         Kind::Filing => {
             let steps = poll_step::page(ctx.conn, id, -1, MAX_ROWS)?;

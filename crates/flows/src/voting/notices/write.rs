@@ -14,7 +14,9 @@ use crate::base::{column, fields};
 use crate::owners::rolls;
 use crate::voting::notices::meaning::NoticeMeaning;
 use crate::voting::notices::prefill::{collect_prefill, copy_voting_place};
-use crate::voting::notices::{CommunityAccess, Context, Error, Notice, Poll, notice, rows};
+use crate::voting::notices::{
+    CommunityAccess, Context, Error, Notice, Poll, disclosed, notice, rows,
+};
 use crate::voting::polls;
 use crate::{Faults, FieldFault, InvalidField, Refusal, Result, ResultExt as _};
 
@@ -96,6 +98,10 @@ pub fn create(
     DraftRequest { kind, corrects, is_delivery }: DraftRequest,
     host: &str,
 ) -> Result<Notice> {
+    let corrects = match corrects {
+        None if kind == Kind::Correction => disclosed::find_notice_without_ruling(ctx, poll)?,
+        given => given,
+    };
     if corrects.is_some() != (kind == Kind::Correction) {
         return Err(Refusal::Field { field: "corrects", reason: FieldFault::Unknown }.into());
     }
@@ -125,6 +131,7 @@ pub fn create(
     }
 
     let mut meaning = NoticeMeaning::new(poll, kind, is_delivery);
+    meaning.disclosure = disclosed::add_to_draft(ctx, poll, &mut text)?;
     if super::participation::is_needed(ctx, poll, kind) {
         super::participation::add_to_notice(&mut text);
         meaning.lists_participants = true;
@@ -319,6 +326,15 @@ fn validate(
             code: "too_early",
             messages: ["表决还没有走到这一步".into(), "the vote has not reached this stage".into()],
         }),
+    }
+
+    disclosed::refresh(ctx, poll, notice, &mut text)?;
+    if disclosed::is_superseded(ctx, poll, notice)? {
+        let messages = [
+            "起草以后结果更正了，请删掉这份草稿，重新起草".into(),
+            "the result has been corrected, so discard this draft and start a new one".into(),
+        ];
+        errors.push(InvalidField { pointer: String::new(), code: "superseded", messages });
     }
 
     if kind.is_about_voting() && text.window != window {

@@ -20,6 +20,7 @@ mod form;
 mod hand_out;
 pub mod offline;
 mod receive;
+mod replacement;
 pub mod seals;
 mod sheet;
 mod state;
@@ -28,6 +29,7 @@ pub use count::{CountRestart, Tally, list_areas, restart_count, submit_tally};
 pub use form::list_printable_papers;
 pub use hand_out::{IssuedPaper, PaperRequest, Recipients, create_stock, issue, record_handover};
 pub use receive::{EnvelopeVerdict, ReceivedPaper, Verdict, receive};
+pub(crate) use replacement::list_replacements;
 pub(crate) use sheet::load_logged_sheet;
 pub use sheet::{SheetData, is_ready, save_scan, scan, seal, sheet, totals};
 pub use state::{
@@ -97,6 +99,12 @@ pub(crate) fn check_can_issue_papers(poll: &Poll) -> Result<()> {
     } else {
         Err(wrong_phase_error(poll))
     }
+}
+
+/// Whether somebody could know the totals. Tellers can open the boxes as soon as voting has ended,
+/// even if they record the opening later.
+pub(crate) fn are_totals_knowable(poll: &Poll) -> bool {
+    poll.phase() >= Phase::Closed
 }
 
 /// The digest used to look up a paper's serial. It differs from a slip's digest, so the two cannot

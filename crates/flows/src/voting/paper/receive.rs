@@ -1,5 +1,5 @@
 //! Receives returned envelopes and decides immediately whether each paper counts. The decision is
-//! final.
+//! final, unless the voter disowns the envelope ([`replacement`]).
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::message::kind::Kind;
@@ -15,7 +15,9 @@ use yepiao_store::voting::{envelope as envelopes, log as logs, voter};
 
 use crate::accounts::audit::{self, Action};
 use crate::base::column;
-use crate::voting::paper::{Appointee, check_teller, find, offline, wrong_phase_error};
+use crate::voting::paper::{
+    Appointee, check_teller, find, offline, replacement, wrong_phase_error,
+};
 use crate::voting::polls::Poll;
 use crate::voting::{casting, log, mandates, opening};
 use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result, ResultExt as _};
@@ -92,6 +94,8 @@ pub struct ReceivedPaper {
 pub enum Verdict {
     /// The paper counts, and may replace an electronic ballot.
     Valid { replaces_ballot: bool },
+    /// The paper counts instead of an envelope that the voter has disowned.
+    Replacement,
     /// The paper is void or a duplicate.
     Invalid(InvalidReason),
 }
@@ -100,7 +104,7 @@ impl Verdict {
     /// Why the paper does not count.
     pub const fn reason(self) -> Option<InvalidReason> {
         match self {
-            Self::Valid { .. } => None,
+            Self::Valid { .. } | Self::Replacement => None,
             Self::Invalid(reason) => Some(reason),
         }
     }
@@ -172,7 +176,7 @@ pub(super) fn record_return(
         .or(late.then_some(InvalidReason::Late))
         .or((!is_newest).then_some(InvalidReason::Replaced));
 
-    let mut logged = None;
+    let mut log_idx = None;
     let verdict = if let Some(reason) = fault {
         Verdict::Invalid(reason)
     } else {
@@ -209,9 +213,7 @@ pub(super) fn record_return(
                 }
                 writer.finish(ctx)?;
 
-                let idx = i64::try_from(appended.leaf.index)?;
-                logged =
-                    Some((idx, casting::serial_digest(ctx, id, &serial.to_string())?.to_string()));
+                log_idx = Some(i64::try_from(appended.leaf.index)?);
                 Verdict::Valid {
                     replaces_ballot: previous.is_some_and(|previous| previous.ballots > 0),
                 }
@@ -220,14 +222,25 @@ pub(super) fn record_return(
                 Verdict::Invalid(InvalidReason::VotedElectronically)
             }
             Err(Error::Refused(Refusal::VotedOnPaper)) => {
-                Verdict::Invalid(InvalidReason::VotedOnPaper)
+                // Only the voter can bring a replacement, so that a second teller sees who it is.
+                if delayed_record.is_none() && envelope != EnvelopeVerdict::ByAgent {
+                    log_idx = replacement::set_aside_disowned(ctx, access, poll, number)?;
+                }
+                if log_idx.is_some() {
+                    Verdict::Replacement
+                } else {
+                    Verdict::Invalid(InvalidReason::VotedOnPaper)
+                }
             }
             Err(error) => return Err(error),
         }
     };
 
     let reason = verdict.reason();
-    let (log_idx, serial_digest) = logged.unzip();
+    let serial_digest = match log_idx {
+        Some(_) => Some(casting::serial_digest(ctx, id, &serial.to_string())?.to_string()),
+        None => None,
+    };
     let change = PaperReturn {
         returned_by: caller.account,
         returned_at: arrived_at,

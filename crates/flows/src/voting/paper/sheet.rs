@@ -16,7 +16,7 @@ use crate::voting::paper::count::parse_totals;
 use crate::voting::paper::state::{count_papers_by_state, to_teller};
 use crate::voting::paper::{Appointee, check_teller, wrong_phase_error};
 use crate::voting::polls::Poll;
-use crate::voting::{log, opening};
+use crate::voting::{disclosure, log, opening};
 use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result, ResultExt as _};
 
 /// The count on which both tellers agree, and their entries.
@@ -151,6 +151,7 @@ fn log_sheet(
     let key = log::signing_key(ctx, id, log::Purpose::Paper)?;
     let bytes = sheet.sign(&key).or_corrupt("paper_counts.sheet")?;
     let digest = Digest::of(&bytes);
+    disclosure::log_before_sheet(ctx, poll)?;
     log::append(ctx, id, Entry::Sheet { sha256: digest })?;
 
     count.sheet = Some(String::from_utf8(bytes).or_corrupt("paper_counts.sheet")?);

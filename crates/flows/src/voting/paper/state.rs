@@ -26,6 +26,8 @@ pub struct PaperProgress {
     pub serials: Serials,
     /// The number of returned papers that are not valid, by reason.
     pub reasons: BTreeMap<String, u64>,
+    /// The serials of the disowned envelopes that were replaced, and must stay sealed.
+    pub set_aside: Vec<String>,
     /// The current round of counting, starting at 1.
     pub round: i64,
     /// The tellers who have entered totals in this round.
@@ -94,6 +96,7 @@ pub fn state(ctx: &mut Context<'_>, poll: &Poll) -> Result<PaperProgress> {
         may_reveal_choices: is_small(serials.valid),
         serials,
         reasons,
+        set_aside: super::list_replacements(ctx, id)?.into_iter().map(|old| old.serial).collect(),
         round,
         tellers: entered,
         differences: column::from_json("paper_counts.differences", differences)?,

@@ -113,8 +113,8 @@ use yepiao_store::voting::{published, revote as revotes, timer};
 use crate::accounts::audit::{self, Action as Entry};
 use crate::accounts::{estate_rules, estate_search, rehearsal};
 use crate::base::{column, expiry};
-use crate::voting::log;
 use crate::voting::notices::CurrentNotice;
+use crate::voting::{disclosure, log};
 use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result};
 
 /// A poll with its parsed columns. When polls are listed, the only related data loaded is the
@@ -566,6 +566,7 @@ fn transition(
     override_reason: Option<String>,
     next: Course,
 ) -> Result<()> {
+    let waives_period = next.overrides().len() > poll.course.overrides().len();
     poll.course = next;
     match action {
         Action::PublishRoll { .. } => {
@@ -596,7 +597,12 @@ fn transition(
         StepAction::from(&action),
         action.reason().map(str::to_owned),
         override_reason,
-    )
+    )?;
+
+    if waives_period {
+        disclosure::log_if_changed(ctx, poll)?;
+    }
+    Ok(())
 }
 
 /// Saves the poll, and records the step in the poll's public list of steps and in the audit log.

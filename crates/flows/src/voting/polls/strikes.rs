@@ -11,10 +11,10 @@ use yepiao_store::voting::candidate_strike::{self, CandidateRemoval as Row};
 
 use crate::accounts::audit::{self, Action as Entry};
 use crate::base::fields;
-use crate::voting::log::Writer;
 use crate::voting::polls::{
     Agenda, AgendaItem, CommunityAccess, Context, Error, Fault, LogEntry, Phase, Poll, Refusal,
 };
+use crate::voting::{log, paper};
 use crate::{FieldFault, Result, ResultExt as _};
 
 /// A candidate who was removed from the ballot.
@@ -79,19 +79,18 @@ pub fn remove_candidate_by_chair(
     )
 }
 
-/// Removes a candidate from the ballot. This is allowed only until the paper count sheet is logged,
-/// because the result can be known after that. The caller must have locked the poll.
+/// Removes a candidate from the ballot. This is allowed only until voting ends, because somebody
+/// who knows the totals could choose the winners this way. The caller must have locked the poll.
 pub(crate) fn remove_candidate(
     ctx: &mut Context<'_>,
     poll: &Poll,
     new: NewRemoval<'_>,
 ) -> Result<()> {
-    match poll.phase() {
-        Phase::Announced | Phase::Open | Phase::Closed => {}
-        phase if phase < Phase::Announced => {
-            return Err(Refusal::Course(CourseRefusal::WrongPhase(phase)).into());
-        }
-        _ => return Err(Refusal::CountedAlready.into()),
+    if poll.phase() < Phase::Announced {
+        return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
+    }
+    if paper::are_totals_knowable(poll) {
+        return Err(Refusal::CountedAlready.into());
     }
 
     let election = poll.items.iter().enumerate().find_map(|(index, item)| match item {
@@ -154,14 +153,8 @@ pub(crate) fn mark_removed_candidates(package: &mut Agenda, struck: &[RemovedCan
 
 /// Appends the digest of a candidate's removal to the poll's log.
 fn log_candidate_removal(ctx: &mut Context<'_>, poll: &str, strike: &Strike) -> Result<()> {
-    let mut writer = Writer::lock(ctx, poll)?;
-    if writer.has_count_sheet() {
-        return Err(Refusal::CountedAlready.into());
-    }
-
     let sha256 = strike.digest().or_corrupt("candidate_strikes.document")?;
-    let appended = writer.append(ctx, LogEntry::Notice { sha256 })?;
-    writer.finish(ctx)?;
+    let appended = log::append(ctx, poll, LogEntry::Notice { sha256 })?;
 
     let candidate = i64::try_from(strike.candidate)?;
     Ok(candidate_strike::set_log_index(

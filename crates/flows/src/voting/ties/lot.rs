@@ -1,11 +1,16 @@
-//! Resolves a tie by a random draw (抽签), if the rule set requires it.
+//! Resolves a tie by a random draw (抽签).
+//!
+//! The rule set decides whether a tie for a seat is drawn or voted on again. A tie that affects
+//! only alternates is always drawn. This is our assumption, as the rule sets do not cover it.
 //!
 //! The draw works like the one for the order of candidates. Its entrants and the source of its seed
 //! are announced before the seed can be known. The seed is then entered once, and anybody can
 //! reproduce the draw with `sha256sum` ([`draw`](yepiao_assembly::nomination::order::draw)). The
 //! certificate is already signed by then, but the log still records the digests of the announcement
 //! and the seed, so that somebody who controls the database cannot replace them later. A poll has
-//! only one such draw.
+//! only one such draw, unless a recount changes who is tied.
+
+use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::nomination::order::draw::draw;
@@ -44,6 +49,8 @@ struct SeededAnnouncement<'d> {
 
 /// The result of one tie: the candidates' names, ordered by rank.
 pub struct TieResult {
+    /// The tie as the certificate states it.
+    pub tie: Tie,
     /// Candidates who get seats.
     pub seats: Vec<String>,
     /// Candidates who become alternates, in order.
@@ -65,31 +72,58 @@ pub struct TieDrawState {
 struct UnresolvedTies {
     certificate: Digest,
     entrants: Vec<String>,
-    /// The ties; their candidates are indices into `entrants`.
-    ties: Vec<Tie>,
+    /// Each tie, with the positions of its candidates in `entrants`.
+    ties: Vec<(Tie, Range<usize>)>,
+    /// Whether there is also a tie that the owners have to vote on again.
+    needs_revote: bool,
 }
 
 fn load_unresolved_ties(ctx: &mut Context<'_>, id: &str) -> Result<UnresolvedTies> {
     let certified = counting::certified_result(ctx, id)?;
+    let draws_seats = certified.poll.rules.rules().tie.value == TieRule::Lot;
+    let mut needs_revote = false;
     let mut entrants = Vec::new();
     let mut ties = Vec::new();
     if let Some(election) = certified.result.into_election() {
         for tie in &election.readings.by_rule.ties {
+            if tie.seats > 0 && !draws_seats {
+                needs_revote = true;
+                continue;
+            }
+
             let first = entrants.len();
             for candidate in &tie.candidates {
                 let option =
                     election.options.get(*candidate).ok_or(Fault::Impossible("a tie of nobody"))?;
                 entrants.push(option.name.clone());
             }
-            ties.push(Tie { candidates: (first..entrants.len()).collect(), ..tie.clone() });
+            ties.push((tie.clone(), first..entrants.len()));
         }
     }
 
-    if ties.is_empty() {
-        Err(Refusal::NoTie.into())
-    } else {
-        Ok(UnresolvedTies { certificate: certified.digest, entrants, ties })
+    Ok(UnresolvedTies { certificate: certified.digest, entrants, ties, needs_revote })
+}
+
+/// Finds the poll's draw, unless a correction of the result has changed who is tied.
+fn find_current_draw(ctx: &mut Context<'_>, id: &str) -> Result<Option<Row>> {
+    let Some(row) = tie_lot::find(ctx.conn, id)? else { return Ok(None) };
+    let announcement: Announcement = column::from_json("tie_lots.announcement", &row.announcement)?;
+    let is_current = announcement.entrants == load_unresolved_ties(ctx, id)?.entrants;
+    Ok(is_current.then_some(row))
+}
+
+/// Whether a counted poll needs a draw that decides only about alternates.
+pub(crate) fn awaits_alternate_draw(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    let has_alternates = poll.election().is_some_and(|election| election.alternates > 0);
+    if !has_alternates || !poll.has_elected_members() {
+        return Ok(false);
     }
+
+    let ties = load_unresolved_ties(ctx, &poll.row.id)?.ties;
+    if ties.is_empty() || ties.iter().any(|(tie, _)| tie.seats > 0) {
+        return Ok(false);
+    }
+    Ok(find_current_draw(ctx, &poll.row.id)?.is_none_or(|row| row.seed.is_none()))
 }
 
 fn draw_order(seed: &str, entrants: &[String]) -> Result<Vec<usize>> {
@@ -99,14 +133,14 @@ fn draw_order(seed: &str, entrants: &[String]) -> Result<Vec<usize>> {
 /// Resolves each tie: in the drawn order, its candidates first fill the seats and then become
 /// alternates.
 fn resolve_ties(order: &[usize], unresolved_ties: &UnresolvedTies) -> Vec<TieResult> {
-    let resolve_tie = |tie: &Tie| {
-        let ranked = order.iter().filter(|entrant| tie.candidates.contains(entrant));
+    let resolve_tie = |(tie, positions): &(Tie, Range<usize>)| {
+        let ranked = order.iter().filter(|entrant| positions.contains(*entrant));
         let mut names =
             ranked.filter_map(|entrant| unresolved_ties.entrants.get(*entrant).cloned());
         let mut take_names = |count: u16| names.by_ref().take(usize::from(count)).collect();
         let seats = take_names(tie.seats);
         let alternates = take_names(tie.alternates);
-        TieResult { seats, alternates, unelected: names.collect() }
+        TieResult { tie: tie.clone(), seats, alternates, unelected: names.collect() }
     };
     unresolved_ties.ties.iter().map(resolve_tie).collect()
 }
@@ -149,14 +183,15 @@ pub fn announce_lot(
     seed_from: Millis,
 ) -> Result<TieDrawState> {
     let poll = lock(ctx, access, poll)?;
-    if poll.rules.rules().tie.value != TieRule::Lot {
-        return Err(Refusal::TieByRevote.into());
-    }
-
     let source = fields::line("source", source, 200)?;
     fields::require_future("seed_from", seed_from, ctx.now)?;
     let unresolved_ties = load_unresolved_ties(ctx, &poll.row.id)?;
-    if tie_lot::find(ctx.conn, &poll.row.id)?.is_some() {
+    if unresolved_ties.ties.is_empty() {
+        let refusal =
+            if unresolved_ties.needs_revote { Refusal::TieByRevote } else { Refusal::NoTie };
+        return Err(refusal.into());
+    }
+    if find_current_draw(ctx, &poll.row.id)?.is_some() {
         return Err(Refusal::DrawnAlready.into());
     }
     // Before announcing the draw, check that it can be run with these entrants.
@@ -180,6 +215,7 @@ pub fn announce_lot(
         seeded_at: None,
         seeded_index: None,
     };
+    tie_lot::remove(ctx.conn, &row.poll_id)?;
     tie_lot::add(ctx.conn, &row)?;
 
     audit::record_in_community(
@@ -202,9 +238,8 @@ pub fn set_tie_draw_seed(
     let poll = lock(ctx, access, poll)?;
     let id = poll.row.id.as_str();
     let seed = fields::line("seed", seed, 200)?;
-    let row = tie_lot::find(ctx.conn, id)?
-        .filter(|row| row.seed.is_none())
-        .ok_or(Refusal::DrawMissing)?;
+    let row =
+        find_current_draw(ctx, id)?.filter(|row| row.seed.is_none()).ok_or(Refusal::DrawMissing)?;
     if row.seed_from > ctx.now {
         return Err(Refusal::DrawTooEarly.into());
     }
@@ -228,6 +263,20 @@ pub fn set_tie_draw_seed(
 /// Returns the tie-breaking draw of a public poll.
 pub fn get_tie_draw(ctx: &mut Context<'_>, id: &str) -> Result<TieDrawState> {
     polls::load_public(ctx, id)?;
-    let row = tie_lot::find(ctx.conn, id)?.ok_or(Error::NotFound)?;
+    let row = find_current_draw(ctx, id)?.ok_or(Error::NotFound)?;
     load_state(ctx, row)
+}
+
+/// Returns the result of the draw, and a Chinese sentence that describes it. `None` before the draw.
+pub fn read_tie_break(ctx: &mut Context<'_>, id: &str) -> Result<Option<(Vec<TieResult>, String)>> {
+    let Some(row) = find_current_draw(ctx, id)? else { return Ok(None) };
+    let lot = load_state(ctx, row)?;
+    let Some(((order, ties), seed)) = lot.outcome.zip(lot.row.seed) else { return Ok(None) };
+
+    let order = order.join("、");
+    let source = lot.announcement.source;
+    Ok(Some((
+        ties,
+        format!("得票相同的，以抽签定先后：{order}。抽签依据：{source}；号码：{seed}。"),
+    )))
 }

@@ -6,7 +6,10 @@ mod revote;
 mod run_off;
 mod second_round;
 
-pub use lot::{TieDrawState, TieResult, announce_lot, get_tie_draw, set_tie_draw_seed};
+pub(crate) use lot::awaits_alternate_draw;
+pub use lot::{
+    TieDrawState, TieResult, announce_lot, get_tie_draw, read_tie_break, set_tie_draw_seed,
+};
 pub use revote::create_revote;
 pub(crate) use run_off::awaits_run_off;
 pub use run_off::create_run_off;

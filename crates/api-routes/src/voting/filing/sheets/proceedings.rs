@@ -5,19 +5,20 @@ use yepiao_api::render::workbook::Cell;
 use yepiao_api::views::MANDATE_KIND_LABELS;
 use yepiao_assembly::course::{LegalPeriod, PeriodDates};
 use yepiao_assembly::list::table::label_unit;
+use yepiao_assembly::notice::draft::spoken;
 use yepiao_election::language::Text;
 use yepiao_election::paper::Serials;
 use yepiao_flows::voting::filing::{self, figures};
 use yepiao_flows::voting::mandates::{self, Mandate, Terms};
 use yepiao_flows::voting::paper::boxes::{self, BoxOpening};
-use yepiao_flows::voting::{notices, objections, paper, polls};
+use yepiao_flows::voting::{notices, objections, paper, periods, polls, ties};
 use yepiao_flows::{Context, Error};
 use yepiao_store::voting::mandate::MandateKind;
 use yepiao_store::voting::poll_step::StepAction;
 
 use crate::list::{ListRow as _, label_cell};
 use crate::voting::filing::sheets::cover::format_decrypting_trustees;
-use crate::voting::filing::sheets::result::{format_weight, read_tie_break};
+use crate::voting::filing::sheets::result::format_weight;
 use crate::voting::filing::sheets::{Report, SheetContext};
 
 const DISPLAY_PERIODS: [LegalPeriod; 4] =
@@ -40,6 +41,38 @@ fn list_display_periods(source: &SheetContext<'_>) -> Vec<String> {
 
     let periods: String = source.poll.timetable().into_iter().filter_map(describe).collect();
     Vec::from_iter((!periods.is_empty()).then(|| format!("按规则应有的{periods}")))
+}
+
+/// Adds a table of when each period really began and ended.
+fn add_actual_periods(
+    ctx: &mut Context<'_>,
+    source: &SheetContext<'_>,
+    report: &mut Report,
+) -> Result<(), Error> {
+    let nomination = periods::find_nomination(ctx, source.poll)?;
+    let mut rows = Vec::new();
+    for actual in periods::list(ctx, source.poll)? {
+        let end = actual.ended.map_or_else(|| Cell::text("还没有结束"), Cell::Time);
+        rows.push(vec![Cell::Label(actual.period.names()), Cell::Time(actual.began), end]);
+
+        if actual.period == LegalPeriod::Roll
+            && let Some(period) = &nomination
+        {
+            rows.push(vec![
+                Cell::text("接受报名"),
+                Cell::Time(period.began),
+                Cell::Time(period.ended),
+            ]);
+        }
+    }
+    report.add_table(&["期间", "开始", "结束"], rows);
+
+    let mut notes = list_display_periods(source);
+    notes.extend(nomination.and_then(|period| period.announced).map(|window| {
+        format!("公告写明的报名时间：{}至{}。", spoken(window.from), spoken(window.until))
+    }));
+    report.add_notes(notes);
+    Ok(())
 }
 
 /// Builds the minutes and decisions (会议记录和决定).
@@ -69,15 +102,20 @@ pub(super) fn build_minutes_report(
         let [opens, ends] = [meeting.opens, ends].map(|at| source.format_time(at));
         report
             .add_text(format!(
-                "会议公告写明 {opens} 开始投票{actual}；投票到 {ends} 为止。下表是各步在网上办理的时间；公示期按公告贴好的日子算。"
+                "会议公告写明 {opens} 开始投票{actual}；投票到 {ends} 为止。公示期从公告贴好时算起；没有张贴记录的，写的是网上公布的时间。"
             ));
     }
+
+    add_actual_periods(ctx, source, &mut report)?;
 
     let steps = polls::list_steps(ctx, poll, -1, i64::MAX)?;
     let has_reasons =
         steps.iter().any(|step| step.reason.is_some() || step.override_reason.is_some());
-    let columns: &'static [&'static str] =
-        if has_reasons { &["时间", "阶段", "公布的理由"] } else { &["时间", "阶段"] };
+    let columns: &'static [&'static str] = if has_reasons {
+        &["办理时间", "步骤", "公布的理由"]
+    } else {
+        &["办理时间", "步骤"]
+    };
     let rows = steps.into_iter().map(|step| {
         // Show the scheduled end of voting, even if the service was down and recorded the closing
         // step later.
@@ -87,6 +125,7 @@ pub(super) fn build_minutes_report(
             .filter(|_| matches!(step.action, StepAction::Close))
             .unwrap_or(step.at);
         let label = match step.action {
+            StepAction::OpenNomination => Cell::text("开始审查报名"),
             StepAction::Extend => Cell::text("延长投票"),
             StepAction::ExcuseNotice => Cell::text("决定照常开始投票"),
             _ => Cell::Label(step.state.names()),
@@ -98,7 +137,6 @@ pub(super) fn build_minutes_report(
             .collect::<Vec<_>>()
     });
     report.add_table(columns, rows.collect());
-    report.add_notes(list_display_periods(source));
 
     report.add_heading("二、参加情况");
     let turnout = figures.participation;
@@ -150,9 +188,10 @@ pub(super) fn build_minutes_report(
     for (number, item) in (1_u32..).zip(&figures.items) {
         report.add_text(format!("{number}. {}\n{}", item.title, item.sort_sentences().to_text()));
     }
-    if let Some((_, sentence)) = read_tie_break(ctx, source)? {
+    if let Some((_, sentence)) = ties::read_tie_break(ctx, &poll.row.id)? {
         report.add_text(sentence);
     }
+    report.add_text(figures.disclosure.lines.join("\n"));
 
     report.add_heading("五、异议和其他");
     let total = objections::page(ctx, poll, None, 0, i64::MAX)?.len();
@@ -228,6 +267,13 @@ fn add_paper_count(
         "纸质选票印制 {printed} = 发出 {issued} + 未用 {unused}\n发出 {issued} = 收回 {returned} + 未收回 {outstanding}\n\
          收回 {returned} = 有效 {valid} + 作废 {void} + 重复 {duplicate}{note}"
     ));
+
+    if !state.set_aside.is_empty() {
+        report.add_text(format!(
+            "业主否认投过、已经补投的信封，不拆封，算在作废里：{}。",
+            state.set_aside.join("、")
+        ));
+    }
 
     for restart in &state.restarts {
         report.add_text(format!(

@@ -15,11 +15,11 @@ use yepiao_election::package::AgendaItem;
 use yepiao_election::weight::{SquareMetres, Weight};
 use yepiao_flows::governance::terms::{self, ElectedPerson};
 use yepiao_flows::voting::filing::figures::{self, VoterTableRow};
+use yepiao_flows::voting::notices::{self, ResultFigures};
 use yepiao_flows::voting::polls::signed_result::{
     ItemKind, ItemOutcome, ItemTotals, OptionVotes, Verdict,
 };
-use yepiao_flows::voting::ties;
-use yepiao_flows::voting::ties::TieResult;
+use yepiao_flows::voting::ties::{TieResult, read_tie_break};
 use yepiao_flows::{Context, Error};
 
 use crate::list::label_cell;
@@ -95,7 +95,7 @@ fn list_answers(item: &ItemTotals) -> Vec<(Cell, &OptionVotes)> {
 
 /// Returns the answers in print order. Candidates are sorted by rank and labelled with the seat
 /// that they won.
-fn rank_answers(item: &ItemTotals) -> Vec<(Cell, &OptionVotes)> {
+fn rank_answers<'i>(result: &ResultFigures, item: &'i ItemTotals) -> Vec<(Cell, &'i OptionVotes)> {
     if item.kind == ItemKind::Choice {
         let answers = item.options.iter().enumerate();
         return answers
@@ -116,15 +116,12 @@ fn rank_answers(item: &ItemTotals) -> Vec<(Cell, &OptionVotes)> {
         (rank, Reverse((answer.votes.both.people, answer.votes.both.area)))
     });
 
-    let seat_label = |i: usize| match (elected.contains(&i), alternates.contains(&i)) {
-        (true, _) if item.readings.by_rule.verdict == Verdict::TooFewElected => "（过半，不就任）",
-        (true, _) => "（当选）",
-        (false, true) => "（候补）",
-        (false, false) => "",
-    };
     ranked_answers
         .into_iter()
-        .map(|(i, answer)| (Cell::Text(format!("{}{}", answer.name, seat_label(i))), answer))
+        .map(|(i, answer)| {
+            let label = result.label_candidate(item, i);
+            (Cell::Text(format!("{}（{label}）", answer.name)), answer)
+        })
         .collect()
 }
 
@@ -160,35 +157,14 @@ fn build_item_rows(
     rows
 }
 
-/// Returns the result of the draw between tied candidates, and a sentence that describes it. `None`
-/// before the draw.
-pub(super) fn read_tie_break(
-    ctx: &mut Context<'_>,
-    source: &SheetContext<'_>,
-) -> Result<Option<(Vec<TieResult>, String)>, Error> {
-    let lot = match ties::get_tie_draw(ctx, &source.poll.row.id) {
-        Err(Error::NotFound) => return Ok(None),
-        result => result?,
-    };
-    Ok(lot.outcome.zip(lot.row.seed).map(|((order, ties), seed)| {
-        (
-            ties,
-            format!(
-                "得票相同的，以抽签定先后：{}。抽签依据：{}；号码：{seed}。",
-                order.join("、"),
-                lot.announcement.source
-            ),
-        )
-    }))
-}
-
 /// Builds the summary of the results (汇总表).
 pub(super) fn build_summary_report(
     ctx: &mut Context<'_>,
     source: &SheetContext<'_>,
 ) -> Result<Report, Error> {
     let mut report = Report::new("表决结果汇总表");
-    let figures = figures::read(ctx, source.poll)?;
+    let result = notices::read_result(ctx, source.poll)?;
+    let figures = &result.figures;
     let [_, columns @ ..] = &SUMMARY_COLUMNS;
     let mut all_rows = Vec::new();
     let mut tables = Vec::new();
@@ -202,6 +178,7 @@ pub(super) fn build_summary_report(
         .map(|(number, item)| format!("{number}. {}：{}", item.title, format_verdict(item)));
     report.add_heading("结论");
     report.add_text(verdicts.collect::<Vec<_>>().join("\n"));
+    report.add_notes(figures.disclosure.lines.clone());
 
     for (number, item) in (1_u32..).zip(&figures.items) {
         let rows = build_item_rows(item, list_answers(item), label, entitled);
@@ -210,7 +187,10 @@ pub(super) fn build_summary_report(
             .extend(rows.iter().map(|row| [&[Cell::text(&item.title)], row.as_slice()].concat()));
         tables.push((
             format!("{number}. {}", item.title),
-            (columns.as_slice(), build_item_rows(item, rank_answers(item), label, entitled)),
+            (
+                columns.as_slice(),
+                build_item_rows(item, rank_answers(&result, item), label, entitled),
+            ),
         ));
         explanations.push(format!("{number}. {}\n{}", item.title, sentences.to_text()));
         if !sentences.comparison.is_empty() {
@@ -219,7 +199,7 @@ pub(super) fn build_summary_report(
     }
 
     report.add_two_columns(tables);
-    if let Some((_, sentence)) = read_tie_break(ctx, source)? {
+    if let Some((_, sentence)) = read_tie_break(ctx, &source.poll.row.id)? {
         report.add_text(sentence);
     }
     report.add_notes(vec![format!(
@@ -305,6 +285,9 @@ pub(super) fn build_adopted_rules(
                 "业主大会表决通过，投票于{day}截止。下面的正文与交付表决的一致。\n{}",
                 result.sort_sentences().to_text()
             )]);
+            if figures.disclosure.has_warning {
+                report.add_notes(figures.disclosure.lines.clone());
+            }
 
             let draft_title = format!("{}（草案）\n", rules_title(subject));
             report.add_heading(format!("{}{}", source.community, rules_title(subject)));
@@ -365,7 +348,7 @@ pub(super) fn build_members_report(
         return Ok(report);
     };
 
-    let (ties, lot_sentence) = read_tie_break(ctx, source)?.unwrap_or_default();
+    let (ties, lot_sentence) = read_tie_break(ctx, &source.poll.row.id)?.unwrap_or_default();
     let chosen_by_lot = |select: fn(&TieResult) -> &Vec<String>| -> Vec<usize> {
         ties.iter()
             .flat_map(select)
@@ -411,6 +394,9 @@ pub(super) fn build_members_report(
 
     let sentences = item.sort_sentences();
     report.add_text([sentences.turnout, sentences.outcome, lot_sentence].join("\n"));
+    if figures.disclosure.has_warning {
+        report.add_notes(figures.disclosure.lines.clone());
+    }
     report.add_table(
         &[
             "当选",

@@ -1,0 +1,131 @@
+//! Finds the voters whose vote is missing from the count or disputed. Each voter is counted once,
+//! under the most serious doubt that applies.
+
+use std::collections::HashMap;
+
+use yepiao_election::disclosure::{Doubt, Facts};
+use yepiao_election::weight::Weight;
+use yepiao_store::Millis;
+use yepiao_store::voting::log::{self as logs, Participation};
+use yepiao_store::voting::objection::ObjectionTopic;
+use yepiao_store::voting::paper::{self, Paper};
+use yepiao_store::voting::{ballot, voter};
+
+use crate::voting::findings;
+use crate::voting::log::{self, lost_receipts};
+use crate::voting::paper::list_replacements;
+use crate::voting::polls::Poll;
+use crate::{Context, Result};
+
+/// What happened to one voter's ballots.
+#[derive(Default)]
+struct VoterHistory {
+    participation: Option<Participation>,
+    /// The leaf index of the voter's latest voided ballot.
+    last_voided: Option<i64>,
+    has_lost_ballot: bool,
+    has_replaced_envelope: bool,
+    papers: Vec<Paper>,
+    /// Upheld objections dispute any vote that was cast up to this time.
+    disputed_until: Option<Millis>,
+}
+
+pub(super) fn add_to_facts(ctx: &mut Context<'_>, poll: &Poll, facts: &mut Facts) -> Result<()> {
+    let id = poll.row.id.as_str();
+    let histories = load_histories(ctx, poll)?;
+    if histories.is_empty() {
+        return Ok(());
+    }
+
+    for (credential, area) in voter::credentials_and_areas(ctx.conn, id)? {
+        if let Some(history) = credential.and_then(|credential| histories.get(&credential))
+            && let Some(doubt) = history.find_doubt(ctx, id)?
+        {
+            facts.add(doubt, Weight { people: 1, area: u64::try_from(area)? });
+        }
+    }
+    Ok(())
+}
+
+/// Loads the history of each voter who could be in doubt, keyed by public credential.
+fn load_histories(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashMap<String, VoterHistory>> {
+    let id = poll.row.id.as_str();
+    let mut by_number: HashMap<i64, VoterHistory> = HashMap::new();
+    for row in paper::all(ctx.conn, id)? {
+        if let Some(number) = row.number {
+            by_number.entry(number).or_default().papers.push(row);
+        }
+    }
+    for replacement in list_replacements(ctx, id)? {
+        by_number.entry(replacement.voter).or_default().has_replaced_envelope = true;
+    }
+    for upheld in findings::list_upheld(ctx, poll)? {
+        // Voting again settles "I did not vote", but not a dispute about who may vote.
+        let is_about_ballot = upheld.about == ObjectionTopic::Ballot;
+        let until = if is_about_ballot { upheld.raised_at } else { Millis::MAX };
+        for number in upheld.voters {
+            let history = by_number.entry(number).or_default();
+            history.disputed_until = history.disputed_until.max(Some(until));
+        }
+    }
+
+    let mut histories: HashMap<String, VoterHistory> = voter::credentials(ctx.conn, id)?
+        .into_iter()
+        .filter_map(|(credential, number)| Some((credential, by_number.remove(&number)?)))
+        .collect();
+    for (credential, index) in ballot::list_voided(ctx.conn, id)? {
+        let history = histories.entry(credential).or_default();
+        history.last_voided = history.last_voided.max(Some(index));
+    }
+    for credential in lost_receipts::list_credentials(ctx, id)? {
+        histories.entry(credential).or_default().has_lost_ballot = true;
+    }
+
+    for row in logs::list_participations(ctx.conn, id)? {
+        if let Some(history) = histories.get_mut(&row.credential) {
+            history.participation = Some(row);
+        }
+    }
+    Ok(histories)
+}
+
+impl VoterHistory {
+    fn find_doubt(&self, ctx: &mut Context<'_>, poll: &str) -> Result<Option<Doubt>> {
+        let Some(counted) = self.participation.as_ref().filter(|row| row.took_part()) else {
+            return Ok(self.explain_missing_vote());
+        };
+
+        // A logged paper counts instead of any electronic ballot.
+        let counted_ballot = counted.ballot_idx.filter(|_| counted.paper_idx.is_none());
+        if counted_ballot.is_some() && counted_ballot < self.last_voided {
+            return Ok(Some(Doubt::Reverted));
+        }
+
+        if self.disputed_until.is_some() {
+            let cast_at = match counted_ballot {
+                Some(index) => Some(Millis::try_from(log::leaf(ctx, poll, index)?.time)?),
+                None => self.papers.iter().find_map(|row| row.log_idx.and(row.returned_at)),
+            };
+            if cast_at <= self.disputed_until {
+                return Ok(Some(Doubt::Challenged));
+            }
+        }
+        Ok(self.has_replaced_envelope.then_some(Doubt::Replaced))
+    }
+
+    fn explain_missing_vote(&self) -> Option<Doubt> {
+        if self.last_voided.is_some() {
+            Some(Doubt::Voided)
+        } else if self.has_lost_ballot {
+            Some(Doubt::Lost)
+        } else if self.disputed_until.is_some() {
+            Some(Doubt::Excluded)
+        } else if self.papers.iter().any(|row| row.returned_at.is_some()) {
+            Some(Doubt::Rejected)
+        } else if self.papers.iter().any(|row| row.handed_at.is_some()) {
+            Some(Doubt::Unreturned)
+        } else {
+            None
+        }
+    }
+}

@@ -1,0 +1,127 @@
+//! Discloses what a result did not count and which legal periods were shortened.
+//!
+//! [`load`] supplies every page and printout. It reads the facts from the poll's log, as verifiers
+//! do. This keeps it fast in a large community, and it still works after the voters are erased.
+//! Whoever changes a fact must therefore call [`log_if_changed`].
+
+mod doubts;
+pub mod own_ballots;
+mod printed;
+mod short_periods;
+
+pub use printed::{PrintedDisclosure, load_printed};
+use yepiao_election::certificate::Decision;
+use yepiao_election::disclosure::{Disclosure, Facts};
+use yepiao_election::log::leaf::{Entry, Leaf, State};
+use yepiao_election::strike::Strike;
+use yepiao_store::upkeep::erasure;
+use yepiao_store::voting::count;
+use yepiao_store::voting::log::{self as logs, Log};
+
+use crate::base::cache::Cached;
+use crate::voting::polls::{self, Poll};
+use crate::voting::{log, rulings};
+use crate::{Context, Refusal, Result, ResultExt as _};
+
+impl Cached for Facts {
+    fn size_in_bytes(&self) -> usize {
+        let reasons = self.periods.iter().map(|period| period.reason.len());
+        reasons.fold(size_of::<Self>(), usize::saturating_add)
+    }
+}
+
+/// Returns the disclosure of a poll's current result, or fails with [`Refusal::NotCounted`].
+pub fn load(ctx: &mut Context<'_>, poll: &Poll) -> Result<Disclosure> {
+    let id = poll.row.id.as_str();
+    let outcome = count::outcome(ctx.conn, id)?.ok_or(Refusal::NotCounted)?;
+    let decision = Decision::read(&outcome.certificate).or_corrupt("results.certificate")?;
+
+    let strikes: Vec<Strike> =
+        poll.removed_candidates.iter().map(|removed| removed.strike.clone()).collect();
+    let facts = load_facts(ctx, poll)?;
+    let corrections = rulings::list_corrections(ctx, id)?;
+    Ok(Disclosure::of(&decision, poll.rules.rules(), &strikes, facts, &corrections))
+}
+
+/// Returns the logged doubts and periods, together with the current state of the rulings.
+pub(crate) fn load_facts(ctx: &mut Context<'_>, poll: &Poll) -> Result<Facts> {
+    let log = logs::by_poll(ctx.conn, &poll.row.id)?.ok_or(Refusal::NotCounted)?;
+    let facts = match find_logged(ctx, &log)? {
+        Some(facts) => facts,
+        None if log.sheet_at.is_none() => gather(ctx, poll)?,
+        // Releases up to 0.5.0 logged no facts. Any change logs them, so the cache stays valid.
+        None => {
+            let cache = ctx.cache;
+            Facts::clone(&*cache.get_or_load(&log.parts, || gather(ctx, poll))?)
+        }
+    };
+    add_rulings(ctx, poll, facts)
+}
+
+/// Logs the facts just before the paper tally sheet, so that the trustees sign them with it.
+pub(crate) fn log_before_sheet(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+    logs::lock(ctx.conn, &poll.row.id)?;
+    let facts = gather(ctx, poll)?;
+    let facts = add_rulings(ctx, poll, facts)?;
+    append(ctx, poll, State::Closed, &facts)
+}
+
+/// Logs the facts again if they have changed. Does nothing before the paper tally sheet is logged.
+pub(crate) fn log_if_changed(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+    let log = logs::lock(ctx.conn, &poll.row.id)?;
+    let Some(log) = log.filter(|log| log.sheet_at.is_some()) else { return Ok(()) };
+    let Some(state) = log.state.filter(|state| *state != State::Cancelled) else { return Ok(()) };
+
+    let facts = if erasure::is_erased(ctx.conn, &poll.row.id)? {
+        load_facts(ctx, poll)?
+    } else {
+        let gathered = gather(ctx, poll)?;
+        add_rulings(ctx, poll, gathered)?
+    };
+    if find_logged(ctx, &log)?.as_ref() == Some(&facts) {
+        return Ok(());
+    }
+    append(ctx, poll, state, &facts)
+}
+
+/// Updates the facts after receipts of lost ballots were logged.
+pub(crate) fn log_lost_ballots(ctx: &mut Context<'_>, id: &str) -> Result<()> {
+    if logs::by_poll(ctx.conn, id)?.is_none_or(|log| log.sheet_at.is_none()) {
+        return Ok(());
+    }
+
+    let poll = polls::load_as_system(ctx, id)?;
+    log_if_changed(ctx, &poll)
+}
+
+/// Collects the doubts and periods from the database. This reads every voter of the poll.
+fn gather(ctx: &mut Context<'_>, poll: &Poll) -> Result<Facts> {
+    let mut facts = Facts { periods: short_periods::list(ctx, poll)?, ..Facts::default() };
+    doubts::add_to_facts(ctx, poll, &mut facts)?;
+    Ok(facts)
+}
+
+fn add_rulings(ctx: &mut Context<'_>, poll: &Poll, earlier: Facts) -> Result<Facts> {
+    let mut facts = Facts { miscount: false, stands: None, corrections: 0, ..earlier };
+    rulings::add_to_facts(ctx, poll, &mut facts)?;
+    Ok(facts)
+}
+
+fn find_logged(ctx: &mut Context<'_>, log: &Log) -> Result<Option<Facts>> {
+    let Some(sheet) = log.sheet_at else { return Ok(None) };
+    let rows = logs::leaves(ctx.conn, &log.poll_id, sheet.saturating_sub(1)..log.size)?;
+
+    for row in rows.iter().rev() {
+        let leaf = Leaf::parse(row.leaf.as_bytes()).or_corrupt("log_leaves.leaf")?;
+        if let Some(facts) = Facts::from_entry(&leaf.entry).or_corrupt("log_leaves.leaf")? {
+            return Ok(Some(facts));
+        }
+    }
+    Ok(None)
+}
+
+fn append(ctx: &mut Context<'_>, poll: &Poll, state: State, facts: &Facts) -> Result<()> {
+    let reason = facts.to_reason().or_corrupt("log_leaves.leaf")?;
+    log::append(ctx, &poll.row.id, Entry::State { state, reason: Some(reason) })?;
+    Ok(())
+}

@@ -1,0 +1,81 @@
+//! Finds the legal periods that the chair shortened.
+
+use yepiao_assembly::course::{LegalPeriod, Override};
+use yepiao_assembly::notice::Kind;
+use yepiao_assembly::plan::Planner;
+use yepiao_election::disclosure::{Period, ShortPeriod};
+use yepiao_election::rules::{self, DayUnit, Rules};
+use yepiao_election::time::DAY_MS;
+
+use crate::voting::notices;
+use crate::voting::periods::{self, ActualPeriod};
+use crate::voting::polls::{Poll, local_day};
+use crate::{Context, Result};
+
+/// Lists the waived periods that were in fact too short. A waiver alone does not show this, because
+/// the chair may have repeated the period or extended the voting afterwards.
+pub(super) fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<ShortPeriod>> {
+    let waivers = poll.course.overrides();
+    if waivers.is_empty() {
+        return Ok(Vec::new());
+    }
+
+    let mut short_periods = Vec::new();
+    for actual in periods::list(ctx, poll)? {
+        if let Some(waiver) = waivers.iter().rfind(|waiver| waiver.period == actual.period) {
+            short_periods.extend(check_length(ctx, poll, &actual, waiver)?);
+        }
+    }
+    Ok(short_periods)
+}
+
+fn check_length(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    actual: &ActualPeriod,
+    waiver: &Override,
+) -> Result<Option<ShortPeriod>> {
+    let rules = poll.rules.rules();
+    let Some(((period, required), ended)) =
+        find_requirement(rules, actual.period).zip(actual.ended)
+    else {
+        return Ok(None);
+    };
+
+    // The law requires the meeting notice on the boards, so online publication does not count.
+    let is_unposted = actual.period == LegalPeriod::Notice
+        && notices::find_first_posting(ctx, poll, Kind::Meeting)?.is_none();
+    let began = if is_unposted { ended } else { actual.began };
+    let length = ended.saturating_sub(began);
+
+    let is_short = if actual.period == LegalPeriod::VoteWindow {
+        length < i64::from(required.count).saturating_mul(DAY_MS)
+    } else {
+        let ended_on = local_day(poll, ended)?;
+        let last_day = Planner::new(rules).last_day(local_day(poll, began)?, required);
+        !last_day.is_ok_and(|last_day| last_day < ended_on)
+    };
+
+    Ok(is_short.then(|| ShortPeriod {
+        period,
+        required_days: required.count,
+        working_days: required.unit == DayUnit::WorkingDays,
+        actual_ms: length.unsigned_abs(),
+        reason: waiver.reason.clone(),
+    }))
+}
+
+/// Returns a period's name in the record and its minimum length. Deadlines have neither.
+const fn find_requirement(rules: &Rules, period: LegalPeriod) -> Option<(Period, rules::Period)> {
+    Some(match period {
+        LegalPeriod::Roll => (Period::Roll, rules.roll_publish_days.value),
+        LegalPeriod::Candidates => (Period::Candidates, rules.candidate_publish_days.value),
+        LegalPeriod::Notice => (Period::Notice, rules.notice_days.value),
+        LegalPeriod::VoteWindow => {
+            let count = rules.vote_window_days.value.min;
+            (Period::VoteWindow, rules::Period { count, unit: DayUnit::Days })
+        }
+        LegalPeriod::ResultComment => (Period::ResultComment, rules.result_comment_days.value),
+        LegalPeriod::ResultPublish | LegalPeriod::Filing => return None,
+    })
+}

@@ -1,0 +1,113 @@
+//! Puts the disclosure and the rulings on notices about a result.
+//!
+//! Staff can reword any draft, and facts can change while it waits. The disclosure is therefore
+//! written again when the notice is frozen.
+
+use yepiao_assembly::notice::draft::GAP;
+use yepiao_assembly::notice::{self, Kind, Part};
+use yepiao_assembly::pasted::clean_line;
+use yepiao_crypto::hash::Digest;
+
+use crate::voting::notices::{Notice, page};
+use crate::voting::polls::Poll;
+use crate::voting::{counting, disclosure, rulings};
+use crate::{Context, Result};
+
+/// Adds the disclosure to a new draft that needs it, and returns the lines that were added.
+pub(super) fn add_to_draft(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    text: &mut notice::Notice,
+) -> Result<Vec<String>> {
+    if text.kind == Kind::Result {
+        let is_corrected =
+            counting::certified_result(ctx, &poll.row.id)?.result.supersedes.is_some();
+        if is_corrected && let Some(title) = find_part(text, Part::Title) {
+            title.push_str("（更正）");
+        }
+    } else if text.corrects.is_some() && text.corrects == find_notice_without_ruling(ctx, poll)? {
+        if let Some(matter) = find_part(text, Part::Matter) {
+            *matter = matter.replace(GAP, "");
+        }
+    } else {
+        return Ok(Vec::new());
+    }
+
+    write_lines(ctx, poll, text, &[])
+}
+
+/// Brings the disclosure up to date in `text`, which is the text of `draft` that will be frozen.
+pub(super) fn refresh(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    draft: &Notice,
+    text: &mut notice::Notice,
+) -> Result<()> {
+    if has_disclosure(draft) {
+        write_lines(ctx, poll, text, &draft.meaning.disclosure)?;
+    }
+    Ok(())
+}
+
+/// Whether the notice states a result that has been corrected since it was drafted.
+pub fn is_superseded(ctx: &mut Context<'_>, poll: &Poll, notice: &Notice) -> Result<bool> {
+    if notice.text.kind != Kind::Result {
+        return Ok(false);
+    }
+    Ok(!notice.text.names.contains(&counting::certified_result(ctx, &poll.row.id)?.digest))
+}
+
+/// Returns the digest of the result notice if it needs a correction that announces a later ruling.
+pub(crate) fn find_notice_without_ruling(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<Option<Digest>> {
+    // A result notice that has yet to be written will include the rulings.
+    let awaits_notice = poll.notice.as_ref().is_some_and(|current| !current.is_frozen());
+    if poll.course.result().is_none() || awaits_notice {
+        return Ok(None);
+    }
+
+    let rulings = rulings::list_public(ctx, poll)?;
+    let ruled_at = rulings.iter().filter_map(|ruling| Some(ruling.confirmation.as_ref()?.at)).max();
+    if ruled_at.is_none() || rulings::find_awaited(ctx, poll)? == Some(rulings::Awaited::Recount) {
+        return Ok(None);
+    }
+
+    let notices = page(ctx, poll, "", i64::MAX)?;
+    if notices.iter().any(|notice| has_disclosure(notice) && notice.row.frozen_at >= ruled_at) {
+        return Ok(None);
+    }
+
+    let results = notices.iter().filter(|notice| notice.text.kind == Kind::Result);
+    results.max_by_key(|notice| notice.row.frozen_at).map_or(Ok(None), Notice::digest)
+}
+
+fn has_disclosure(notice: &Notice) -> bool {
+    notice.text.kind == Kind::Result || !notice.meaning.disclosure.is_empty()
+}
+
+/// Ends the notice's main part with the current lines instead of `outdated`, and returns them.
+fn write_lines(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    text: &mut notice::Notice,
+    outdated: &[String],
+) -> Result<Vec<String>> {
+    // A quoted reason must not look like a placeholder, or the notice could never be frozen.
+    let to_plain = |line: &String| clean_line(line).replace('【', "（").replace('】', "）");
+    let lines: Vec<String> =
+        disclosure::load_printed(ctx, poll)?.lines.iter().map(to_plain).collect();
+
+    if let Some(matter) = find_part(text, Part::Matter) {
+        let is_own = |line: &&str| !outdated.iter().chain(&lines).any(|added| added == line);
+        let mut paragraphs: Vec<&str> = matter.lines().filter(is_own).collect();
+        paragraphs.extend(lines.iter().map(String::as_str));
+        *matter = paragraphs.join("\n");
+    }
+    Ok(lines)
+}
+
+fn find_part(text: &mut notice::Notice, part: Part) -> Option<&mut String> {
+    text.parts.iter_mut().find(|entry| entry.part == part).map(|entry| &mut entry.text)
+}

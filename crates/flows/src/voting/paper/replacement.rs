@@ -1,0 +1,77 @@
+//! Lets a voter replace an envelope that somebody else handed in under their name.
+//!
+//! A `paper` leaf names a voter and not an envelope, so the replacement takes over the leaf. It
+//! takes an upheld objection, one teller who hands out the new paper and another who receives it.
+//! A voter can do this only once, so a false objection changes nothing but their own vote.
+//!
+//! An envelope that is not replaced stays in the count and is disclosed as disputed. Staff can
+//! therefore not remove a vote just by upholding an objection.
+
+use serde::{Deserialize, Serialize};
+use yepiao_store::Millis;
+use yepiao_store::voting::memo::MemoKind;
+use yepiao_store::voting::objection::ObjectionTopic;
+use yepiao_store::voting::paper;
+
+use crate::accounts::audit::Action;
+use crate::voting::findings;
+use crate::voting::memos::{self, MemoContent};
+use crate::voting::paper::decrypt_serial;
+use crate::voting::polls::Poll;
+use crate::{CommunityAccess, Context, Result};
+
+#[derive(Serialize, Deserialize)]
+pub(crate) struct Replacement {
+    /// The voter's number.
+    pub(crate) voter: i64,
+    /// The serial of the disowned envelope: `ABCD-EFGH`.
+    pub(crate) serial: String,
+    /// The number of the upheld objection.
+    pub(crate) objection: i64,
+    pub(crate) at: Millis,
+}
+
+impl MemoContent for Replacement {
+    const KIND: MemoKind = MemoKind::Replacement;
+    const ACTION: Action = Action::EnvelopeReplaced;
+}
+
+pub(crate) fn list_replacements(ctx: &mut Context<'_>, poll: &str) -> Result<Vec<Replacement>> {
+    let memos = memos::read_for_polls(ctx, &[poll])?;
+    Ok(memos.into_iter().map(|(_, _, replacement)| replacement).collect())
+}
+
+/// Voids the voter's logged envelope if they may replace it, and returns the index of its leaf. The
+/// caller must give that leaf to the new paper in the same transaction.
+pub(super) fn set_aside_disowned(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+    voter: i64,
+) -> Result<Option<i64>> {
+    let id = poll.row.id.as_str();
+    if list_replacements(ctx, id)?.iter().any(|earlier| earlier.voter == voter) {
+        return Ok(None);
+    }
+
+    let papers = paper::list_by_voter(ctx.conn, id, voter)?;
+    let Some(logged) = papers.iter().find(|row| row.log_idx.is_some()) else { return Ok(None) };
+
+    // An objection cannot be about an envelope that arrived after it was raised.
+    let objection = findings::list_upheld(ctx, poll)?.into_iter().find(|upheld| {
+        upheld.about == ObjectionTopic::Ballot
+            && upheld.voters.contains(&voter)
+            && logged.returned_at <= Some(upheld.raised_at)
+    });
+    let Some(objection) = objection else { return Ok(None) };
+
+    let replacement = Replacement {
+        voter,
+        serial: decrypt_serial(ctx, logged)?.grouped(),
+        objection: objection.number,
+        at: ctx.now,
+    };
+    memos::add(ctx, access, poll, &replacement)?;
+    paper::mark_disowned(ctx.conn, &logged.id)?;
+    Ok(logged.log_idx)
+}
