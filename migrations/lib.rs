@@ -89,6 +89,7 @@ pub const MIGRATIONS: &[(i64, &str, &str)] = &[
     (87, "nomination-forms", include_str!("0087-nomination-forms.sql")),
     (89, "teams", include_str!("0089-teams.sql")),
     (91, "initiator-sign-out", include_str!("0091-initiator-sign-out.sql")),
+    (92, "rulings", include_str!("0092-rulings.sql")),
 ];
 
 #[cfg(test)]

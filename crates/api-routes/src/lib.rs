@@ -84,6 +84,7 @@ pub fn build_router() -> Router {
     voting::doors::routes(&mut router);
     voting::identity_checks::routes(&mut router);
     voting::paper::routes(&mut router);
+    voting::rulings::routes(&mut router);
     voting::mandates::routes(&mut router);
     governance::meetings::routes(&mut router);
     governance::duties::routes(&mut router);

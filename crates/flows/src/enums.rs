@@ -24,6 +24,8 @@ inline_schemas!(
     voting::nominations::RollDoubt,
     voting::nominations::SeatRemark,
     voting::paper::PaperState,
+    voting::rulings::Awaited,
+    voting::rulings::RulingKind,
     voting::team::KeyHolders,
     voting::team::MemberState,
     voting::review::WarnedStep

@@ -11,13 +11,14 @@ use yepiao_store::voting::objection::ObjectionTopic;
 
 use crate::accounts::roles::Role;
 use crate::accounts::second_factor::EnteredCode;
+use crate::accounts::two_people::TwoPeople;
 use crate::base::statement::Statement;
 use crate::base::submission_limits::Submitter;
 use crate::governance::lists::lapses;
 use crate::governance::petitions::initiator::Initiator;
 use crate::governance::terms;
 use crate::voting::objections::{self, ObjectionInput};
-use crate::voting::{nominations, polls};
+use crate::voting::{nominations, polls, rulings};
 use crate::{CommunityAccess, Context, Result};
 
 /// Checks the codes that a staff member entered, and consumes them if all are correct.
@@ -114,4 +115,23 @@ pub(super) fn after_poll_finalized(ctx: &mut Context<'_>, community: &str) -> Re
 /// Gives seats to the winners of a tie that was resolved by drawing lots.
 pub(super) fn after_lot_drawn(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
     terms::apply_tie_draw(ctx, poll)
+}
+
+/// Updates the committee after these items of a poll were annulled or reinstated.
+pub(super) fn after_annulment_changed(
+    ctx: &mut Context<'_>,
+    poll: &polls::Poll,
+    items: &[usize],
+    people: &TwoPeople,
+) -> Result<()> {
+    terms::follow_annulment(ctx, poll, items, people)
+}
+
+/// Refuses to remove a role or reset a password if a pending ruling needs that account.
+pub(super) fn before_account_locked_out(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    account: &str,
+) -> Result<()> {
+    rulings::check_may_lock_out(ctx, access, account)
 }

@@ -37,6 +37,7 @@ inline_schemas!(
     voting::paper::InvalidReason,
     voting::paper::PaperStatus,
     voting::poll_step::StepAction,
+    voting::ruling::RulingState,
     voting::timer::TimerAction
 );
 

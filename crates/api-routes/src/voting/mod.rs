@@ -12,4 +12,5 @@ pub(super) mod notices;
 pub(super) mod opening;
 pub(super) mod paper;
 pub(super) mod polls;
+pub(super) mod rulings;
 pub(super) mod shares;

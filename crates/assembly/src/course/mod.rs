@@ -287,6 +287,19 @@ impl Course {
         }
     }
 
+    /// Replaces the certificate after a ruling. If owners can still object to the result, their
+    /// period starts again at `at`.
+    #[cfg(feature = "service")]
+    #[doc(hidden)]
+    pub fn supersede_result(&mut self, certificate: Digest, at: i64) {
+        for publication in self.counted.iter_mut().chain(&mut self.result) {
+            publication.digest = certificate;
+        }
+        if self.phase == Phase::Published {
+            self.result = Some(Publication { digest: certificate, at });
+        }
+    }
+
     /// Why it was cancelled.
     pub fn cancelled(&self) -> Option<&str> {
         self.cancelled.as_deref()

@@ -1,6 +1,7 @@
 //! The term (任期) of an owners' committee: its seats, members and alternates, and the dated events
 //! that change them.
 
+mod annulment;
 pub(super) mod day;
 mod duties;
 pub mod length;
@@ -249,6 +250,12 @@ pub struct Term {
     /// effect.
     #[serde(default)]
     undone_seats: Vec<Member>,
+    /// The last day that the term had before its election was annulled.
+    #[serde(default, with = "day::optional")]
+    end_before_annulment: Option<Date>,
+    /// The ids of the members who left because their by-election was annulled.
+    #[serde(default)]
+    unseated: Vec<String>,
 }
 
 /// The last day of a term lasting `years`, clamped to the end of a shorter month (民法典 202).
@@ -278,6 +285,8 @@ impl Term {
             proposals: Vec::new(),
             recall_drafts: Vec::new(),
             undone_seats: Vec::new(),
+            end_before_annulment: None,
+            unseated: Vec::new(),
         }
     }
 

@@ -13,7 +13,7 @@ use crate::accounts::roles::{Right, Role, handles_votes};
 use crate::accounts::sign_in_log::{self, Origin, SignInEvent};
 use crate::accounts::{committee, roles};
 use crate::base::{column, fields, token};
-use crate::{Context, Error, Refusal, Result};
+use crate::{Context, Error, Refusal, Result, reactions};
 
 text_enum! {
     /// The state of an invitation, as staff see it.
@@ -370,6 +370,7 @@ pub fn create_reset(
     {
         return Err(Refusal::NotSuperior.into());
     }
+    reactions::before_account_locked_out(ctx, access, account_id)?;
 
     let link = create_reset_link(ctx, account_id, Some(access.caller()))?;
     audit::record_in_community(ctx, access, Action::ResetMade, account_id, &[])?;

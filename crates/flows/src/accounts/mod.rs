@@ -24,4 +24,5 @@ pub mod session;
 pub mod sign_in;
 pub mod sign_in_log;
 pub mod staff;
+pub mod two_people;
 pub mod warnings;

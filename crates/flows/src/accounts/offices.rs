@@ -197,17 +197,19 @@ pub(crate) fn has_other_supervising_staff(
     estate: &str,
     except: Option<&str>,
 ) -> Result<bool> {
+    Ok(list_supervising_staff(ctx, estate)?.iter().any(|account| Some(account.as_str()) != except))
+}
+
+/// Lists the accounts of a community's subdistrict office and of its district.
+pub(crate) fn list_supervising_staff(ctx: &mut Context<'_>, estate: &str) -> Result<Vec<String>> {
+    let mut accounts = Vec::new();
     let mut above = community::by_id(ctx.conn, estate)?.and_then(|row| row.office_id);
     while let Some(id) = above {
-        if office::staff_page(ctx.conn, &id, "", 2)?
-            .iter()
-            .any(|row| Some(row.id.as_str()) != except)
-        {
-            return Ok(true);
-        }
+        accounts
+            .extend(office::staff_page(ctx.conn, &id, "", i64::MAX)?.into_iter().map(|row| row.id));
         above = office::by_id(ctx.conn, &id)?.and_then(|row| row.district_id);
     }
-    Ok(false)
+    Ok(accounts)
 }
 
 /// Assigns a community to a subdistrict office. `None` removes the assignment.

@@ -72,6 +72,8 @@ pub enum Right {
     /// See objections. Each access to the objector's data is logged.
     SeeObjections,
     AnswerObjections,
+    /// Propose and confirm rulings on a result. Further rules limit who may make which ruling.
+    Rule,
     /// See when and how a flat's ballots were submitted, after an objection about that flat. Each
     /// access is logged.
     SeeCastDetails,
@@ -157,6 +159,7 @@ pub const fn has_right(role: Role, right: Right) -> bool {
         Right::EnterLines => matches!(role, Role::Chair | Role::Member | Role::Canvasser),
         Right::SeeMandates => !matches!(role, Role::Auditor),
         Right::SeeFiling => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
+        Right::Rule => !matches!(role, Role::Canvasser | Role::Auditor),
         Right::SeePapers => !matches!(role, Role::Canvasser),
         Right::ReadAudit => matches!(role, Role::Chair | Role::Supervisor | Role::Auditor),
     }
@@ -182,6 +185,7 @@ pub(crate) const fn operator_has_right(right: Right) -> bool {
             | Right::SeeMessages
             | Right::TryMessages
             | Right::TakeDown
+            | Right::Rule
     )
 }
 

@@ -2861,6 +2861,110 @@ refusals! {
                 "This cannot be changed once the paper count has started"
             ]
         ),
+        SamePerson => (
+            409,
+            "same_person",
+            [
+                "要由另一个人来办。给同事重设过密码，或者在会议公告以后才邀请同事的，两个账号算同一个人",
+                "A different person must do this. An account counts as the person who reset its \
+                 password, or who invited it after the meeting was announced"
+            ]
+        ),
+        RulingNeeded => (
+            409,
+            "ruling_needed",
+            [
+                "这一步要先由两个人作出处理决定：请到结果页，一人提出，另一人确认",
+                "This step needs a ruling first. One person proposes it on the result page, and \
+                 another confirms it"
+            ]
+        ),
+        RecountRunning => (
+            409,
+            "recount_running",
+            [
+                "纸质选票正在重新计票，请先计完",
+                "The paper ballots are being recounted. Finish the recount first"
+            ]
+        ),
+        RulingNotPossible => (
+            409,
+            "ruling_not_possible",
+            [
+                "现在不能作这项处理决定，请刷新页面，看看还能怎么处理",
+                "This ruling is not possible now. Reload the page to see which rulings are"
+            ]
+        ),
+        RulingConflict => (
+            409,
+            "ruling_conflict",
+            [
+                "候选人、被提议罢免的委员、物业人员，以及他们可能使用的账号，都要回避。请别的同事来办",
+                "Candidates, members facing recall, property staff and accounts that they could \
+                 be using cannot take part. Ask another colleague"
+            ]
+        ),
+        OwnDoubt => (
+            409,
+            "own_doubt",
+            [
+                "您作废过选票或者认定过异议成立，不能再参与撤销结果。请另外两个人来决定",
+                "You voided a ballot or upheld the objection, so two other people must decide \
+                 whether to annul the result"
+            ]
+        ),
+        SupervisorMustRule => (
+            409,
+            "supervisor_must_rule",
+            [
+                "这项决定要由街道或社区的人确认；没有他们的账号时，撤销文书由系统管理员确认",
+                "A supervisor must confirm this ruling. If there is no supervisor, the operator \
+                 confirms orders"
+            ]
+        ),
+        OrderScanMissing => (
+            409,
+            "order_scan_missing",
+            [
+                "请提出人先上传文书的照片或扫描件",
+                "The proposer must upload a scan of the order first"
+            ]
+        ),
+        NotOwnProposal => (
+            409,
+            "not_own_proposal",
+            [
+                "这是别人提出的。您不同意，可以另提一项处理决定",
+                "This is somebody else's proposal. If you disagree, propose a different ruling"
+            ]
+        ),
+        NewCounterNeeded => (
+            409,
+            "new_counter_needed",
+            [
+                "重新计票至少要换一个人。请没有参加第一次计票的同事来点，负责人也可以",
+                "A recount needs at least one new counter. Ask a colleague who did not make the \
+                 first count, such as the chair"
+            ]
+        ),
+        FindingStands => (
+            409,
+            "finding_stands",
+            [
+                "涉及哪些票、计票是否有误，现在不能由一个人改了。认定错了的，请到结果页由两个人处理",
+                "One person can no longer change which votes are in doubt or whether they were \
+                 miscounted. Use a ruling on the result page instead"
+            ]
+        ),
+        NeededForRuling => (
+            409,
+            "needed_for_ruling",
+            [
+                "表决结果还在等处理决定。处理完，才能移除这位同事或者重设密码",
+                "A result is waiting for a ruling. You can remove this colleague or reset their \
+                 password afterwards"
+            ]
+        ),
         /// The caller is not one of the two tellers who counted the papers.
         CountedByOthers => (
             403,

@@ -6,8 +6,8 @@
 //!
 //! An unanswered objection blocks the poll's next step
 //! ([`Course`](yepiao_assembly::course::Course)). After the announcement, an objection can no
-//! longer change the roll or the lists. Its answer then states the maximum weight that it could
-//! affect, which is used by [`material_to_matter`](yepiao_election::outcome::material_to_matter).
+//! longer change the roll or the lists. If it is upheld, its [finding](super::findings) says which
+//! votes are in doubt.
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::message::set::Decision;
@@ -28,6 +28,7 @@ use crate::base::submission_limits::Submitter;
 use crate::owners::raisers;
 use crate::voting::casting::cast_details::{self, VoterCasts};
 use crate::voting::polls::{self, Poll};
+use crate::voting::{disclosure, findings};
 use crate::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, StorageLocation};
 
 /// The column that stores the objector's encrypted name and contact data.
@@ -129,6 +130,8 @@ pub fn submit(
         answer: None,
         disputed_people: None,
         disputed_area: None,
+        named_voters: "[]".to_owned(),
+        miscount: false,
         id,
     };
     objection::add(ctx.conn, &row)?;
@@ -205,14 +208,8 @@ pub fn load_casts_and_log_access(
         return Err(Error::NotFound);
     }
 
-    let objector = decrypt_objector(ctx, objection)?;
-    let own_flat = || UnitAddress {
-        building: String::new(),
-        stair: String::new(),
-        room: objector.room.clone(),
-    };
-    let voters =
-        cast_details::load_by_flat(ctx, poll, &objector.flat.clone().unwrap_or_else(own_flat))?;
+    let flat = find_disputed_flat(ctx, objection)?;
+    let voters = cast_details::load_by_flat(ctx, poll, &flat)?;
 
     let numbers: Vec<String> = voters.iter().map(|found| found.voter.number.to_string()).collect();
     let details = [("number", objection.number.into()), ("voter", numbers.join(", ").into())];
@@ -220,7 +217,17 @@ pub fn load_casts_and_log_access(
     Ok(voters)
 }
 
-/// An answer to an objection. All of its fields are published.
+/// Returns the flat named in an objection, or the objector's own flat if none is named.
+pub(super) fn find_disputed_flat(ctx: &Context<'_>, objection: &Objection) -> Result<UnitAddress> {
+    let objector = decrypt_objector(ctx, objection)?;
+    Ok(objector.flat.clone().unwrap_or_else(|| UnitAddress {
+        building: String::new(),
+        stair: String::new(),
+        room: objector.room.clone(),
+    }))
+}
+
+/// An answer to an objection. All of its fields except `voters` are published.
 #[derive(Debug, Clone)]
 pub struct Answer {
     /// The decision: `upheld`, `partly` or `rejected`.
@@ -232,6 +239,10 @@ pub struct Answer {
     /// The maximum weight (people and area) that the objection could affect. Only set for
     /// objections made after the announcement.
     pub disputed: Option<Weight>,
+    /// The numbers of the voters whose votes are in doubt.
+    pub voters: Option<Vec<i64>>,
+    /// Whether the paper ballots were miscounted.
+    pub miscount: Option<bool>,
 }
 
 /// Rejects an answer that would reveal the objector's identity. Details that cannot be decrypted
@@ -258,6 +269,7 @@ pub fn answer(
     let row = save_answer(ctx, access, poll, number, version, answer)?;
     // Check this after saving, which validates the text lengths. A failure rolls the answer back.
     check_answer_is_anonymous(ctx, &row, answer)?;
+    disclosure::log_if_changed(ctx, poll)?;
     Ok(row)
 }
 
@@ -279,15 +291,14 @@ fn save_answer(
     row.answer = Some(text);
     let is_new_decision = row.decision.replace(decision) != Some(decision);
     row.answered_at = Some(ctx.now);
+
+    let named_weight = findings::apply_answer(ctx, poll, &mut row, answer)?;
     (row.disputed_people, row.disputed_area) = match (is_after_announcement(&row), answer.disputed)
     {
         (false, None) => (None, None),
         (true, Some(disputed)) => disputed_columns(ctx, poll, disputed)?,
-        // Before the announcement, the roll and the lists can still be corrected. After it, the
-        // answer must state the maximum weight that the objection could affect.
-        (true, None) => {
-            return Err(Refusal::Field { field: "disputed", reason: FieldFault::Empty }.into());
-        }
+        (true, None) if named_weight == Weight::ZERO => (None, None),
+        (true, None) => disputed_columns(ctx, poll, named_weight)?,
         (false, Some(_)) => {
             return Err(Refusal::Field { field: "disputed", reason: FieldFault::Unknown }.into());
         }
@@ -367,6 +378,8 @@ pub fn answer_many(
             answered.push(number);
         }
     }
+
+    disclosure::log_if_changed(ctx, poll)?;
     Ok(answered)
 }
 

@@ -23,23 +23,24 @@ pub enum Repeat {
 }
 
 /// Lists the items that a published result left undecided. Items that go to a second round, or have
-/// already been through one, are excluded.
+/// already been through one, are excluded unless they were annulled.
 fn list_open_items<'p>(ctx: &mut Context<'_>, poll: &'p Poll) -> Result<Vec<&'p AgendaItem>> {
     let is_second_round = poll.revote_of.is_some() || poll.follows.is_some();
     let items: Vec<_> = poll.list_undecided().collect();
     if items.is_empty()
         || poll.phase() < Phase::Published
-        || is_second_round
         || erasure::is_erased(ctx.conn, &poll.row.id)?
     {
         return Ok(Vec::new());
     }
 
     let has_run_off = poll.run_off.is_some() || ties::awaits_run_off(ctx, poll)?;
-    Ok(items
-        .into_iter()
-        .filter(|item| !(has_run_off && matches!(item, AgendaItem::Choice(_))))
-        .collect())
+    let is_open = |(position, item): &(usize, &AgendaItem)| {
+        let has_second_round =
+            is_second_round || (has_run_off && matches!(item, AgendaItem::Choice(_)));
+        poll.is_annulled(*position) || (items.contains(item) && !has_second_round)
+    };
+    Ok(poll.items.iter().enumerate().filter(is_open).map(|(_, item)| item).collect())
 }
 
 fn is_same_question(one: &AgendaItem, other: &AgendaItem) -> bool {
@@ -54,6 +55,12 @@ fn is_same_question(one: &AgendaItem, other: &AgendaItem) -> bool {
 pub fn find_repeat(ctx: &mut Context<'_>, poll: &Poll) -> Result<Repeat> {
     let open_items = list_open_items(ctx, poll)?;
     find_repeat_of_items(ctx, poll, &open_items)
+}
+
+/// Whether a later poll puts any of the items at these positions to a new vote.
+pub(crate) fn is_repeated(ctx: &mut Context<'_>, poll: &Poll, positions: &[usize]) -> Result<bool> {
+    let items: Vec<_> = positions.iter().filter_map(|position| poll.items.get(*position)).collect();
+    Ok(matches!(find_repeat_of_items(ctx, poll, &items)?, Repeat::Begun(_)))
 }
 
 fn find_repeat_of_items(

@@ -11,6 +11,7 @@ use base64::engine::general_purpose::STANDARD;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::time::MINUTE_MS;
 use yepiao_store::Millis;
+use yepiao_store::voting::count;
 use yepiao_store::voting::time_stamp::{self, StampRequest, StampedKind};
 
 use crate::accounts::rehearsal;
@@ -123,6 +124,13 @@ pub fn find_poll_reply(
     poll: &Poll,
     kind: StampedKind,
 ) -> Result<Option<Vec<u8>>> {
+    // A corrected result has several certificates, and only the current one's stamp fits.
+    if kind == StampedKind::Certificate {
+        let Some(outcome) = count::outcome(ctx.conn, &poll.row.id)? else { return Ok(None) };
+        let digest = Digest::of(outcome.certificate.as_bytes()).to_string();
+        return time_stamp::find_reply(ctx.conn, &digest)?.as_deref().map(decode).transpose();
+    }
+
     time_stamp::find_poll_reply(ctx.conn, &poll.row.community_id, &poll.row.id, kind)?
         .as_deref()
         .map(decode)

@@ -21,7 +21,7 @@ use crate::voting::casting::turnout::{self, Turnout};
 use crate::voting::counting::{self, Progress};
 use crate::voting::paper::offline;
 use crate::voting::polls::{Milestone, Poll, list_milestones, notice_posted_since};
-use crate::voting::{nominations, opening, polls};
+use crate::voting::{nominations, opening, polls, rulings};
 use crate::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, Right};
 
 const HALF_HOUR_MS: Millis = 30 * 60_000;
@@ -122,7 +122,10 @@ pub fn load_timeline(
         }
         Phase::Published => {
             let action = polls::load_finalize_action(ctx, poll)?;
-            Some(build_chair_step(ctx, poll, action))
+            let mut next = build_chair_step(ctx, poll, action);
+            next.missing
+                .extend(rulings::find_awaited(ctx, poll)?.map(rulings::Awaited::to_refusal));
+            Some(next)
         }
         Phase::Final => Some(build_chair_step(ctx, poll, Action::File)),
         Phase::Announced if poll.has_lapsed(ctx.now) => {

@@ -192,7 +192,7 @@ pub fn office_page(
 
 /// Lists who made the reset links that were used for an account, oldest first. `None` stands for
 /// the command line.
-fn list_reset_origins(conn: &mut Connection, account: &str) -> Result<Vec<Option<String>>> {
+pub fn list_reset_origins(conn: &mut Connection, account: &str) -> Result<Vec<Option<String>>> {
     let rows = invitations::table
         .filter(invitations::account_id.eq(account))
         .filter(invitations::ended.eq(InvitationEndReason::Used))

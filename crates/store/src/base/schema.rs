@@ -514,6 +514,8 @@ diesel::table! {
         answer -> Nullable<Text>,
         disputed_people -> Nullable<BigInt>,
         disputed_area -> Nullable<BigInt>,
+        named_voters -> Text,
+        miscount -> Bool,
     }
 }
 
@@ -1592,6 +1594,17 @@ diesel::table! {
         record -> Text,
         counted_at -> BigInt,
         revised_readme -> Bool,
+        corrections -> Nullable<Text>,
+        corrected_record -> Nullable<Text>,
+    }
+}
+
+diesel::table! {
+    rulings (poll_id, number) {
+        poll_id -> Text,
+        number -> BigInt,
+        state -> Text,
+        content -> Text,
     }
 }
 
@@ -1673,6 +1686,7 @@ diesel::allow_tables_to_appear_in_same_query!(poll_staff, accounts);
 diesel::allow_tables_to_appear_in_same_query!(poll_offices, polls);
 diesel::allow_tables_to_appear_in_same_query!(erasures, polls);
 diesel::allow_tables_to_appear_in_same_query!(term_polls, polls);
+diesel::allow_tables_to_appear_in_same_query!(rulings, polls);
 diesel::allow_tables_to_appear_in_same_query!(poll_origins, polls);
 diesel::allow_tables_to_appear_in_same_query!(slip_origins, polls);
 diesel::allow_tables_to_appear_in_same_query!(identity_checks, erasure_holds);

@@ -122,6 +122,7 @@ mod tests {
             ("postings.seen", words::<Seen>(&[])),
             ("roll_imports.state", words::<crate::owners::roll_import::ImportStatus>(&[])),
             ("rolls.origin", words::<crate::owners::roll::RollOrigin>(&[])),
+            ("rulings.state", words::<crate::voting::ruling::RulingState>(&[])),
             ("sessions.ended", words::<crate::accounts::session::SessionEndReason>(&[])),
             ("slip_deliveries.how", words::<crate::voting::slip_delivery::DeliveryMethod>(&[])),
             (

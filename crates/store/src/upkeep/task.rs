@@ -9,7 +9,7 @@ use yepiao_assembly::list::Purpose;
 use crate::base::prelude::*;
 use crate::base::schema::{
     board_entries, claims, duty_ticks, erasures, messages, named_lists, nominations, notices,
-    objections, poll_steps, polls, postings, roll_imports,
+    objections, poll_steps, polls, postings, roll_imports, rulings,
 };
 use crate::governance::duty_tick::DutyHolder;
 use crate::governance::named_list::{ListRow, StoredListState};
@@ -18,6 +18,7 @@ use crate::owners::message::{MessageStatus, Topic};
 use crate::owners::roll_import::ImportStatus;
 use crate::voting::nomination::NominationStatus;
 use crate::voting::poll_step::StepAction;
+use crate::voting::ruling::RulingState;
 use crate::{Connection, Millis, Result};
 
 /// The number of open tasks, and the time since which the oldest one has been waiting.
@@ -100,11 +101,14 @@ pub fn unposted_notice_backlog(conn: &mut Connection, poll: &str) -> Result<Back
     Ok(unposted_rows.select((count_star(), min(notices::frozen_at))).first(conn)?)
 }
 
-/// Returns the ids of up to `limit` active polls of a community, oldest first.
+/// Returns the ids of up to `limit` active polls of a community, oldest first. A filed poll is active
+/// again while a ruling on it awaits confirmation.
 pub fn active_poll_ids(conn: &mut Connection, community: &str, limit: i64) -> Result<Vec<String>> {
-    let rows = polls::table
-        .filter(polls::community_id.eq(community))
-        .filter(polls::state.ne_all([Phase::Filed, Phase::Cancelled]));
+    let with_proposal =
+        rulings::table.filter(rulings::state.eq(RulingState::Proposed)).select(rulings::poll_id);
+    let rows = polls::table.filter(polls::community_id.eq(community)).filter(
+        polls::state.ne_all([Phase::Filed, Phase::Cancelled]).or(polls::id.eq_any(with_proposal)),
+    );
     let rows =
         rows.filter(polls::id.ne_all(
             erasures::table.filter(erasures::done_at.is_not_null()).select(erasures::subject),

@@ -71,16 +71,20 @@ pub struct Outcome {
     pub people: String,
     /// The decrypted tally weighted by area, canonical JSON.
     pub area: String,
-    /// The text of `certificate.jws`.
+    /// The text of the current `certificate.jws`.
     pub certificate: String,
-    /// SHA-256 of the record, hexadecimal.
+    /// SHA-256 of the original record, hexadecimal.
     pub record: String,
     pub counted_at: Millis,
     /// Whether the record has the revised README files, which explain what the totals can reveal.
     pub revised_readme: bool,
+    /// The text of `rulings.jsonl`, if the result was corrected.
+    pub corrections: Option<String>,
+    /// SHA-256 of the record with all corrections, once it has been written.
+    pub corrected_record: Option<String>,
 }
 
-/// A closed poll whose count can advance without anyone's input.
+/// A poll whose count can advance without anyone's input.
 #[derive(QueryableByName)]
 pub struct DueCount {
     #[diesel(sql_type = Text)]
@@ -89,10 +93,12 @@ pub struct DueCount {
     pub is_begun: bool,
     #[diesel(sql_type = Bool)]
     pub is_tallied: bool,
+    #[diesel(sql_type = Bool)]
+    pub is_corrected: bool,
 }
 
 const DUE_COUNTS_SQL: &str = "
-    SELECT polls.id AS poll_id, counts.poll_id IS NOT NULL AS is_begun, counts.statement IS NOT NULL AS is_tallied
+    SELECT polls.id AS poll_id, counts.poll_id IS NOT NULL AS is_begun, counts.statement IS NOT NULL AS is_tallied, FALSE AS is_corrected
     FROM polls JOIN logs ON logs.poll_id = polls.id LEFT JOIN counts ON counts.poll_id = polls.id
     WHERE polls.state = 'closed' AND CASE
         WHEN counts.poll_id IS NOT NULL THEN counts.statement IS NULL OR counts.complete_at IS NOT NULL
@@ -100,10 +106,13 @@ const DUE_COUNTS_SQL: &str = "
         ELSE EXISTS (SELECT 1 FROM paper_counts WHERE paper_counts.poll_id = polls.id AND paper_counts.sheet IS NOT NULL)
             OR (SELECT 1 FROM papers WHERE papers.poll_id = polls.id AND papers.returned_at IS NOT NULL LIMIT 1) IS NULL
     END
-    ORDER BY polls.id";
+    UNION ALL
+    SELECT poll_id, TRUE, TRUE, TRUE FROM results WHERE corrections IS NOT NULL AND corrected_record IS NULL
+    ORDER BY 1";
 
 /// Lists the closed polls that are not waiting for trustees or a tally sheet. If the log is still
-/// open for envelopes, the poll is listed only if voting ended by `ended_by`.
+/// open for envelopes, the poll is listed only if voting ended by `ended_by`. Also lists the polls
+/// whose corrected record has not been written.
 pub fn list_due(conn: &mut Connection, ended_by: Millis) -> Result<Vec<DueCount>> {
     Ok(diesel::sql_query(DUE_COUNTS_SQL).bind::<BigInt, _>(ended_by).load(conn)?)
 }
@@ -153,6 +162,29 @@ pub fn mark_complete(conn: &mut Connection, poll: &str, at: Millis) -> Result<()
 /// Stores the result. Returns `StoreError::Duplicate` if a result already exists.
 pub fn save_outcome(conn: &mut Connection, outcome: &Outcome) -> Result<()> {
     diesel::insert_into(results::table).values(outcome).execute(conn)?;
+    Ok(())
+}
+
+/// Replaces the certificate, and marks the record as outdated.
+pub fn supersede(
+    conn: &mut Connection,
+    poll: &str,
+    certificate: &str,
+    corrections: &str,
+) -> Result<()> {
+    let change = (
+        results::certificate.eq(certificate),
+        results::corrections.eq(corrections),
+        results::corrected_record.eq(None::<String>),
+    );
+    diesel::update(results::table.find(poll)).set(change).execute(conn)?;
+    Ok(())
+}
+
+pub fn save_corrected_record(conn: &mut Connection, poll: &str, digest: &str) -> Result<()> {
+    diesel::update(results::table.find(poll))
+        .set(results::corrected_record.eq(digest))
+        .execute(conn)?;
     Ok(())
 }
 

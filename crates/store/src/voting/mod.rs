@@ -29,6 +29,7 @@ pub mod release;
 pub mod reminder;
 pub mod restoration;
 pub mod revote;
+pub mod ruling;
 pub mod slip;
 pub mod slip_delivery;
 pub mod slip_origin;

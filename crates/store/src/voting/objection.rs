@@ -1,5 +1,7 @@
 //! Objections (异议) to what a poll publishes.
 
+use std::collections::BTreeMap;
+
 use yepiao_assembly::course::Phase;
 
 use crate::base::prelude::*;
@@ -59,6 +61,10 @@ pub struct Objection {
     pub disputed_people: Option<i64>,
     /// The largest area that the objection could affect, in 0.01 m².
     pub disputed_area: Option<i64>,
+    /// The numbers of the voters whose votes the answer calls into doubt, as a JSON array.
+    pub named_voters: String,
+    /// Whether the answer admits that the paper ballots were miscounted.
+    pub miscount: bool,
 }
 
 impl Objection {
@@ -121,6 +127,24 @@ pub fn page(
     })
 }
 
+/// Lists the objections that were upheld in full or in part, oldest first.
+pub fn list_upheld(conn: &mut Connection, poll: &str) -> Result<Vec<Objection>> {
+    let rows = objections::table
+        .filter(objections::poll_id.eq(poll))
+        .filter(objections::decision.ne(ObjectionDecision::Rejected.as_str()));
+    Ok(rows.order(objections::number).select(Objection::as_select()).load(conn)?)
+}
+
+/// Maps the number of each answered or withdrawn objection to whether a miscount was admitted.
+pub fn list_miscount_flags(conn: &mut Connection, poll: &str) -> Result<BTreeMap<i64, bool>> {
+    let rows = objections::table
+        .filter(objections::poll_id.eq(poll))
+        .filter(objections::answered_at.is_not_null());
+    let flags: Vec<(i64, bool)> =
+        rows.select((objections::number, objections::miscount)).load(conn)?;
+    Ok(flags.into_iter().collect())
+}
+
 /// Stores an answer, unless the objection was changed since `objection.version`. Returns whether it
 /// was stored.
 pub fn save_answer(conn: &mut Connection, objection: &Objection) -> Result<bool> {
@@ -133,6 +157,8 @@ pub fn save_answer(conn: &mut Connection, objection: &Objection) -> Result<bool>
         objections::answer.eq(&objection.answer),
         objections::disputed_people.eq(objection.disputed_people),
         objections::disputed_area.eq(objection.disputed_area),
+        objections::named_voters.eq(&objection.named_voters),
+        objections::miscount.eq(objection.miscount),
         objections::version.eq(plus_one(objections::version)),
     );
     Ok(diesel::update(row).set(change).execute(conn)? == 1)
@@ -185,12 +211,13 @@ pub fn newest_unanswered(
 }
 
 /// Overwrites the objector's data and the text with the given encrypted values, and clears the
-/// masked name.
+/// masked name and the named voters.
 pub fn erase(conn: &mut Connection, id: &str, person: &str, text: &str) -> Result<()> {
     let change = (
         objections::person.eq(person),
         objections::text.eq(text),
         objections::masked_name.eq("**"),
+        objections::named_voters.eq("[]"),
     );
     diesel::update(objections::table.find(id)).set(change).execute(conn)?;
     Ok(())

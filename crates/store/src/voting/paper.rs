@@ -87,7 +87,16 @@ pub struct PaperReturn {
 }
 
 /// The progress of counting a poll's paper ballots.
-#[derive(Queryable, Selectable, Insertable, AsChangeset)]
+#[derive(
+    Debug,
+    Clone,
+    serde::Serialize,
+    serde::Deserialize,
+    Queryable,
+    Selectable,
+    Insertable,
+    AsChangeset,
+)]
 #[diesel(table_name = paper_counts, treat_none_as_default_value = false, treat_none_as_null = true)]
 pub struct Count {
     pub poll_id: String,
@@ -267,6 +276,12 @@ pub fn save_count(conn: &mut Connection, count: &Count, exists: bool) -> Result<
 pub fn add_tally(conn: &mut Connection, tally: &Tally) -> Result<()> {
     diesel::insert_into(paper_tallies::table).values(tally).execute(conn)?;
     Ok(())
+}
+
+/// The last round in which anybody entered totals.
+pub fn find_last_round(conn: &mut Connection, poll: &str) -> Result<Option<i64>> {
+    let rows = paper_tallies::table.filter(paper_tallies::poll_id.eq(poll));
+    Ok(rows.select(diesel::dsl::max(paper_tallies::round)).first(conn)?)
 }
 
 /// The totals entered in a round, oldest first.

@@ -6,7 +6,10 @@ use actix_web::http::Method;
 use actix_web::web;
 use yepiao_api::background::counting::{FileKind, get_or_build_record, readers};
 use yepiao_api::http::download::Download;
-use yepiao_api::{Answer, Call, Code, PathParams, PublicPollPath, Router, add_routes};
+use yepiao_api::{Answer, Call, Code, PathParams, PublicPollPath, QueryParams, Router, add_routes};
+use yepiao_flows::voting::counting::{Edition, RecordStage};
+
+use crate::voting::counting::EditionQuery;
 
 const RECORD_PATH: &str = "/api/v1/public/polls/{poll}/record";
 const PEOPLE_ARCHIVE_PATH: &str = "/api/v1/public/polls/{poll}/people.bel";
@@ -21,8 +24,10 @@ pub(super) fn routes(router: &mut Router) {
     for (path, kind) in
         HEAD_PATHS.into_iter().zip([FileKind::Record, FileKind::People, FileKind::Area])
     {
-        let handler = move |call: Call, path: PathParams<PublicPollPath>| {
-            serve_file(call, path.into_inner().poll, kind)
+        let handler = move |call: Call,
+                            path: PathParams<PublicPollPath>,
+                            query: QueryParams<EditionQuery>| {
+            serve_file(call, path.into_inner().poll, kind, query.edition())
         };
         router.add_undocumented(Method::HEAD, path, handler);
     }
@@ -44,6 +49,7 @@ pub(super) fn routes(router: &mut Router) {
     security(()),
     params(
         PublicPollPath,
+        EditionQuery,
         ("Range" = Option<String>, Header, description = "A single range of bytes")
     ),
     responses(
@@ -63,8 +69,12 @@ pub(super) fn routes(router: &mut Router) {
         )
     )
 )]
-async fn download_record(call: Call, path: PathParams<PublicPollPath>) -> Answer {
-    serve_file(call, path.into_inner().poll, FileKind::Record).await
+async fn download_record(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    query: QueryParams<EditionQuery>,
+) -> Answer {
+    serve_file(call, path.into_inner().poll, FileKind::Record, query.edition()).await
 }
 
 /// Download the archive of the count by number of voters.
@@ -98,7 +108,7 @@ async fn download_record(call: Call, path: PathParams<PublicPollPath>) -> Answer
     )
 )]
 async fn download_people_archive(call: Call, path: PathParams<PublicPollPath>) -> Answer {
-    serve_file(call, path.into_inner().poll, FileKind::People).await
+    serve_file(call, path.into_inner().poll, FileKind::People, Edition::Current).await
 }
 
 /// Download the archive of the count by area.
@@ -132,10 +142,10 @@ async fn download_people_archive(call: Call, path: PathParams<PublicPollPath>) -
     )
 )]
 async fn download_area_archive(call: Call, path: PathParams<PublicPollPath>) -> Answer {
-    serve_file(call, path.into_inner().poll, FileKind::Area).await
+    serve_file(call, path.into_inner().poll, FileKind::Area, Edition::Current).await
 }
 
-async fn serve_file(call: Call, poll: String, kind: FileKind) -> Answer {
+async fn serve_file(call: Call, poll: String, kind: FileKind, edition: Edition) -> Answer {
     let (media, name, audit_name) = match kind {
         FileKind::Record => ("application/zip", format!("{poll}.zip"), "record.zip"),
         FileKind::People => {
@@ -146,12 +156,17 @@ async fn serve_file(call: Call, poll: String, kind: FileKind) -> Answer {
     let is_public = readers::authorize_download(&call, &poll, audit_name).await?;
 
     let service = call.shared_service();
-    let result = web::block(move || get_or_build_record(&service, &poll)).await;
+    let result = web::block(move || get_or_build_record(&service, &poll, edition)).await;
     let files =
         result.unwrap_or(Err(Code::Busy.into())).map_err(|failure| call.problem(failure))?;
 
-    // The final version of the record never changes, so it can be cached longer.
-    let cache = if files.stage.is_final() { "public, max-age=3600" } else { "public, max-age=60" };
+    // A ruling can still change the record of a counted poll, but not its archives.
+    let is_fixed = match files.stage {
+        RecordStage::Closed | RecordStage::Signed(_) => false,
+        RecordStage::Counted | RecordStage::Corrected(_) => kind != FileKind::Record,
+        RecordStage::Cancelled => true,
+    };
+    let cache = if is_fixed { "public, max-age=3600" } else { "public, max-age=60" };
     let download = Download {
         media,
         disposition: format!("attachment; filename=\"{name}\""),

@@ -14,6 +14,21 @@ mod trustee;
 
 pub(crate) use files::HEAD_PATHS;
 use yepiao_api::Router;
+use yepiao_flows::voting::counting::Edition;
+
+/// Query parameter that selects a version of a corrected result.
+#[derive(Debug, serde::Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct EditionQuery {
+    /// Set to `true` to get the version from before any recount or annulment.
+    original: Option<bool>,
+}
+
+impl EditionQuery {
+    fn edition(&self) -> Edition {
+        if self.original == Some(true) { Edition::Original } else { Edition::Current }
+    }
+}
 
 pub(crate) fn routes(router: &mut Router) {
     progress::routes(router);

@@ -10,13 +10,19 @@ use yepiao_api::http::reply;
 use yepiao_api::views::agenda::ExtentPart;
 use yepiao_api::views::disclosure::ResultDisclosure;
 use yepiao_api::{
-    Answer, Call, PathParams, PendingAnswer, PublicPollPath, Result, Router, add_routes, to_rfc3339,
+    Answer, Call, PathParams, PendingAnswer, PublicPollPath, QueryParams, Result, Router,
+    add_routes, to_rfc3339,
 };
 use yepiao_assembly::course::Phase;
 use yepiao_election::outcome::{CommitteeVerdict, Majority, MatterVerdict, Subject};
+use yepiao_flows::Context;
 use yepiao_flows::voting::counting::{self, CertifiedResult};
 use yepiao_flows::voting::disclosure;
 use yepiao_flows::voting::polls::signed_result::parse_payload;
+use yepiao_flows::voting::rulings::{self, Awaited};
+
+use crate::voting::counting::EditionQuery;
+use crate::voting::rulings::ResultRuling;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, show_result, download_certificate);
@@ -53,8 +59,25 @@ struct PollResult {
     objections_unanswered: u32,
     /// SHA-256 of `certificate.jws`, as on the notice of the result.
     certificate_digest: String,
-    /// SHA-256 of the record.
+    /// SHA-256 of the record. After a correction, it changes once the new record has been written.
     record_digest: String,
+    /// What must happen before the result can become final.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    awaiting: Option<Awaited>,
+    /// The positions of the annulled items, starting at 0. They keep their figures in `certified`,
+    /// but decide nothing.
+    annulled: Vec<usize>,
+    /// The rulings on this result, oldest first. An order that is still `proposed` has no effect.
+    rulings: Vec<ResultRuling>,
+    /// SHA-256 of the certificate that this one replaces.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    supersedes: Option<String>,
+    /// SHA-256 of the current certificate, if you asked for an original that has been replaced.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    superseded_by: Option<String>,
     certified: Certificate,
     disclosure: ResultDisclosure,
 }
@@ -349,7 +372,7 @@ struct RankedCandidate {
 }
 
 impl PollResult {
-    fn new(certified: CertifiedResult, disclosure: ResultDisclosure) -> Result<Self> {
+    fn new(ctx: &mut Context<'_>, certified: CertifiedResult) -> Result<Self> {
         let CertifiedResult {
             poll,
             counted_at,
@@ -358,7 +381,8 @@ impl PollResult {
             record,
             objection_deadline: comments_until,
             objections_unanswered,
-            ..
+            result,
+            superseded_by,
         } = certified;
         Ok(Self {
             state: poll.phase(),
@@ -368,8 +392,13 @@ impl PollResult {
             counted_at: to_rfc3339(counted_at),
             certificate_digest: digest.to_string(),
             record_digest: record,
+            awaiting: rulings::find_awaited(ctx, &poll)?,
+            annulled: result.annulled,
+            rulings: rulings::list_public(ctx, &poll)?.into_iter().map(Into::into).collect(),
+            supersedes: result.supersedes.map(|digest| digest.to_string()),
+            superseded_by: superseded_by.map(|digest| digest.to_string()),
             certified: parse_payload(&certificate)?,
-            disclosure,
+            disclosure: disclosure::load(ctx, &poll)?.into(),
             poll: poll.row.id,
             title: poll.row.title,
         })
@@ -383,7 +412,7 @@ impl PollResult {
     tag = "counting",
     operation_id = "outcome",
     security(()),
-    params(PublicPollPath),
+    params(PublicPollPath, EditionQuery),
     responses((
         status = 200,
         description = "The result",
@@ -391,11 +420,14 @@ impl PollResult {
         headers(("ETag" = String))
     ))
 )]
-fn show_result(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
+fn show_result(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    query: QueryParams<EditionQuery>,
+) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
-        let certified = counting::certified_result(ctx, &path.poll)?;
-        let disclosure = disclosure::load(ctx, &certified.poll)?;
-        let result = PollResult::new(certified, disclosure.into())?;
+        let certified = counting::load_result(ctx, &path.poll, query.edition())?;
+        let result = PollResult::new(ctx, certified)?;
         Ok(reply::with_one_minute_cache(reply::json(200, &result)?))
     })
 }
@@ -409,16 +441,22 @@ fn show_result(call: Call, path: PathParams<PublicPollPath>) -> PendingAnswer {
     tag = "counting",
     operation_id = "certificate",
     security(()),
-    params(PublicPollPath),
+    params(PublicPollPath, EditionQuery),
     responses((status = 200, description = "A JWS", body = String, content_type = "text/plain"))
 )]
-async fn download_certificate(call: Call, path: PathParams<PublicPollPath>) -> Answer {
+async fn download_certificate(
+    call: Call,
+    path: PathParams<PublicPollPath>,
+    query: QueryParams<EditionQuery>,
+) -> Answer {
     let certified_result = call
-        .query_anonymous_value(move |ctx| Ok(counting::certified_result(ctx, &path.poll)?))
+        .query_anonymous_value(move |ctx| {
+            Ok(counting::load_result(ctx, &path.poll, query.edition())?)
+        })
         .await?;
     let mut response = HttpResponse::Ok();
     response
         .content_type("text/plain; charset=utf-8")
-        .insert_header(("Cache-Control", "public, max-age=3600"));
+        .insert_header(("Cache-Control", "public, max-age=60"));
     Ok(response.body(certified_result.certificate))
 }

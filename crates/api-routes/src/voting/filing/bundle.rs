@@ -74,7 +74,7 @@ async fn download_bundle(call: Call, path: PathParams<PollPath>) -> Answer {
 
     let service = call.shared_service();
     let bundle_file = call.run_computation(move || -> Result<CachedFile> {
-        let record = get_or_build_record(&service, &poll.row.id)?;
+        let record = get_or_build_record(&service, &poll.row.id, counting::Edition::Current)?;
         let mut bundle = transaction::read(&service, |ctx| {
             let source = SheetContext::new(ctx, &service, &access, &poll)?;
             let mut bundle = build_bundle(ctx, &service, &source)?;

@@ -21,6 +21,7 @@ use yepiao_flows::Right;
 use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::base::files;
+use yepiao_flows::voting::paper::recount;
 use yepiao_flows::voting::{paper, polls};
 
 /// The state of a poll's paper ballots.
@@ -31,6 +32,9 @@ struct Papers {
     reasons: BTreeMap<String, u64>,
     /// The current round of counting, starting at 1.
     round: i64,
+    /// Whether a ruling has ordered a recount that is not sealed yet. Anybody who may rule can then
+    /// use the tellers' counting routes, and at least one of the two counters must be new.
+    recount: bool,
     /// The tellers who have entered totals in this round. The totals stay hidden until both tellers
     /// agree.
     entered: Vec<PaperTeller>,
@@ -90,6 +94,7 @@ impl From<paper::PaperProgress> for Papers {
             reasons: state.reasons,
             set_aside: state.set_aside,
             round: state.round,
+            recount: state.is_recount,
             entered: state.tellers.into_iter().map(PaperTeller::from).collect(),
             differences: state.differences,
             begun_anew: state.restarts.into_iter().map(PaperRestart::from).collect(),
@@ -227,6 +232,8 @@ struct PaperTotals {
     balance: PaperBalance,
     tellers: Vec<PaperTeller>,
     questions: Vec<PaperQuestionTotals>,
+    /// Whether comparing a recount's totals with the first sheet would reveal somebody's vote.
+    difference_shows_choices: bool,
 }
 
 /// Identifies the scan of the tally sheet by its digest.
@@ -302,8 +309,7 @@ fn show_papers(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 )]
 fn list_areas(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let access = recount::authorize_counting(ctx, caller, &path.community, &path.poll)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         reply::json(200, &PaperAreas { areas: paper::list_areas(ctx, &access, &poll)? })
     })
@@ -329,8 +335,7 @@ fn submit_totals(
     body: Body<PaperTally, LARGE_BODY_LIMIT>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let access = recount::authorize_counting(ctx, caller, &path.community, &path.poll)?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
@@ -365,6 +370,7 @@ fn show_totals(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 
         let totals = paper::totals(ctx, &poll)?;
         let view = PaperTotals {
+            difference_shows_choices: recount::reveals_choices(ctx, &poll, &totals.questions)?,
             balance: totals.serials.into(),
             tellers: totals.tellers.into_iter().map(PaperTeller::from).collect(),
             questions: totals.questions.into_iter().map(PaperQuestionTotals::from).collect(),
@@ -418,21 +424,15 @@ fn print_sheet(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 async fn upload_scan(call: Call, path: PathParams<PollPath>, payload: Payload) -> Answer {
     let path_copy = path.clone();
     call.query_signed_in_value(move |ctx, caller| {
-        let access = access::authorize_poll(
-            ctx,
-            caller,
-            &path_copy.community,
-            &path_copy.poll,
-            Right::HandlePapers,
-        )?;
+        let access =
+            recount::authorize_counting(ctx, caller, &path_copy.community, &path_copy.poll)?;
         Ok(polls::load(ctx, &access, &path_copy.poll).map(drop)?)
     })
     .await?;
 
     let scan = call.receive_upload(payload, files::Kind::PaperSheet, Uploader::Staff).await?;
     call.write_signed_in(Bytes::from(scan.digest()), move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let access = recount::authorize_counting(ctx, caller, &path.community, &path.poll)?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         reply::json(200, &PaperScan { scan: paper::save_scan(ctx, &access, &poll, &scan)? })
@@ -485,6 +485,8 @@ async fn show_scan(call: Call, path: PathParams<PollPath>) -> Answer {
 ///
 /// The service signs the sheet with the poll's key and records it in the public log. One teller
 /// uploads the scan of the sheet. The other teller checks the scan and then calls this route.
+///
+/// Sealing a recount signs the corrected result and restarts the objection period.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/seal",
@@ -496,11 +498,10 @@ async fn show_scan(call: Call, path: PathParams<PollPath>) -> Answer {
 )]
 fn seal_count(call: Call, path: PathParams<PollPath>, body: Body<PaperScan>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let access = recount::authorize_counting(ctx, caller, &path.community, &path.poll)?;
         polls::load(ctx, &access, &path.poll)?;
-        let poll = polls::lock(ctx, &access, &path.poll)?;
-        let sheet = paper::seal(ctx, &access, &poll, &body.read()?.scan)?;
+        let mut poll = polls::lock(ctx, &access, &path.poll)?;
+        let sheet = paper::seal(ctx, &access, &mut poll, &body.read()?.scan)?;
         reply::json(200, &SealedSheet { sheet: sheet.to_string() })
     })
 }
@@ -525,8 +526,7 @@ fn restart_count(
     body: Body<NewPaperRestart>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+        let access = recount::authorize_counting(ctx, caller, &path.community, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         reply::json(
             200,

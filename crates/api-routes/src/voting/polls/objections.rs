@@ -124,8 +124,8 @@ struct PublicObjection {
 struct ObjectionListItem {
     #[serde(flatten)]
     shown: PublicObjection,
-    /// Whether the objection came after the announcement. If so, the answer must state the people
-    /// and area it could affect.
+    /// Whether the objection came after the announcement. If so, the answer can name the voters
+    /// whose votes are in doubt.
     late: bool,
     /// Whether the objection is unanswered and the objector has added to its text.
     added_to: bool,
@@ -148,6 +148,8 @@ struct AnswerView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     disputed: Option<Weights>,
+    /// Whether the answer admits that the paper ballots were miscounted.
+    miscount: bool,
 }
 
 /// The objector and the objection's text.
@@ -217,7 +219,12 @@ impl From<VoterCasts> for ObjectedVoter {
     }
 }
 
-/// An answer to an objection. All its fields are published.
+/// An answer to an objection. All its fields except `voters` are published.
+///
+/// If you uphold an objection and omit both `voters` and `miscount`, they keep their earlier values.
+/// If there are none, an objection to a ballot names its own flat, and an objection to the result
+/// admits a miscount if paper ballots were counted. After voting ends, a new answer can only add to
+/// them.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewAnswer {
@@ -230,9 +237,16 @@ struct NewAnswer {
     /// The text of the answer, including its reasoning.
     #[schema(min_length = 1, max_length = 2000)]
     answer: String,
-    /// The largest number of people and the largest area that the objection could affect. Required
-    /// if the objection was submitted after the announcement, and not allowed otherwise.
+    /// The largest number of people and the largest area that the objection could affect. It is
+    /// allowed only if the objection was submitted after the announcement, and decides nothing. The
+    /// default is the weight of `voters`.
     disputed: Option<DisputedWeight>,
+    /// The numbers of the voters whose votes are in doubt. If they could change the outcome, the
+    /// result waits for a ruling.
+    #[schema(max_items = 1000)]
+    voters: Option<Vec<i64>>,
+    /// Whether the paper ballots were miscounted. If so, the result waits for a ruling.
+    miscount: Option<bool>,
 }
 
 /// One answer to several objections.
@@ -255,10 +269,12 @@ struct AnsweredObjections {
 }
 
 impl From<NewAnswer> for objections::Answer {
-    fn from(NewAnswer { decision, summary, answer, disputed }: NewAnswer) -> Self {
+    fn from(
+        NewAnswer { decision, summary, answer, disputed, voters, miscount }: NewAnswer,
+    ) -> Self {
         let disputed = disputed
             .map(|disputed| Weight { people: disputed.people, area: disputed.area_centi_m2 });
-        Self { decision, summary, answer, disputed }
+        Self { decision, summary, answer, disputed, voters, miscount }
     }
 }
 
@@ -284,6 +300,7 @@ impl From<&Objection> for PublicObjection {
             text: row.answer.clone().unwrap_or_default(),
             at: to_rfc3339(at),
             disputed: disputed.map(|(people, area)| Weight { people, area }.into()),
+            miscount: row.miscount,
         });
 
         Self {

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use yepiao_crypto::hash::{Digest, Hasher};
 use yepiao_flows::base::cache::Cached;
-use yepiao_flows::voting::counting::{self, OutputFiles, RecordStage};
+use yepiao_flows::voting::counting::{self, Edition, OutputFiles, RecordStage};
 use yepiao_flows::{Error, write_error};
 
 use crate::Result;
@@ -123,26 +123,37 @@ impl Cached for RecordFiles {
     }
 }
 
-/// Returns the current files of a poll, and builds them if they are not cached. That takes seconds
+/// Returns the files of a poll, and builds them if they are not cached. That takes seconds
 /// for 10,000 ballots.
-pub fn get_or_build_record(service: &Service, poll: &str) -> Result<Arc<RecordFiles>> {
+pub fn get_or_build_record(
+    service: &Service,
+    poll: &str,
+    edition: Edition,
+) -> Result<Arc<RecordFiles>> {
     let cache = &service.caches().files;
-    let stage = transaction::read(service, |ctx| counting::current_record_stage(ctx, poll))?;
-    let files = cache.get_or_load(poll, || build_record(service, poll))?;
+    let stage =
+        transaction::read(service, |ctx| counting::current_record_stage(ctx, poll, edition))?;
+    // The original record stays available, so a corrected one must not evict it.
+    let key = match stage {
+        RecordStage::Corrected(_) => format!("{poll}/corrected"),
+        _ => poll.to_owned(),
+    };
+
+    let files = cache.get_or_load(&key, || build_record(service, poll, edition))?;
     if files.stage == stage {
         return Ok(files);
     }
 
-    cache.discard(poll, &files);
-    Ok(cache.get_or_load(poll, || build_record(service, poll))?)
+    cache.discard(&key, &files);
+    Ok(cache.get_or_load(&key, || build_record(service, poll, edition))?)
 }
 
-fn build_record(service: &Service, poll: &str) -> Result<RecordFiles, Error> {
+fn build_record(service: &Service, poll: &str, edition: Edition) -> Result<RecordFiles, Error> {
     let _slot = service.caches().record_loads.wait();
     let (stage, files) = transaction::read(service, |ctx| {
         Ok::<_, Error>((
-            counting::current_record_stage(ctx, poll)?,
-            counting::write_record(ctx, poll, create_temp_files()?)?,
+            counting::current_record_stage(ctx, poll, edition)?,
+            counting::write_record(ctx, poll, edition, create_temp_files()?)?,
         ))
     })?;
 

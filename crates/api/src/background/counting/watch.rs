@@ -4,11 +4,13 @@ use std::collections::HashMap;
 use std::time::{Duration, Instant};
 
 use actix_web::web;
-use yepiao_flows::voting::counting::{self, DueStep, RecordStage, Step};
+use yepiao_flows::voting::counting::{self, DueStep, Edition, RecordStage, Step};
 use yepiao_flows::{Error, Fault, write_error};
 
 use crate::Result;
-use crate::background::counting::records::{RecordFiles, create_temp_files};
+use crate::background::counting::records::{
+    FileKind, RecordFiles, create_temp_files, get_or_build_record,
+};
 use crate::state::service::Service;
 use crate::state::transaction;
 
@@ -96,6 +98,13 @@ fn run_step(service: &Service, due: &DueStep) -> Result<bool> {
                 );
             }
             Ok(is_saved)
+        }
+        Step::Rewrite => {
+            let files = get_or_build_record(service, poll, Edition::Current)?;
+            let digest = files.file(FileKind::Record).digest;
+            Ok(transaction::write(service, |ctx| {
+                counting::save_corrected_record(ctx, poll, files.stage, digest)
+            })?)
         }
     }
 }

@@ -117,6 +117,11 @@ const GROUPS: [(&str, &[Tag]); 11] = [
             "Read and answer objections 异议 to what a poll has published."
         ),
         (
+            "rulings",
+            "Rulings",
+            "Settle doubts about a result: let it stand, recount the paper ballots or annul an item."
+        ),
+        (
             "filing",
             "Filing",
             "Prepare the filing 备案 with the subdistrict office, and record its answer."

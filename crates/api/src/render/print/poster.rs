@@ -23,7 +23,7 @@ const TWO_THIRDS: u32 = 6_667;
 /// The outcome of an item in a few words.
 pub const fn verdict_label(item: &ItemTotals) -> &'static str {
     match item.readings.by_rule.verdict {
-        _ if item.is_annulled => "已撤销，未形成有效决定",
+        Verdict::Annulled => "已撤销，未形成有效决定",
         Verdict::Carried if matches!(item.kind, ItemKind::Choice) => "已选定",
         Verdict::Rejected if matches!(item.kind, ItemKind::Choice) => "各方案均未通过",
         Verdict::Carried => "通过",
@@ -99,8 +99,8 @@ impl Poster<'_> {
             .filter(|item| item.readings.by_rule.verdict == Verdict::TooFewTookPart)
             .count();
         let verdict = match no_quorum_count {
-            _ if figures.items.iter().all(|item| item.is_annulled) => "表决已撤销",
-            _ if figures.items.iter().any(|item| item.is_annulled) => "部分事项已撤销",
+            _ if figures.items.iter().all(ItemTotals::is_annulled) => "表决已撤销",
+            _ if figures.items.iter().any(ItemTotals::is_annulled) => "部分事项已撤销",
             0 if figures.disclosure.has_warning => "请先看下面的说明",
             0 => "表决有效",
             _ if no_quorum_count == figures.items.len() => "未达参与比例",

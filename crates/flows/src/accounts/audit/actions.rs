@@ -534,6 +534,11 @@ actions! {
             "papers.begun_anew",
             ["重新计票", "Paper ballot count restarted"]
         ),
+        RulingProposed => ("ruling.proposed", ["提出处理决定", "Ruling proposed"]),
+        RulingConfirmed => ("ruling.confirmed", ["确认处理决定", "Ruling confirmed"]),
+        RulingWithdrawn => ("ruling.withdrawn", ["撤回提出的处理决定", "Proposed ruling withdrawn"]),
+        OrderScanned => ("ruling.scanned", ["上传撤销文书", "Annulment order uploaded"]),
+        LookedAtOrder => ("looked.order", ["查看撤销文书", "Annulment order viewed"]),
         ListDrafted => ("list.drafted", ["起草意见征集或记名表决", "Consultation drafted"]),
         ListChanged => (
             "list.changed",

@@ -76,7 +76,8 @@ impl Kind {
             // Two files are needed: the current photo and its replacement.
             Self::Nomination => 2,
             Self::Posting => 12,
-            Self::PaperSheet => 1,
+            // The first count and the recount each have a sheet.
+            Self::PaperSheet => 2,
             Self::Document => 40,
             Self::ListScan => MAX_LIST_SCANS,
             Self::Annex => MAX_ANNEXES,

@@ -118,7 +118,14 @@ fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     else {
         return Ok(());
     };
-    let has_winners = !matches!(ranking.verdict, Verdict::TooFewTookPart | Verdict::TooFewElected);
+    if is_outdated_revote(ctx, poll)? {
+        return Ok(());
+    }
+
+    let has_winners = !matches!(
+        ranking.verdict,
+        Verdict::TooFewTookPart | Verdict::TooFewElected | Verdict::Annulled
+    );
     if election.scope == Scope::Whole && has_winners {
         let legal_range = &law.term_years.value;
         let adopted = duties::find_term_years(ctx, community, final_at)?;
@@ -156,7 +163,14 @@ fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     Ok(())
 }
 
-fn apply_recalls(
+/// Whether the poll is a re-vote on a tie that a recount or an annulment has since removed.
+fn is_outdated_revote(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    let Some(first_round) = &poll.revote_of else { return Ok(false) };
+    let election = counting::certified_result(ctx, first_round)?.result.into_election();
+    Ok(election.is_none_or(|item| item.readings.by_rule.ties.iter().all(|tie| tie.seats == 0)))
+}
+
+pub(super) fn apply_recalls(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
     poll: &Poll,

@@ -303,6 +303,10 @@ pub fn update_term(
 }
 
 pub(super) fn set_settings(term: &mut Term, settings: &Settings) -> Result<()> {
+    // Only revoking the order can bring an annulled committee back.
+    if term.is_annulled() {
+        return Err(Refusal::TermEnded.into());
+    }
     if term.set_dates(settings.starts_on, settings.ends_on).is_err() {
         let messages = [
             "已经登记的变动要在任期之内，请核对这两个日期",

@@ -1,6 +1,7 @@
 //! Changes the terms of a community's committees. The rules are in [`yepiao_assembly::term`], and
 //! [`committee`](crate::accounts::committee) loads and stores a term.
 
+mod annulments;
 mod elected;
 mod elections;
 mod entry;
@@ -10,6 +11,7 @@ mod next_polls;
 mod proposals;
 mod sales;
 
+pub(crate) use annulments::follow_annulment;
 pub use elected::{ElectedPerson, load_elected_people};
 pub(crate) use elections::apply_tie_draw;
 pub use elections::{apply_final_polls, list_communities_with_unapplied_polls};

@@ -30,6 +30,7 @@ mod polls;
 mod repeats;
 mod road;
 mod roll;
+mod rulings;
 mod running;
 mod seats;
 mod summary;
@@ -117,6 +118,7 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
     let mut failed_polls = Vec::new();
     for counted in &backlogs.polls {
         let is_recalled = recalls.contains(&counted.poll.row.id);
+        tasks.extend(rulings::list_ruling_tasks(ctx, &counted.access, &counted.poll)?);
         tasks.extend(polls::list_poll_tasks(ctx, counted, &open_duties, is_recalled)?);
 
         // These two tasks are community-level actions, so even a candidate or a member facing

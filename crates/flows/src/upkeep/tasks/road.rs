@@ -29,7 +29,7 @@ use crate::upkeep::tasks::{days, describe_duty, doors, poll_words as words};
 use crate::voting::filing::{self, FilingWait};
 use crate::voting::polls::{self, Poll};
 use crate::voting::timeline::{self, PhaseProgress};
-use crate::voting::{nominations, review, ties};
+use crate::voting::{nominations, review, rulings, ties};
 use crate::{Context, Error, Refusal, Result, Right};
 
 /// Results become final automatically. A task appears only if that has not happened within this
@@ -478,6 +478,7 @@ fn list_result_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
         let earlier = ctx.now.saturating_sub(FINAL_GRACE_MS);
         if !facts.is_step_blocked()
             && is_period_over(ctx, facts, LegalPeriod::ResultComment, earlier)?
+            && rulings::find_awaited(ctx, poll)?.is_none()
         {
             tasks.push(words::MAKE_FINAL.build().with_step(StepAction::MakeFinal));
         }

@@ -20,6 +20,8 @@ pub enum Step {
     Tally,
     /// Decrypts the sums: [`mod@super::open`].
     Decrypt,
+    /// Writes the record of a corrected result: [`super::save_corrected_record`].
+    Rewrite,
 }
 
 /// A step that can be done now.
@@ -32,8 +34,9 @@ pub struct DueStep {
 /// Lists the steps that can run now. Polls that are waiting for their tellers or trustees are
 /// skipped.
 pub fn list_due_steps(ctx: &mut Context<'_>) -> Result<Vec<DueStep>> {
-    let to_step = |DueCount { poll_id, is_begun, is_tallied }: DueCount| {
+    let to_step = |DueCount { poll_id, is_begun, is_tallied, is_corrected }: DueCount| {
         let step = match (is_begun, is_tallied) {
+            _ if is_corrected => Step::Rewrite,
             (false, _) => Step::Begin,
             (true, false) => Step::Tally,
             (true, true) => Step::Decrypt,

@@ -28,6 +28,7 @@ use yepiao_store::voting::count::{self, Count, Outcome};
 use yepiao_store::voting::{envelope, log as rows, opening};
 
 use crate::base::column;
+use crate::voting::counting::corrections::{Edition, read_original_certificate};
 use crate::voting::counting::source::RecordSource;
 use crate::voting::counting::tally::{internal_error, sum_ballots};
 use crate::voting::counting::{
@@ -58,21 +59,20 @@ pub enum RecordStage {
     Signed(usize),
     /// The record includes the result.
     Counted,
+    /// Rulings have corrected the result. The value is the digest of the current certificate.
+    Corrected(Digest),
     /// The poll was cancelled; the record has no result.
     Cancelled,
-}
-
-impl RecordStage {
-    /// Whether the record will not change any more.
-    pub const fn is_final(self) -> bool {
-        matches!(self, Self::Counted | Self::Cancelled)
-    }
 }
 
 /// Returns the record's current stage. Fails with [`Refusal::RecordNotReady`] until the encrypted
 /// sums exist, with [`Refusal::PollCancelled`] if the poll was cancelled before voting, or
 /// [`crate::Error::NotFound`] if it is not public.
-pub fn current_record_stage(ctx: &mut Context<'_>, id: &str) -> Result<RecordStage> {
+pub fn current_record_stage(
+    ctx: &mut Context<'_>,
+    id: &str,
+    edition: Edition,
+) -> Result<RecordStage> {
     let (poll, _) = polls::load_public(ctx, id)?;
     if poll.phase() == Phase::Cancelled {
         return if poll.course.opening().is_some() {
@@ -85,9 +85,14 @@ pub fn current_record_stage(ctx: &mut Context<'_>, id: &str) -> Result<RecordSta
     let row = count::find(ctx.conn, id)?
         .filter(|row| row.statement.is_some())
         .ok_or(Refusal::RecordNotReady)?;
-    Ok(match row.signed_at {
-        _ if count::outcome(ctx.conn, id)?.is_some() => RecordStage::Counted,
-        Some(_) => RecordStage::Signed(count::signatures(ctx.conn, id)?.len()),
+    Ok(match count::outcome(ctx.conn, id)? {
+        Some(outcome) if outcome.corrections.is_some() && edition == Edition::Current => {
+            RecordStage::Corrected(Digest::of(outcome.certificate.as_bytes()))
+        }
+        Some(_) => RecordStage::Counted,
+        None if row.signed_at.is_some() => {
+            RecordStage::Signed(count::signatures(ctx.conn, id)?.len())
+        }
         None => RecordStage::Closed,
     })
 }
@@ -103,15 +108,24 @@ pub(super) struct RecordInputs {
     pub(super) closing: Option<Vec<u8>>,
     /// The results by people and by area, and the trustees' shares that were used to decrypt them.
     pub(super) decryption: Option<([ElectionResult; 2], Vec<Contribution>)>,
+    /// `None` for the original record.
+    pub(super) corrected: Option<CorrectedFiles>,
+}
+
+/// The files in which a corrected record differs from the original.
+pub(super) struct CorrectedFiles {
+    rulings: String,
+    certificate: String,
 }
 
 /// Writes a poll's record at its current stage. It does not change the database.
 pub fn write_record<F: Read + Write + Seek>(
     ctx: &mut Context<'_>,
     id: &str,
+    edition: Edition,
     files: OutputFiles<F>,
 ) -> Result<OutputFiles<F>> {
-    let stage = current_record_stage(ctx, id)?;
+    let stage = current_record_stage(ctx, id, edition)?;
     let poll = polls::load_as_system(ctx, id)?;
     if stage == RecordStage::Cancelled {
         let inputs = load_cancelled_poll_inputs(ctx, poll)?;
@@ -121,7 +135,8 @@ pub fn write_record<F: Read + Write + Seek>(
     let row = count::find(ctx.conn, id)?.ok_or(Refusal::RecordNotReady)?;
     let sheet_index = rows::by_poll(ctx.conn, id)?.and_then(|log| log.sheet_at);
     let size = sheet_index.ok_or(Fault::Impossible("sums without a sheet"))?.saturating_add(1);
-    let outcome = count::outcome(ctx.conn, id)?.filter(|_| stage == RecordStage::Counted);
+    let outcome = count::outcome(ctx.conn, id)?
+        .filter(|_| matches!(stage, RecordStage::Counted | RecordStage::Corrected(_)));
     let source =
         RecordSource::load(ctx, poll, outcome.as_ref().map_or(size, |outcome| outcome.size))?;
     let closing = if stage == RecordStage::Closed { None } else { Some(build_closing(ctx, &row)?) };
@@ -129,6 +144,13 @@ pub fn write_record<F: Read + Write + Seek>(
         Some(outcome) => Some((parse_results(outcome)?, load_shares(ctx, id)?)),
         None => None,
     };
+    let corrected =
+        outcome.as_ref().filter(|_| stage != RecordStage::Counted).and_then(|outcome| {
+            Some(CorrectedFiles {
+                rulings: outcome.corrections.clone()?,
+                certificate: outcome.certificate.clone(),
+            })
+        });
 
     let (files, certificate) = {
         let sheet = Some(row.sheet.clone());
@@ -140,6 +162,7 @@ pub fn write_record<F: Read + Write + Seek>(
                 row: Some(row),
                 closing,
                 decryption: results_and_shares,
+                corrected,
             },
             files,
         )?
@@ -147,7 +170,7 @@ pub fn write_record<F: Read + Write + Seek>(
 
     // The recomputed certificate must equal the stored certificate. If it does not, the database
     // was tampered with.
-    if certificate != outcome.map(|outcome| outcome.certificate) {
+    if certificate != outcome.as_ref().map(read_original_certificate).transpose()? {
         return Err(
             Fault::Impossible("another certificate follows than the one that was signed").into()
         );
@@ -179,7 +202,7 @@ fn load_cancelled_poll_inputs(ctx: &mut Context<'_>, poll: Poll) -> Result<Recor
         Some(_) => Some(paper::load_logged_sheet(ctx, &id)?),
         None => None,
     };
-    Ok(RecordInputs { source, sheet, row: None, closing: None, decryption: None })
+    Ok(RecordInputs { source, sheet, row: None, closing: None, decryption: None, corrected: None })
 }
 
 /// Builds `closing.json`.
@@ -205,8 +228,8 @@ pub(crate) fn parse_results(outcome: &Outcome) -> Result<[ElectionResult; 2]> {
     Ok([parse(&outcome.people)?, parse(&outcome.area)?])
 }
 
-/// Writes both archives, then the record that contains them. Returns the certificate if there is a
-/// result.
+/// Writes both archives, then the record that contains them. Returns the original certificate if
+/// there is a result.
 pub(super) fn write<F: Read + Write + Seek>(
     ctx: &mut Context<'_>,
     inputs: &RecordInputs,
@@ -329,7 +352,11 @@ pub(super) fn write<F: Read + Write + Seek>(
             &package,
             &strikes,
         )?;
-        writer.file(files::CERTIFICATE, text.as_bytes())?;
+        if let Some(corrected) = &inputs.corrected {
+            writer.file(files::RULINGS, corrected.rulings.as_bytes())?;
+        }
+        let current = inputs.corrected.as_ref().map_or(&text, |corrected| &corrected.certificate);
+        writer.file(files::CERTIFICATE, current.as_bytes())?;
         certificate = Some(text);
     }
 

@@ -18,6 +18,7 @@
 
 mod begin;
 mod bundle;
+mod corrections;
 mod open;
 mod progress;
 mod source;
@@ -27,8 +28,12 @@ mod trustees;
 pub use begin::{DueStep, Step, begin, list_due_steps};
 pub(crate) use bundle::parse_results;
 pub use bundle::{OutputFiles, RecordStage, current_record_stage, write_record};
+pub use corrections::{Edition, save_corrected_record};
+pub(crate) use corrections::{add_correction, list_corrections, list_effective_strikes};
 pub use open::{decrypt_result, save_result};
-pub use progress::{CertifiedResult, Progress, TrusteeProgress, certified_result, progress};
+pub use progress::{
+    CertifiedResult, Progress, TrusteeProgress, certified_result, load_result, progress,
+};
 pub use tally::{save_tally, tally};
 pub use trustees::{TrusteeCountView, find_by_secret, submit_shares, submit_signature};
 use yepiao_election::log::closing::{Closing, Statement};

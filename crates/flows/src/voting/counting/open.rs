@@ -67,6 +67,7 @@ where
         row: Some(row),
         closing,
         decryption: Some((results, trustee_shares)),
+        corrected: None,
     };
     let (files, certificate) = write(ctx, &inputs, files)?;
 
@@ -83,6 +84,8 @@ where
         record: digest.to_string(),
         counted_at: ctx.now,
         revised_readme: true,
+        corrections: None,
+        corrected_record: None,
     };
     Ok(Some(DecryptedResult { outcome, files: OutputFiles { record, ..files } }))
 }

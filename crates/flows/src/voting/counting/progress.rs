@@ -5,8 +5,9 @@ use yepiao_assembly::course::Phase;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::jws::{self, Purpose};
 use yepiao_store::Millis;
-use yepiao_store::voting::count::{self, Count, Outcome, SubmissionRow};
+use yepiao_store::voting::count::{self, Count, SubmissionRow};
 
+use crate::voting::counting::corrections::{Edition, read_original_certificate};
 use crate::voting::counting::{Context, Fault, Refusal};
 use crate::voting::opening::{self, trustees};
 use crate::voting::polls::signed_result::SignedResult;
@@ -90,6 +91,8 @@ pub struct CertifiedResult {
     pub result: SignedResult,
     /// SHA-256 of the certificate.
     pub digest: Digest,
+    /// SHA-256 of the current certificate, if that is a different one.
+    pub superseded_by: Option<Digest>,
     /// SHA-256 of the record, in hexadecimal.
     pub record: String,
     pub objection_deadline: Option<Millis>,
@@ -97,12 +100,23 @@ pub struct CertifiedResult {
     pub objections_unanswered: u32,
 }
 
-/// Returns the result of a public poll. Fails with [`Refusal::NotCounted`] if there is no result
-/// yet.
+/// Returns the current result of a public poll. Fails with [`Refusal::NotCounted`] if there is no
+/// result yet.
 pub fn certified_result(ctx: &mut Context<'_>, id: &str) -> Result<CertifiedResult> {
+    load_result(ctx, id, Edition::Current)
+}
+
+/// Like [`certified_result`], but can also return the result as it was before any correction.
+pub fn load_result(ctx: &mut Context<'_>, id: &str, edition: Edition) -> Result<CertifiedResult> {
     let (poll, _) = polls::load_public(ctx, id)?;
-    let Outcome { certificate, record, counted_at, .. } =
-        count::outcome(ctx.conn, id)?.ok_or(Refusal::NotCounted)?;
+    let outcome = count::outcome(ctx.conn, id)?.ok_or(Refusal::NotCounted)?;
+    let current_digest = Digest::of(outcome.certificate.as_bytes());
+    let (certificate, record) = match edition {
+        Edition::Current => {
+            (outcome.certificate, outcome.corrected_record.unwrap_or(outcome.record))
+        }
+        Edition::Original => (read_original_certificate(&outcome)?, outcome.record),
+    };
 
     let opening = opening::find_opening(ctx, id)?
         .ok_or(Fault::Impossible("a counted poll without an opening"))?;
@@ -115,10 +129,11 @@ pub fn certified_result(ctx: &mut Context<'_>, id: &str) -> Result<CertifiedResu
     let objections_unanswered = polls::count_open_objections(ctx, &poll)?;
     Ok(CertifiedResult {
         poll,
-        counted_at,
+        counted_at: outcome.counted_at,
         certificate,
         result,
         digest,
+        superseded_by: (digest != current_digest).then_some(current_digest),
         record,
         objection_deadline,
         objections_unanswered,

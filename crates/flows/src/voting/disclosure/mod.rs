@@ -13,14 +13,13 @@ pub use printed::{PrintedDisclosure, load_printed};
 use yepiao_election::certificate::Decision;
 use yepiao_election::disclosure::{Disclosure, Facts};
 use yepiao_election::log::leaf::{Entry, Leaf, State};
-use yepiao_election::strike::Strike;
 use yepiao_store::upkeep::erasure;
 use yepiao_store::voting::count;
 use yepiao_store::voting::log::{self as logs, Log};
 
 use crate::base::cache::Cached;
 use crate::voting::polls::{self, Poll};
-use crate::voting::{log, rulings};
+use crate::voting::{counting, log, rulings};
 use crate::{Context, Refusal, Result, ResultExt as _};
 
 impl Cached for Facts {
@@ -32,14 +31,18 @@ impl Cached for Facts {
 
 /// Returns the disclosure of a poll's current result, or fails with [`Refusal::NotCounted`].
 pub fn load(ctx: &mut Context<'_>, poll: &Poll) -> Result<Disclosure> {
+    let facts = load_facts(ctx, poll)?;
+    assess(ctx, poll, facts)
+}
+
+/// Works out what these facts would mean for a poll's current result.
+pub(crate) fn assess(ctx: &mut Context<'_>, poll: &Poll, facts: Facts) -> Result<Disclosure> {
     let id = poll.row.id.as_str();
     let outcome = count::outcome(ctx.conn, id)?.ok_or(Refusal::NotCounted)?;
     let decision = Decision::read(&outcome.certificate).or_corrupt("results.certificate")?;
 
-    let strikes: Vec<Strike> =
-        poll.removed_candidates.iter().map(|removed| removed.strike.clone()).collect();
-    let facts = load_facts(ctx, poll)?;
-    let corrections = rulings::list_corrections(ctx, id)?;
+    let strikes = counting::list_effective_strikes(ctx, poll)?;
+    let corrections = counting::list_corrections(ctx, id)?;
     Ok(Disclosure::of(&decision, poll.rules.rules(), &strikes, facts, &corrections))
 }
 

@@ -80,7 +80,7 @@ impl ResultFigures {
             Some(tie) if tie.seats > 0 => "得票相同，席位待定",
             Some(_) if is_alternate => "候补，次序待定",
             Some(_) => "得票相同，候补待定",
-            None if item.is_annulled => "已撤销",
+            None if item.is_annulled() => "已撤销",
             None if is_elected && outcome.verdict == Verdict::TooFewElected => "过半，不就任",
             None if is_elected => "当选",
             None if is_among(&self.elected_by_lot, position) => "抽签当选",

@@ -68,7 +68,8 @@ pub fn record_refusal(
     code: &str,
 ) -> Result<()> {
     let is_persistent =
-        matches!(refusal, Refusal::Course(_)) && timer.refused.as_deref() == Some(code);
+        matches!(refusal, Refusal::Course(_) | Refusal::RulingNeeded | Refusal::RecountRunning)
+            && timer.refused.as_deref() == Some(code);
     Ok(timer::record_refusal(ctx.conn, timer, code, next_attempt_at(ctx.now, is_persistent))?)
 }
 

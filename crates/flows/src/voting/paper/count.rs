@@ -3,7 +3,6 @@
 //! numbers.
 
 use serde::{Deserialize, Serialize};
-use yepiao_assembly::course::Phase;
 use yepiao_election::exposure::find_impossible;
 use yepiao_election::package::{AgendaItem, CommitteeVote};
 use yepiao_election::paper::check::{PaperFault, counted};
@@ -13,10 +12,9 @@ use yepiao_store::Millis;
 use yepiao_store::voting::paper::{self, Count};
 
 use crate::accounts::audit::{self, Action};
-use crate::base::files::{self, Kind, Owner};
 use crate::base::{column, fields};
 use crate::voting::paper::state::{PaperProgress, count_papers_by_state, state};
-use crate::voting::paper::{check_teller, offline, wrong_phase_error};
+use crate::voting::paper::{offline, recount};
 use crate::voting::polls::Poll;
 use crate::voting::{mandates, opening, secrecy};
 use crate::{CommunityAccess, Context, Error, InvalidField, Refusal, Result};
@@ -74,10 +72,7 @@ pub fn restart_count(
     poll: &Poll,
     reason: &str,
 ) -> Result<PaperProgress> {
-    let caller = check_teller(ctx, access, poll)?;
-    if poll.phase() != Phase::Closed {
-        return Err(wrong_phase_error(poll));
-    }
+    let caller = recount::check_counter(ctx, access, poll)?;
     let reason = fields::line("reason", reason, MAX_REASON_LEN)?;
 
     let id = poll.row.id.as_str();
@@ -91,7 +86,7 @@ pub fn restart_count(
     let mut history = parse_restarts(&count)?;
     history.push(CountRestart { at: ctx.now, by: caller.name, reason });
     let history_json = column::to_json("paper_counts.begun_anew", &history)?;
-    files::delete_all(ctx, Owner(Kind::PaperSheet, id))?;
+    recount::delete_unsealed_scan(ctx, poll)?;
     count = Count {
         round: count.round.saturating_add(1),
         begun_anew: history_json,
@@ -117,10 +112,7 @@ pub fn submit_tally(
     poll: &Poll,
     tally: &Tally,
 ) -> Result<PaperProgress> {
-    let caller = check_teller(ctx, access, poll)?;
-    if poll.phase() != Phase::Closed {
-        return Err(wrong_phase_error(poll));
-    }
+    let caller = recount::check_counter(ctx, access, poll)?;
     if !offline::close_if_due(ctx, poll)? {
         return Err(Refusal::BoxesNotOpened.into());
     }
@@ -140,6 +132,9 @@ pub fn submit_tally(
     let other_tallies = paper::tallies(ctx.conn, id, count.round)?;
     if other_tallies.iter().any(|other| other.account_id == caller.account) {
         return Err(Refusal::TallyGiven.into());
+    }
+    if let Some(other) = other_tallies.first() {
+        recount::check_counters(ctx, poll, [&other.account_id, &caller.account])?;
     }
 
     let mut faults: Vec<InvalidField> =
@@ -192,10 +187,7 @@ pub fn list_areas(
     access: &CommunityAccess,
     poll: &Poll,
 ) -> Result<Vec<u64>> {
-    check_teller(ctx, access, poll)?;
-    if poll.phase() != Phase::Closed {
-        return Err(wrong_phase_error(poll));
-    }
+    recount::check_counter(ctx, access, poll)?;
     let mut areas = secrecy::read_areas(ctx, &poll.row.id)?.paper;
     areas.sort_unstable();
     Ok(areas)

@@ -14,9 +14,9 @@ use crate::accounts::audit::{self, Action};
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::voting::paper::count::parse_totals;
 use crate::voting::paper::state::{count_papers_by_state, to_teller};
-use crate::voting::paper::{Appointee, check_teller, wrong_phase_error};
+use crate::voting::paper::{Appointee, recount, wrong_phase_error};
 use crate::voting::polls::Poll;
-use crate::voting::{disclosure, log, opening};
+use crate::voting::{disclosure, log, opening, rulings};
 use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result, ResultExt as _};
 
 /// The count on which both tellers agree, and their entries.
@@ -35,10 +35,7 @@ fn check_counted_by_caller(
     access: &CommunityAccess,
     poll: &Poll,
 ) -> Result<(Appointee, Count, Vec<paper::Tally>)> {
-    let caller = check_teller(ctx, access, poll)?;
-    if poll.phase() != Phase::Closed {
-        return Err(wrong_phase_error(poll));
-    }
+    let caller = recount::check_counter(ctx, access, poll)?;
 
     let (count, tallies) = load_agreed_count(ctx, poll)?;
     if count.sheet.is_some() {
@@ -83,7 +80,7 @@ pub fn save_scan(
 ) -> Result<String> {
     let (caller, mut count, _) = check_counted_by_caller(ctx, access, poll)?;
     let owner = Owner(Kind::PaperSheet, &poll.row.id);
-    files::delete_all(ctx, owner)?;
+    recount::delete_unsealed_scan(ctx, poll)?;
     let file = files::save(ctx, access.community(), owner, scan, None)?;
 
     count.scan = Some(file.digest.clone());
@@ -95,20 +92,26 @@ pub fn save_scan(
     Ok(file.digest)
 }
 
-/// The scan, with its MIME type.
+/// The scan of the latest sheet, with its MIME type.
 pub fn scan(ctx: &mut Context<'_>, poll: &Poll) -> Result<(StoredMediaType, Zeroizing<Vec<u8>>)> {
     let owner = Owner(Kind::PaperSheet, &poll.row.id);
-    let file = files::list(ctx, owner)?.into_iter().next().ok_or(Error::NotFound)?;
+    let digest = paper::find_count(ctx.conn, &poll.row.id)?.and_then(|count| count.scan);
+    let file = files::list(ctx, owner)?
+        .into_iter()
+        .find(|file| Some(&file.digest) == digest.as_ref())
+        .ok_or(Error::NotFound)?;
     let (row, bytes) = files::open(ctx, owner, &file.id)?;
     Ok((row.media, bytes))
 }
 
 /// Seals the sheet by signing it with the poll's key and logging it. Only the teller who did not
 /// upload the scan may do this. `scan_digest` is the digest of the scan that this teller checked.
+///
+/// Sealing the sheet of a recount corrects the result.
 pub fn seal(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &Poll,
+    poll: &mut Poll,
     scan_digest: &str,
 ) -> Result<Digest> {
     let (caller, mut count, tallies) = check_counted_by_caller(ctx, access, poll)?;
@@ -133,7 +136,14 @@ pub fn seal(
         }),
         questions: parse_totals(&first.content)?,
     };
-    let digest = log_sheet(ctx, poll, &mut count, &sheet)?;
+    let digest = if poll.phase() == Phase::Closed {
+        log_sheet(ctx, poll, &mut count, &sheet)?
+    } else {
+        let text = store_sheet(ctx, poll, &mut count, &sheet)?;
+        let digest = Digest::of(text.as_bytes());
+        rulings::finish_recount(ctx, poll, text)?;
+        digest
+    };
 
     let details = [("sheet", digest.to_string().into()), ("scan", scan.into())];
     audit::record_in_community(ctx, access, Action::PaperSheetSealed, &poll.row.id, &details)?;
@@ -148,17 +158,29 @@ fn log_sheet(
     sheet: &Sheet,
 ) -> Result<Digest> {
     let id = poll.row.id.as_str();
-    let key = log::signing_key(ctx, id, log::Purpose::Paper)?;
-    let bytes = sheet.sign(&key).or_corrupt("paper_counts.sheet")?;
-    let digest = Digest::of(&bytes);
+    let digest = Digest::of(store_sheet(ctx, poll, count, sheet)?.as_bytes());
     disclosure::log_before_sheet(ctx, poll)?;
     log::append(ctx, id, Entry::Sheet { sha256: digest })?;
+    Ok(digest)
+}
 
-    count.sheet = Some(String::from_utf8(bytes).or_corrupt("paper_counts.sheet")?);
+/// Signs and stores a sheet, and returns its text.
+fn store_sheet(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    count: &mut Count,
+    sheet: &Sheet,
+) -> Result<String> {
+    let id = poll.row.id.as_str();
+    let key = log::signing_key(ctx, id, log::Purpose::Paper)?;
+    let bytes = sheet.sign(&key).or_corrupt("paper_counts.sheet")?;
+    let text = String::from_utf8(bytes).or_corrupt("paper_counts.sheet")?;
+
+    count.sheet = Some(text.clone());
     count.sealed_at = Some(ctx.now);
     let exists = paper::find_count(ctx.conn, id)?.is_some();
     paper::save_count(ctx.conn, count, exists)?;
-    Ok(digest)
+    Ok(text)
 }
 
 /// Whether [`sheet`] can return a sheet: the tellers have sealed it, or no envelope was returned.

@@ -14,6 +14,7 @@ use crate::base::column;
 use crate::voting::paper::count::{CountRestart, parse_restarts};
 use crate::voting::paper::{check_teller, decrypt_serial};
 use crate::voting::polls::Poll;
+use crate::voting::rulings;
 use crate::{CommunityAccess, Context, Fault, Result};
 
 text_enum! {
@@ -30,6 +31,8 @@ pub struct PaperProgress {
     pub set_aside: Vec<String>,
     /// The current round of counting, starting at 1.
     pub round: i64,
+    /// Whether a ruling has ordered a recount that is not finished yet.
+    pub is_recount: bool,
     /// The tellers who have entered totals in this round.
     pub tellers: Vec<Teller>,
     /// JSON pointers to the totals on which the two tellers disagreed in the previous round.
@@ -98,6 +101,7 @@ pub fn state(ctx: &mut Context<'_>, poll: &Poll) -> Result<PaperProgress> {
         reasons,
         set_aside: super::list_replacements(ctx, id)?.into_iter().map(|old| old.serial).collect(),
         round,
+        is_recount: rulings::find_count_under_review(ctx, poll)?.is_some(),
         tellers: entered,
         differences: column::from_json("paper_counts.differences", differences)?,
         restarts: count.as_ref().map_or(Ok(Vec::new()), parse_restarts)?,

@@ -12,7 +12,7 @@ use crate::{Context, Result};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ItemDecision {
-    /// Turnout was too low, or no option reached the required majority.
+    /// Turnout was too low, no option reached the required majority, or the item was annulled.
     Undecided,
     Rejected,
     /// The proposal passed, a committee was elected, or the option at this position won.
@@ -20,6 +20,21 @@ pub(crate) enum ItemDecision {
 }
 
 impl Poll {
+    /// Whether the poll has been counted, but its result is not final yet.
+    pub(crate) const fn has_provisional_result(&self) -> bool {
+        matches!(self.phase(), Phase::Counted | Phase::Published)
+    }
+
+    /// Whether a ruling has annulled the item at this position.
+    pub fn is_annulled(&self, item: usize) -> bool {
+        self.annulled.contains(&item)
+    }
+
+    /// Lists the positions of the items that have been counted and not annulled.
+    pub(crate) fn list_items_in_force(&self) -> Vec<usize> {
+        (0..self.decisions.len()).filter(|item| !self.is_annulled(*item)).collect()
+    }
+
     /// Whether the owners voted on this subject and passed none of its proposals.
     pub(crate) fn has_failed_to_pass(&self, subject: Subject) -> bool {
         let counted = self.items.iter().zip(&self.decisions);
@@ -64,7 +79,9 @@ pub(crate) fn load_decisions(ctx: &mut Context<'_>, polls: &mut [Poll]) -> Resul
 
     for (id, _, certificate) in duty::list_certificates(ctx.conn, &ids)? {
         if let Some(poll) = polls.iter_mut().find(|poll| poll.row.id == id) {
-            poll.decisions = read_decisions(&certificate)?;
+            let result = SignedResult::parse(&certificate)?;
+            poll.decisions = list_decisions(&result);
+            poll.annulled = result.annulled;
         }
     }
     Ok(())
@@ -74,14 +91,19 @@ pub(crate) fn load_decisions(ctx: &mut Context<'_>, polls: &mut [Poll]) -> Resul
 /// extra queries for each poll. This is used only for tasks, labels and suggestions. Result figures
 /// and committee members always come from a verified certificate.
 pub(crate) fn read_decisions(certificate: &str) -> Result<Vec<ItemDecision>> {
+    Ok(list_decisions(&SignedResult::parse(certificate)?))
+}
+
+fn list_decisions(result: &SignedResult) -> Vec<ItemDecision> {
     let to_decision = |item: &ItemTotals| match item.readings.by_rule.verdict {
         Verdict::Carried | Verdict::Complete | Verdict::SeatsEmpty | Verdict::Tied => {
             ItemDecision::Carried(item.readings.by_rule.winner)
         }
         Verdict::Rejected => ItemDecision::Rejected,
-        Verdict::TooFewTookPart | Verdict::NoDecision | Verdict::TooFewElected => {
-            ItemDecision::Undecided
-        }
+        Verdict::TooFewTookPart
+        | Verdict::NoDecision
+        | Verdict::TooFewElected
+        | Verdict::Annulled => ItemDecision::Undecided,
     };
-    Ok(SignedResult::parse(certificate)?.items.iter().map(to_decision).collect())
+    result.items.iter().map(to_decision).collect()
 }

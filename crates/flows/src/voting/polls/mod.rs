@@ -72,7 +72,8 @@ pub(crate) use plan::{
 pub use reasons::{WaiverReasons, explanation, refused_period};
 pub(crate) use reasons::{explain_latest_end, explained_error};
 pub(crate) use result::{
-    build_publish_action, finalize_by_timer, load_finalize_action, postpone_finalization,
+    build_publish_action, finalize_by_ruling, finalize_by_timer, is_finality_overdue,
+    load_finalize_action, postpone_finalization, publish_by_ruling, supersede_result,
 };
 pub use result::{make_final, objection_deadline, publish_result, record_filing};
 pub use result_sentences::ResultSentences;
@@ -81,10 +82,10 @@ pub use roll::{load_public_roll, publish_roll};
 pub use rules::choose_variants;
 pub(crate) use staff::{add_appointment, check_no_conflict, dismiss_from_all_polls};
 pub use staff::{appoint, dismiss, list_staff};
-pub(crate) use steps::count_unanswered;
 pub use steps::{
     cancel, count_open_objections, go_back, list_steps, open_nomination, publish_candidates,
 };
+pub(crate) use steps::{cancel_by_ruling, count_unanswered, needs_ruling_to_cancel};
 pub(crate) use strikes::{
     NewRemoval, log_pending_removals, mark_removed_candidates, remove_candidate,
 };
@@ -111,6 +112,7 @@ use yepiao_store::voting::poll_step::{self, Step, StepAction};
 use yepiao_store::voting::{published, revote as revotes, timer};
 
 use crate::accounts::audit::{self, Action as Entry};
+use crate::accounts::two_people::{Person, TwoPeople};
 use crate::accounts::{estate_rules, estate_search, rehearsal};
 use crate::base::{column, expiry};
 use crate::voting::notices::CurrentNotice;
@@ -151,6 +153,8 @@ pub struct Poll {
     pub origin: Origin,
     /// The decision on each question. Empty until the poll is counted.
     decisions: Vec<ItemDecision>,
+    /// The positions of the items that a ruling annulled.
+    annulled: Vec<usize>,
 }
 
 impl Poll {
@@ -191,6 +195,7 @@ impl Poll {
             origin: Origin::default(),
             removed_candidates: Vec::new(),
             decisions: Vec::new(),
+            annulled: Vec::new(),
         };
         poll.set_voting_method();
         poll.set_candidates(candidates)?;
@@ -249,6 +254,12 @@ impl Poll {
 
     pub const fn phase(&self) -> Phase {
         self.course.phase()
+    }
+
+    /// Loads the person behind an account, for a step of this poll that needs two people.
+    pub(crate) fn identify(&self, ctx: &mut Context<'_>, account: &str) -> Result<Person> {
+        let notice_at = self.course.announced().map_or(Millis::MAX, |meeting| meeting.at);
+        Person::load(ctx, &self.row.community_id, account, notice_at)
     }
 
     /// Whether the poll is final, filed or cancelled.
@@ -540,6 +551,23 @@ pub(crate) fn apply_as_system(
     let evidence = PeriodEvidence { notices: poll.notices(), ..PeriodEvidence::default() };
     let next = poll.course.apply_with(&act, &evidence, &poll.rules).map_err(Refusal::Course)?;
     transition(ctx, None, poll, act.action, None, next)
+}
+
+/// Takes one of the chair's steps on the authority of a ruling.
+fn apply_by_ruling(
+    ctx: &mut Context<'_>,
+    poll: &mut Poll,
+    people: &TwoPeople,
+    action: Action,
+    reason: Option<String>,
+) -> Result<()> {
+    let act =
+        Act { by: Actor::Person(Office::Chair), at: ctx.now, action, override_reason: reason };
+    let evidence = PeriodEvidence { notices: poll.notices(), ..PeriodEvidence::default() };
+    let next = poll.course.apply_with(&act, &evidence, &poll.rules).map_err(Refusal::Course)?;
+
+    let waiver = override_reason(&poll.course, &next);
+    transition(ctx, Some(people.second().account()), poll, act.action, waiver, next)
 }
 
 /// The reasons for the periods that this step waived. If there are several, each is labelled with

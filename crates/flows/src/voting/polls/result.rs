@@ -1,20 +1,24 @@
 //! Publishes the result (公示), makes it final (生效) and records its filing (备案).
 
-use yepiao_assembly::course::{Act, Actor, CourseRefusal, LegalPeriod, Objections, Phase};
+use yepiao_assembly::course::{
+    Act, Actor, CourseRefusal, LegalPeriod, NoticeRecord, NoticeRecords, Objections, Phase,
+};
+use yepiao_assembly::plan::Planner;
 use yepiao_crypto::hash::Digest;
 use yepiao_store::TextEnum;
 use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::timer::TimerAction;
 use yepiao_store::voting::{count, timer};
 
-use crate::Result;
 use crate::accounts::rehearsal;
+use crate::accounts::two_people::TwoPeople;
 use crate::base::fields;
-use crate::voting::filing;
 use crate::voting::polls::{
-    Action, CommunityAccess, Context, Poll, Refusal, WaiverReasons, apply, apply_as_system, save,
-    serialize_course, steps,
+    Action, CommunityAccess, Context, Poll, Refusal, WaiverReasons, apply, apply_as_system,
+    apply_by_ruling, load_decisions, local_day, reasons, save, serialize_course, steps,
 };
+use crate::voting::{filing, rulings};
+use crate::{Result, ResultExt as _};
 
 /// Maximum length of a reason, in characters.
 const MAX_REASON_LEN: usize = 1_000;
@@ -42,7 +46,41 @@ pub fn publish_result(
         reasons.general = Some(fields::text("reason", reason, MAX_REASON_LEN)?);
     }
     apply(ctx, access, poll, action, reasons)?;
+    schedule_finalization(ctx, poll)
+}
 
+/// Publishes a result that the chair has not published.
+pub(crate) fn publish_by_ruling(
+    ctx: &mut Context<'_>,
+    poll: &mut Poll,
+    people: &TwoPeople,
+) -> Result<()> {
+    let action = build_publish_action(ctx, poll)?;
+    apply_by_ruling(ctx, poll, people, action, None)?;
+    schedule_finalization(ctx, poll)
+}
+
+/// Makes the poll refer to a corrected certificate. A running objection period starts again.
+pub(crate) fn supersede_result(
+    ctx: &mut Context<'_>,
+    poll: &mut Poll,
+    certificate: Digest,
+) -> Result<()> {
+    poll.course.supersede_result(certificate, ctx.now);
+    poll.row.course = serialize_course(&poll.course)?;
+    save(ctx, poll)?;
+    reasons::reload_notice(ctx, poll)?;
+    load_decisions(ctx, std::slice::from_mut(poll))?;
+
+    if poll.phase() == Phase::Published {
+        timer::delete_pending_timers(ctx.conn, &poll.row.id)?;
+        schedule_finalization(ctx, poll)?;
+    }
+    Ok(())
+}
+
+/// Sets the timer for a result that was just published. Posting its notice postpones the timer.
+fn schedule_finalization(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     let act = Act {
         by: Actor::Schedule,
         at: ctx.now,
@@ -51,7 +89,7 @@ pub fn publish_result(
     };
     // If the year's holidays are unknown, the date cannot be computed and the chair has to make the
     // result final.
-    match poll.course.outlook_with(&act, &poll.notices(), &poll.rules).earliest {
+    match poll.course.outlook_with(&act, &NoticeRecords::default(), &poll.rules).earliest {
         Some(act) => Ok(timer::set(ctx.conn, &poll.row.id, TimerAction::Final, act.at)?),
         None => Ok(()),
     }
@@ -82,15 +120,56 @@ pub fn make_final(
     poll: &mut Poll,
     reasons: WaiverReasons,
 ) -> Result<()> {
-    let action = load_finalize_action(ctx, poll)?;
-    apply(ctx, access, poll, action, reasons)?;
-    Ok(timer::delete_pending_timers(ctx.conn, &poll.row.id)?)
+    finalize(ctx, poll, |ctx, poll, action| apply(ctx, access, poll, action, reasons))
 }
 
 /// Makes the result final (生效) when its timer fires.
 pub(crate) fn finalize_by_timer(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
+    finalize(ctx, poll, apply_as_system)
+}
+
+/// Makes an [overdue](is_finality_overdue) result final without the chair.
+pub(crate) fn finalize_by_ruling(
+    ctx: &mut Context<'_>,
+    poll: &mut Poll,
+    people: &TwoPeople,
+    reason: &str,
+) -> Result<()> {
+    finalize(ctx, poll, |ctx, poll, action| {
+        apply_by_ruling(ctx, poll, people, action, Some(reason.to_owned()))
+    })
+}
+
+/// The only way in which a result becomes final. No reason can waive the wait for a ruling.
+fn finalize(
+    ctx: &mut Context<'_>,
+    poll: &mut Poll,
+    apply_action: impl FnOnce(&mut Context<'_>, &mut Poll, Action) -> Result<()>,
+) -> Result<()> {
+    rulings::check_settled(ctx, poll)?;
     let action = load_finalize_action(ctx, poll)?;
-    apply_as_system(ctx, poll, action)
+    apply_action(ctx, poll, action)?;
+
+    rulings::drop_outdated_proposals(ctx, poll)?;
+    Ok(timer::delete_pending_timers(ctx.conn, &poll.row.id)?)
+}
+
+/// Whether a result has been public for its whole period with every objection answered, but is not
+/// final. That happens if the year's holidays are unknown or a corrected notice was not posted.
+pub(crate) fn is_finality_overdue(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    let Some(result) = poll.course.result().filter(|_| poll.phase() == Phase::Published) else {
+        return Ok(false);
+    };
+    let since = match poll.notices().get(&LegalPeriod::ResultComment) {
+        Some(NoticeRecord::HangsSince(posted)) => result.at.max(*posted),
+        Some(NoticeRecord::Incomplete) | None => result.at,
+    };
+
+    let rules = poll.rules.rules();
+    let last_day = Planner::new(rules)
+        .last_day(local_day(poll, since)?, rules.result_comment_days.value)
+        .or_fault("a day beyond the calendar")?;
+    Ok(last_day < local_day(poll, ctx.now)? && steps::count_open_objections(ctx, poll)? == 0)
 }
 
 /// Records that the result was filed with the authority (备案).

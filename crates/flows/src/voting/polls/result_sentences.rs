@@ -55,6 +55,11 @@ impl ItemTotals {
         if reading.verdict == Verdict::TooFewElected {
             self.reword_failed_election(&mut sentences);
         }
+        if reading.verdict == Verdict::Annulled {
+            sentences.outcome = format!("{}：表决结果已被撤销，不发生效力。", self.title);
+            sentences.options.clear();
+            sentences.comparison.clear();
+        }
         sentences
     }
 

@@ -4,6 +4,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
+use yepiao_crypto::hash::Digest;
 use yepiao_election::channels::turnout::Participation;
 use yepiao_election::outcome::Majority;
 use yepiao_election::package::Part;
@@ -19,14 +20,22 @@ pub struct SignedResult {
     extent: Vec<Part>,
     /// The totals for each item, in ballot order.
     pub items: Vec<ItemTotals>,
+    /// The positions of the items that a ruling annulled.
+    #[serde(default)]
+    pub annulled: Vec<usize>,
+    /// The digest of the certificate that this one replaces.
+    pub supersedes: Option<Digest>,
 }
 
 impl SignedResult {
     /// Parses `certificate.jws` without checking its signature.
     pub(crate) fn parse(certificate: &str) -> Result<Self> {
         let mut result: Self = parse_payload(certificate)?;
-        for item in &mut result.items {
+        for (position, item) in result.items.iter_mut().enumerate() {
             item.has_extent = !result.extent.is_empty();
+            if result.annulled.contains(&position) {
+                item.readings.by_rule.annul();
+            }
         }
         Ok(result)
     }
@@ -68,6 +77,9 @@ pub enum Verdict {
     Tied,
     SeatsEmpty,
     Complete,
+    /// A ruling annulled the item, whatever its figures say.
+    #[serde(skip)]
+    Annulled,
 }
 
 /// The totals of one ballot item: a committee election, a matter or a choice.
@@ -89,6 +101,12 @@ pub struct ItemTotals {
     /// Whether only part of the community voted.
     #[serde(skip)]
     pub(super) has_extent: bool,
+}
+
+impl ItemTotals {
+    pub fn is_annulled(&self) -> bool {
+        self.readings.by_rule.verdict == Verdict::Annulled
+    }
 }
 
 /// The sum of electronic and paper ballots. The filed tables never show the two separately.
@@ -136,13 +154,28 @@ pub struct ItemOutcome {
     pub run_off: Vec<usize>,
 }
 
+impl ItemOutcome {
+    /// Removes the winners, so that no flow can act on an annulled item by accident.
+    fn annul(&mut self) {
+        *self = Self {
+            took_part: self.took_part,
+            verdict: Verdict::Annulled,
+            elected: Vec::new(),
+            alternates: Vec::new(),
+            ties: Vec::new(),
+            winner: None,
+            run_off: Vec::new(),
+        };
+    }
+}
+
 #[derive(Debug, Deserialize)]
 pub(super) struct ResultSentence {
     pub(super) zh: String,
 }
 
 /// A tie between candidates.
-#[derive(Debug, Clone, Deserialize)]
+#[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 pub struct Tie {
     /// Indices of the tied candidates in the published list, ascending.
     pub candidates: Vec<usize>,

@@ -9,8 +9,11 @@ use yepiao_store::voting::objection::{self, ObjectionTopic};
 use yepiao_store::voting::poll_step::{self, Step};
 
 use crate::accounts::communities;
-use crate::voting::nominations;
-use crate::voting::polls::{Action, CommunityAccess, Context, Poll, Refusal, WaiverReasons, apply};
+use crate::accounts::two_people::TwoPeople;
+use crate::voting::polls::{
+    Action, CommunityAccess, Context, Poll, Refusal, WaiverReasons, apply, apply_by_ruling,
+};
+use crate::voting::{nominations, paper};
 use crate::{Result, ResultExt as _};
 
 /// Opens the nomination period (报名).
@@ -77,6 +80,10 @@ pub fn cancel(
     poll: &mut Poll,
     reason: &str,
 ) -> Result<()> {
+    if needs_ruling_to_cancel(poll) {
+        return Err(Refusal::RulingNeeded.into());
+    }
+
     apply(
         ctx,
         access,
@@ -84,6 +91,23 @@ pub fn cancel(
         Action::Cancel { reason: clean_text(reason) },
         WaiverReasons::default(),
     )?;
+    nominations::delete_form_photos(ctx, poll)
+}
+
+/// Whether the chair could know the totals, and so must not cancel the poll alone.
+pub(crate) fn needs_ruling_to_cancel(poll: &Poll) -> bool {
+    poll.phase() == Phase::Closed && paper::are_totals_knowable(poll)
+}
+
+/// Cancels the poll. Both names become part of the reason, so that they appear wherever it does.
+pub(crate) fn cancel_by_ruling(
+    ctx: &mut Context<'_>,
+    poll: &mut Poll,
+    people: &TwoPeople,
+    reason: &str,
+) -> Result<()> {
+    let reason = format!("{reason}（{}共同决定）", people.names().join("、"));
+    apply_by_ruling(ctx, poll, people, Action::Cancel { reason }, None)?;
     nominations::delete_form_photos(ctx, poll)
 }
 

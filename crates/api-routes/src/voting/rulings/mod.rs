@@ -1,0 +1,196 @@
+//! Rulings on a poll's result, which one person proposes and another confirms.
+
+mod views;
+
+use actix_web::web::{Bytes, Payload};
+use serde::Deserialize;
+pub(crate) use views::ResultRuling;
+use views::{NewRuling, Rulings};
+use yepiao_api::http::reply;
+use yepiao_api::state::uploads::Uploader;
+use yepiao_api::{
+    Answer, Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes,
+};
+use yepiao_flows::accounts::access::{self, Caller};
+use yepiao_flows::base::files;
+use yepiao_flows::voting::{polls, rulings};
+use yepiao_flows::{CommunityAccess, Context, Error, Right};
+
+/// Path parameters of a ruling.
+#[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
+struct RulingPath {
+    /// The community's id.
+    community: String,
+    /// The poll's id.
+    poll: String,
+    /// The ruling's number.
+    #[param(value_type = i64, minimum = 1)]
+    ruling: String,
+}
+
+impl RulingPath {
+    fn authorize(&self, ctx: &mut Context<'_>, caller: &Caller) -> Result<CommunityAccess, Error> {
+        access::authorize_poll(ctx, caller, &self.community, &self.poll, Right::Rule)
+    }
+
+    fn parse_number(&self) -> Result<i64, Error> {
+        self.ruling.parse().map_err(|_| Error::NotFound)
+    }
+}
+
+pub(crate) fn routes(router: &mut Router) {
+    add_routes!(
+        router,
+        show_rulings,
+        propose_ruling,
+        confirm_ruling,
+        withdraw_ruling,
+        upload_order,
+        download_order
+    );
+}
+
+/// Get a poll's rulings and the ones that you can make.
+///
+/// The chair, members, supervisors, the poll's tellers and the operator may do this.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/rulings",
+    tag = "rulings",
+    params(PollPath),
+    responses((status = 200, description = "The rulings", body = Rulings))
+)]
+fn show_rulings(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::Rule)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        reply::json(200, &Rulings::from(rulings::load_overview(ctx, &access, &poll)?))
+    })
+}
+
+/// Propose a ruling.
+///
+/// The proposal replaces your earlier one, and has no effect until somebody else confirms it.
+/// Candidates cannot rule. Whoever voided a ballot or upheld the objection cannot annul, and the
+/// operator takes part only in orders.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/rulings",
+    tag = "rulings",
+    params(PollPath),
+    request_body = NewRuling,
+    responses((status = 200, description = "The rulings, with your proposal", body = Rulings))
+)]
+fn propose_ruling(call: Call, path: PathParams<PollPath>, body: Body<NewRuling>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::Rule)?;
+        let poll = polls::lock(ctx, &access, &path.poll)?;
+
+        rulings::propose(ctx, &access, &poll, body.read()?.into())?;
+        reply::json(200, &Rulings::from(rulings::load_overview(ctx, &access, &poll)?))
+    })
+}
+
+/// Confirm a ruling.
+///
+/// The ruling takes effect at once and is published with both names. If the community has a
+/// supervisor, one of the two people must be a supervisor. Otherwise, an order needs the operator.
+///
+/// An account counts as the same person as whoever last reset its password, or invited it after the
+/// meeting was announced.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/confirm",
+    tag = "rulings",
+    params(RulingPath),
+    responses((status = 200, description = "The rulings after the confirmation", body = Rulings))
+)]
+fn confirm_ruling(call: Call, path: PathParams<RulingPath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = path.authorize(ctx, caller)?;
+        let mut poll = polls::lock(ctx, &access, &path.poll)?;
+
+        rulings::confirm(ctx, &access, &mut poll, path.parse_number()?)?;
+        reply::json(200, &Rulings::from(rulings::load_overview(ctx, &access, &poll)?))
+    })
+}
+
+/// Withdraw a proposed ruling.
+///
+/// You can withdraw your own proposal. A supervisor, or the operator if there is none, can also
+/// dismiss somebody else's order.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/withdraw",
+    tag = "rulings",
+    params(RulingPath),
+    responses((status = 200, description = "The remaining rulings", body = Rulings))
+)]
+fn withdraw_ruling(call: Call, path: PathParams<RulingPath>) -> PendingAnswer {
+    call.write_signed_in(NO_BODY, move |ctx, caller| {
+        let access = path.authorize(ctx, caller)?;
+        let poll = polls::lock(ctx, &access, &path.poll)?;
+
+        rulings::withdraw(ctx, &access, &poll, path.parse_number()?)?;
+        reply::json(200, &Rulings::from(rulings::load_overview(ctx, &access, &poll)?))
+    })
+}
+
+/// Upload the scan of an order that you proposed.
+///
+/// Send a JPEG, PNG, WebP or PDF of up to 10 MiB. The public result then warns of the order, but
+/// the scan stays private. To replace the scan, propose the order again.
+#[utoipa::path(
+    put,
+    path = "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/scan",
+    tag = "rulings",
+    params(RulingPath),
+    request_body(
+        content = Vec<u8>,
+        content_type = "application/octet-stream",
+        description = "The scan"
+    ),
+    responses((status = 200, description = "The rulings", body = Rulings))
+)]
+async fn upload_order(call: Call, path: PathParams<RulingPath>, payload: Payload) -> Answer {
+    let path_copy = path.clone();
+    call.query_signed_in_value(move |ctx, caller| {
+        let access = path_copy.authorize(ctx, caller)?;
+        Ok(polls::load(ctx, &access, &path_copy.poll).map(drop)?)
+    })
+    .await?;
+
+    let scan = call.receive_upload(payload, files::Kind::Document, Uploader::Staff).await?;
+    call.write_signed_in(Bytes::from(scan.digest()), move |ctx, caller| {
+        let access = path.authorize(ctx, caller)?;
+        let poll = polls::lock(ctx, &access, &path.poll)?;
+
+        rulings::save_scan(ctx, &access, &poll, path.parse_number()?, &scan)?;
+        reply::json(200, &Rulings::from(rulings::load_overview(ctx, &access, &poll)?))
+    })
+    .await
+}
+
+/// Download the scan of an order.
+///
+/// The download is recorded in the audit log.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/scan",
+    tag = "rulings",
+    params(RulingPath),
+    responses((
+        status = 200,
+        description = "The scan",
+        content((Vec<u8> = "image/jpeg"), (Vec<u8> = "application/pdf"))
+    ))
+)]
+async fn download_order(call: Call, path: PathParams<RulingPath>) -> Answer {
+    let pending = call.write_signed_in_value(move |ctx, caller| {
+        let access = path.authorize(ctx, caller)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        Ok(rulings::open_scan(ctx, &access, &poll, path.parse_number()?)?)
+    });
+    let (media, bytes) = pending.await?;
+    Ok(reply::file(media.as_str(), "order", &bytes))
+}

@@ -1,0 +1,211 @@
+//! The requests and responses of the routes for rulings.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::to_rfc3339;
+use yepiao_flows::Refusal;
+use yepiao_flows::voting::rulings::{self, Awaited, RulingKind, RulingState};
+
+/// A proposed ruling. All its fields are published once it is confirmed.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub(super) struct NewRuling {
+    /// `stands` lets a doubtful result become final. `recount` reopens the paper count. `annul`
+    /// annuls items that the disputed ballots could change. `publish` and `finalize` take a step
+    /// that the chair has not taken. `cancel` cancels a poll whose totals can be known. `order`
+    /// records that a court or authority annulled items. `revoke` undoes an earlier ruling.
+    kind: RulingKind,
+    #[schema(min_length = 1, max_length = 400, example = "两位候选人的票数抄反了")]
+    reason: String,
+    /// For `annul` and `order`: the items' positions on the agenda, starting at 0.
+    #[serde(default)]
+    #[schema(max_items = 200)]
+    items: Vec<usize>,
+    /// For `recount`: two to five people who saw that the ballots' seals are intact.
+    #[serde(default)]
+    #[schema(max_items = 5)]
+    witnesses: Vec<String>,
+    /// For `annul`: whether broken seals make a recount impossible.
+    #[serde(default)]
+    seals_broken: bool,
+    order: Option<AnnulmentOrder>,
+    /// For `revoke`: the number of the earlier ruling.
+    revokes: Option<i64>,
+}
+
+/// The document with which a court or an authority annulled a decision.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct AnnulmentOrder {
+    #[schema(min_length = 1, max_length = 100, example = "朝阳区人民法院")]
+    issuer: String,
+    /// The document's reference number.
+    #[schema(min_length = 1, max_length = 100)]
+    number: String,
+}
+
+impl From<NewRuling> for rulings::Proposal {
+    fn from(new: NewRuling) -> Self {
+        let NewRuling { kind, reason, items, witnesses, seals_broken, order, revokes } = new;
+        let order =
+            order.map(|AnnulmentOrder { issuer, number }| rulings::Order { issuer, number });
+        Self { kind, reason, items, witnesses, seals_broken, order, revokes }
+    }
+}
+
+/// A ruling on a poll's result.
+#[derive(Serialize, ToSchema)]
+pub(crate) struct ResultRuling {
+    number: i64,
+    kind: RulingKind,
+    state: RulingState,
+    reason: String,
+    /// The positions of the items that the ruling annuls, starting at 0.
+    items: Vec<usize>,
+    /// The people who saw that the seals were intact before a recount.
+    witnesses: Vec<String>,
+    /// Whether broken seals made a recount impossible.
+    seals_broken: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    order: Option<AnnulmentOrder>,
+    /// The number of the ruling that this one revokes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    revokes: Option<i64>,
+    /// The proposer's name at the time.
+    proposed_by: String,
+    #[schema(format = DateTime)]
+    proposed_at: String,
+    /// The second person's name at the time.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    confirmed_by: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
+    confirmed_at: Option<String>,
+}
+
+impl From<rulings::Ruling> for ResultRuling {
+    fn from(ruling: rulings::Ruling) -> Self {
+        let rulings::Proposal { kind, reason, items, witnesses, seals_broken, order, revokes } =
+            ruling.proposal;
+        let confirmation = ruling.confirmation.as_ref();
+        Self {
+            number: ruling.number,
+            kind,
+            state: ruling.state,
+            reason,
+            items,
+            witnesses,
+            seals_broken,
+            order: order.map(|rulings::Order { issuer, number }| AnnulmentOrder { issuer, number }),
+            revokes,
+            proposed_by: ruling.proposed_by.name().to_owned(),
+            proposed_at: to_rfc3339(ruling.proposed_at),
+            confirmed_by: confirmation.map(|confirmation| confirmation.by.name().to_owned()),
+            confirmed_at: confirmation.map(|confirmation| to_rfc3339(confirmation.at)),
+        }
+    }
+}
+
+/// A poll's rulings, and what you can do now.
+#[derive(Serialize, ToSchema)]
+pub(super) struct Rulings {
+    /// What must happen before the result can become final.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    awaiting: Option<Awaited>,
+    /// Whether a miscount was admitted that no ruling has settled.
+    miscount: bool,
+    /// The items that voided or disputed ballots could change, and that no ruling has settled.
+    doubtful_items: Vec<usize>,
+    /// The rulings that you can propose.
+    options: Vec<RulingOption>,
+    /// The proposals that are waiting for a second person.
+    proposals: Vec<ProposedRuling>,
+    /// The confirmed and revoked rulings, oldest first.
+    rulings: Vec<ResultRuling>,
+    /// Whether a recount is running in which you may count.
+    can_count: bool,
+}
+
+/// A kind of ruling that you can propose now.
+#[derive(Serialize, ToSchema)]
+struct RulingOption {
+    kind: RulingKind,
+    /// The positions of the items that can be annulled.
+    items: Vec<usize>,
+    /// The numbers of the rulings that can be revoked.
+    rulings: Vec<i64>,
+    /// Whether a recount must come first unless you state that the seals are broken.
+    needs_broken_seals: bool,
+}
+
+/// A ruling that is waiting for a second person.
+#[derive(Serialize, ToSchema)]
+struct ProposedRuling {
+    #[serde(flatten)]
+    ruling: ResultRuling,
+    can_confirm: bool,
+    can_withdraw: bool,
+    /// Whether the proposer still has to upload the order's scan.
+    needs_scan: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    obstacle: Option<RulingObstacle>,
+    /// The names of those who can confirm. If there is nobody, invite a supervisor with
+    /// `yepiao admin invite`.
+    confirmers: Vec<String>,
+}
+
+/// Why you cannot confirm a ruling.
+#[derive(Serialize, ToSchema)]
+struct RulingObstacle {
+    /// The error code that a confirmation would return.
+    code: String,
+    zh: String,
+    en: String,
+}
+
+impl From<Refusal> for RulingObstacle {
+    fn from(refusal: Refusal) -> Self {
+        let description = refusal.describe();
+        let [zh, en] = description.text;
+        Self { code: description.code.to_owned(), zh, en }
+    }
+}
+
+impl From<rulings::OpenProposal> for ProposedRuling {
+    fn from(proposal: rulings::OpenProposal) -> Self {
+        Self {
+            can_confirm: proposal.obstacle.is_none(),
+            can_withdraw: proposal.can_withdraw,
+            needs_scan: proposal.ruling.needs_scan(),
+            obstacle: proposal.obstacle.map(RulingObstacle::from),
+            confirmers: proposal.confirmers,
+            ruling: proposal.ruling.into(),
+        }
+    }
+}
+
+impl From<rulings::RulingOption> for RulingOption {
+    fn from(option: rulings::RulingOption) -> Self {
+        let rulings::RulingOption { kind, items, rulings, needs_broken_seals } = option;
+        Self { kind, items, rulings, needs_broken_seals }
+    }
+}
+
+impl From<rulings::Overview> for Rulings {
+    fn from(overview: rulings::Overview) -> Self {
+        Self {
+            awaiting: overview.awaited,
+            miscount: overview.has_miscount,
+            doubtful_items: overview.doubtful_items,
+            options: overview.options.into_iter().map(Into::into).collect(),
+            proposals: overview.proposals.into_iter().map(Into::into).collect(),
+            rulings: overview.rulings.into_iter().map(Into::into).collect(),
+            can_count: overview.can_count,
+        }
+    }
+}

@@ -1,0 +1,79 @@
+//! What happens to a term when a court or an authority annuls an election or a recall.
+
+use jiff::civil::Date;
+
+use crate::term::{Member, Office, Term, TermFault};
+
+fn stood_in(member: &Member, poll: &str) -> bool {
+    member.candidacy.as_ref().is_some_and(|candidacy| candidacy.poll == poll)
+}
+
+impl Term {
+    /// Whether the election that began this term is annulled.
+    pub const fn is_annulled(&self) -> bool {
+        self.end_before_annulment.is_some()
+    }
+
+    /// Ends the term, so that `today` is the first day without it.
+    pub fn annul(&mut self, today: Date) {
+        self.end_before_annulment.get_or_insert(self.ends_on);
+        self.ends_on = self.ends_on.min(today.yesterday().unwrap_or(today));
+        self.proposals.clear();
+    }
+
+    /// Removes the members and alternates whom a by-election added, and returns them.
+    pub fn unseat_winners(&mut self, poll: &str, today: Date) -> Vec<Member> {
+        self.tied_seats.take_if(|tied| tied.poll == poll);
+
+        let mut unseated = Vec::new();
+        for member in &mut self.members {
+            if member.left_on.is_none() && stood_in(member, poll) {
+                member.left_on = Some(today);
+                self.unseated.push(member.id.clone());
+                unseated.push(member.clone());
+            }
+        }
+        unseated
+    }
+
+    /// Undoes [`Self::annul`] or [`Self::unseat_winners`], and returns whether anything changed. A
+    /// winner whose seat was filled in the meantime becomes an alternate.
+    pub fn reinstate_election(&mut self, poll: &str) -> bool {
+        if self.poll.as_deref() == Some(poll) {
+            let Some(ends_on) = self.end_before_annulment.take() else { return false };
+            self.ends_on = ends_on;
+            return true;
+        }
+
+        let mut has_changed = false;
+        for id in std::mem::take(&mut self.unseated) {
+            let has_vacancy = self.count_vacancies() > 0;
+            let has_director = self.director().is_some();
+            let Some(member) = self.find_member_mut(&id).filter(|member| stood_in(member, poll))
+            else {
+                self.unseated.push(id);
+                continue;
+            };
+
+            member.left_on = None;
+            member.seated_on = member.seated_on.filter(|_| has_vacancy);
+            if has_director || !has_vacancy {
+                member.office = Office::Member;
+            }
+            has_changed = true;
+        }
+        has_changed
+    }
+
+    /// Like [`Self::withdraw`], for an event that a poll decided.
+    pub fn annul_event(&mut self, id: &str) -> Result<(), TermFault> {
+        let mut changed = self.clone();
+        for event in changed.events.iter_mut().filter(|event| event.id == id) {
+            event.poll = None;
+        }
+
+        changed.withdraw(id)?;
+        *self = changed;
+        Ok(())
+    }
+}

@@ -1,0 +1,171 @@
+//! What an upheld objection establishes: the voters whose votes are in doubt, or a miscount.
+//!
+//! Only a finding can hold up a result. An objection that was merely filed, and a figure that
+//! somebody typed in, cannot.
+
+use std::collections::BTreeSet;
+
+use yepiao_election::roll::UnitAddress;
+use yepiao_election::weight::Weight;
+use yepiao_store::Millis;
+use yepiao_store::voting::objection::{self, Objection, ObjectionDecision, ObjectionTopic};
+use yepiao_store::voting::voter;
+
+use crate::base::{column, fields};
+use crate::voting::objections::{self, Answer};
+use crate::voting::polls::{self, Poll};
+use crate::voting::{paper, rulings};
+use crate::{Context, FieldFault, Refusal, Result};
+
+const VOTERS_COLUMN: &str = "objections.named_voters";
+const MAX_NAMED_VOTERS: usize = 1_000;
+
+/// An objection that was raised after the announcement and upheld, at least in part.
+#[derive(Debug)]
+pub struct Upheld {
+    pub number: i64,
+    pub about: ObjectionTopic,
+    pub summary: String,
+    pub raised_at: Millis,
+    pub voters: Vec<i64>,
+    pub miscount: bool,
+}
+
+#[derive(Clone, Default, PartialEq, Eq)]
+struct Finding {
+    voters: BTreeSet<i64>,
+    miscount: bool,
+}
+
+impl Finding {
+    fn is_empty(&self) -> bool {
+        *self == Self::default()
+    }
+}
+
+pub fn list_upheld(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Upheld>> {
+    let rows = objection::list_upheld(ctx.conn, &poll.row.id)?;
+    let to_upheld = |row: Objection| {
+        Ok(Upheld {
+            number: row.number,
+            about: row.about,
+            raised_at: row.at,
+            voters: column::from_json(VOTERS_COLUMN, &row.named_voters)?,
+            miscount: row.miscount,
+            summary: row.summary.unwrap_or_default(),
+        })
+    };
+    rows.into_iter().filter(objections::is_after_announcement).map(to_upheld).collect()
+}
+
+/// Sets the finding of an objection whose new decision is already in `row`. Returns the weight of
+/// the named voters.
+pub(super) fn apply_answer(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    row: &mut Objection,
+    answer: &Answer,
+) -> Result<Weight> {
+    let earlier = Finding {
+        voters: column::from_json(VOTERS_COLUMN, &row.named_voters)?,
+        miscount: row.miscount,
+    };
+    let is_upheld =
+        row.decision != Some(ObjectionDecision::Rejected) && objections::is_after_announcement(row);
+    // Otherwise one person could undo every ruling by answering an old objection again.
+    let is_settled = poll.has_ended() || rulings::has_settled(ctx, poll, row.number)?;
+
+    let mut finding = match read_stated(ctx, poll, answer, is_upheld)? {
+        Some(stated) => stated,
+        None if !is_upheld => Finding::default(),
+        None if is_settled || !earlier.is_empty() => earlier.clone(),
+        None => infer(ctx, poll, row, answer)?,
+    };
+
+    // Once the totals can be known, it takes two people to dismiss a doubt.
+    if paper::are_totals_knowable(poll) {
+        finding.voters.extend(&earlier.voters);
+        finding.miscount |= earlier.miscount;
+    }
+    let contradicts_decision = !is_upheld && !finding.is_empty();
+    if contradicts_decision || (is_settled && finding != earlier) {
+        return Err(Refusal::FindingStands.into());
+    }
+
+    row.named_voters = column::to_json(VOTERS_COLUMN, &finding.voters)?;
+    row.miscount = finding.miscount;
+    weigh(ctx, poll, &finding.voters)
+}
+
+/// Validates the finding that an answer states. Returns `None` if it states none.
+fn read_stated(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    answer: &Answer,
+    is_upheld: bool,
+) -> Result<Option<Finding>> {
+    if answer.voters.is_none() && answer.miscount.is_none() {
+        return Ok(None);
+    }
+
+    let finding = Finding {
+        voters: answer.voters.iter().flatten().copied().collect(),
+        miscount: answer.miscount.unwrap_or(false),
+    };
+    if finding.voters.len() > MAX_NAMED_VOTERS {
+        return Err(Refusal::Field { field: "voters", reason: FieldFault::Large }.into());
+    }
+    if !finding.voters.is_empty() && !is_upheld {
+        return Err(Refusal::Field { field: "voters", reason: FieldFault::Unknown }.into());
+    }
+    if finding.miscount && !(is_upheld && paper::has_counted_papers(ctx, poll)?) {
+        let messages = [
+            "只有异议成立、纸质选票已经计过，才能认定计票有误",
+            "You can admit a miscount only if you uphold the objection and paper ballots were counted",
+        ];
+        return Err(fields::invalid_field("miscount", "unknown", messages));
+    }
+    Ok(Some(finding))
+}
+
+/// Infers the finding from the objection's topic, because older clients cannot state one.
+fn infer(ctx: &mut Context<'_>, poll: &Poll, row: &Objection, answer: &Answer) -> Result<Finding> {
+    let mut finding = Finding::default();
+    match row.about {
+        ObjectionTopic::Result => finding.miscount = paper::has_counted_papers(ctx, poll)?,
+        ObjectionTopic::Ballot => {
+            let flat = objections::find_disputed_flat(ctx, row)?;
+            finding.voters = list_voters_of(ctx, poll, &flat)?;
+
+            // Older clients always send `disputed`, and could not act on this error.
+            if finding.voters.is_empty() && answer.disputed.is_none() {
+                let messages = [
+                    "名册上找不到异议里写的房号，请选出是哪一户的票",
+                    "The flat in this objection is not on the roll. Choose the voter whose ballot is disputed",
+                ];
+                return Err(fields::invalid_field("voters", "empty", messages));
+            }
+        }
+        ObjectionTopic::Roll | ObjectionTopic::Candidates | ObjectionTopic::Notice => {}
+    }
+    Ok(finding)
+}
+
+fn list_voters_of(ctx: &mut Context<'_>, poll: &Poll, flat: &UnitAddress) -> Result<BTreeSet<i64>> {
+    let Some(list) = voter::find_voter_list(ctx.conn, &poll.row.id)? else {
+        return Ok(BTreeSet::new());
+    };
+    let roll = polls::load_voter_list(ctx, poll, &list.roll_version_id)?;
+    let voters = roll.page(Some(flat), 0, MAX_NAMED_VOTERS);
+    Ok(voters.iter().map(|voter| i64::from(voter.number)).collect())
+}
+
+fn weigh(ctx: &mut Context<'_>, poll: &Poll, voters: &BTreeSet<i64>) -> Result<Weight> {
+    let unknown = Refusal::Field { field: "voters", reason: FieldFault::Unknown };
+    let mut area = 0_u64;
+    for &number in voters {
+        let voter = voter::by_number(ctx.conn, &poll.row.id, number)?.ok_or(unknown)?;
+        area = area.saturating_add(u64::try_from(voter.area)?);
+    }
+    Ok(Weight { people: u64::try_from(voters.len())?, area })
+}

@@ -1,0 +1,123 @@
+//! Recounts paper ballots after a ruling, with the same steps as the first count.
+//!
+//! A recount is a further round of the poll's paper count. The first sheet stays in the log and in
+//! the record, and its scan is kept.
+
+use yepiao_assembly::course::Phase;
+use yepiao_election::exposure::count_exposed_by_recount;
+use yepiao_election::paper::QuestionTotals;
+use yepiao_store::voting::paper::{self, Count};
+use yepiao_store::voting::{count, poll};
+
+use crate::accounts::access::{self, Caller};
+use crate::accounts::two_people::TwoPeople;
+use crate::base::files::{self, Kind, Owner};
+use crate::voting::paper::count::{new_paper_count, parse_totals};
+use crate::voting::paper::{Appointee, check_teller, wrong_phase_error};
+use crate::voting::polls::Poll;
+use crate::voting::{rulings, secrecy};
+use crate::{CommunityAccess, Context, Fault, Refusal, Result, Right};
+
+/// Authorizes a request to count paper ballots. A recount is not limited to tellers.
+pub fn authorize_counting(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    community: &str,
+    poll: &str,
+) -> Result<CommunityAccess> {
+    let is_recount = match poll::by_id(ctx.conn, poll)? {
+        Some(row) => rulings::find_count_under_review(ctx, &Poll::from_row(row)?)?.is_some(),
+        None => false,
+    };
+    let right = if is_recount { Right::Rule } else { Right::HandlePapers };
+    access::authorize_poll(ctx, caller, community, poll, right)
+}
+
+/// Checks that paper ballots are being counted or recounted, and that the caller may count them.
+pub(super) fn check_counter(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<Appointee> {
+    if rulings::find_count_under_review(ctx, poll)?.is_some() {
+        let person = rulings::check_may_recount(ctx, poll, &access.caller().account)?;
+        return Ok(Appointee {
+            account: person.account().to_owned(),
+            name: person.name().to_owned(),
+        });
+    }
+
+    let teller = check_teller(ctx, access, poll)?;
+    if poll.phase() == Phase::Closed { Ok(teller) } else { Err(wrong_phase_error(poll)) }
+}
+
+/// Checks that a recount is made by two people, of whom at least one did not make the first count.
+pub(super) fn check_counters(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    accounts: [&str; 2],
+) -> Result<()> {
+    let Some(first_count) = rulings::find_count_under_review(ctx, poll)? else { return Ok(()) };
+    let [one, other] = accounts;
+    TwoPeople::new(poll.identify(ctx, one)?, poll.identify(ctx, other)?)?;
+
+    let first_tallies = paper::tallies(ctx.conn, &poll.row.id, first_count.round)?;
+    if first_tallies.iter().all(|tally| accounts.contains(&tally.account_id.as_str())) {
+        return Err(Refusal::NewCounterNeeded.into());
+    }
+    Ok(())
+}
+
+/// Whether tellers have counted any paper ballots and sealed their sheet.
+pub(crate) fn has_counted_papers(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    let id = poll.row.id.as_str();
+    Ok(paper::find_last_round(ctx.conn, id)?.is_some() && count::find(ctx.conn, id)?.is_some())
+}
+
+/// Starts a recount and returns the count that it replaces.
+pub(crate) fn begin(ctx: &mut Context<'_>, poll: &Poll) -> Result<Count> {
+    let id = poll.row.id.as_str();
+    let first_count = paper::find_count(ctx.conn, id)?.ok_or(Refusal::NoPapers)?;
+    // An abandoned recount may have used later rounds than the first count.
+    let last_round = paper::find_last_round(ctx.conn, id)?.unwrap_or(first_count.round);
+
+    let recount = Count {
+        round: last_round.saturating_add(1),
+        begun_anew: first_count.begun_anew.clone(),
+        ..new_paper_count(id)
+    };
+    paper::save_count(ctx.conn, &recount, true)?;
+    Ok(first_count)
+}
+
+/// Gives up an unfinished recount, so that the first count applies again.
+pub(crate) fn abandon(ctx: &mut Context<'_>, poll: &Poll, first_count: &Count) -> Result<()> {
+    delete_unsealed_scan(ctx, poll)?;
+    Ok(paper::save_count(ctx.conn, first_count, true)?)
+}
+
+/// Deletes the scan of the sheet that is being worked on.
+pub(super) fn delete_unsealed_scan(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+    let owner = Owner(Kind::PaperSheet, &poll.row.id);
+    for file in files::list(ctx, owner)? {
+        let is_sealed = poll.phase() > Phase::Closed && file.place == 0;
+        if !is_sealed {
+            files::delete(ctx, owner, &file.id)?;
+        }
+    }
+    Ok(())
+}
+
+/// Whether comparing a running recount's totals with the first sheet would reveal somebody's vote.
+pub fn reveals_choices(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    totals: &[QuestionTotals],
+) -> Result<bool> {
+    let Some(first_count) = rulings::find_count_under_review(ctx, poll)? else { return Ok(false) };
+    let tallies = paper::tallies(ctx.conn, &poll.row.id, first_count.round)?;
+    let first = tallies.first().ok_or(Fault::Impossible("a counting without tallies"))?;
+
+    let areas = secrecy::read_areas(ctx, &poll.row.id)?.paper;
+    Ok(count_exposed_by_recount(&areas, &parse_totals(&first.content)?, totals) > 0)
+}

@@ -1,0 +1,139 @@
+//! Carries out confirmed rulings.
+
+use yepiao_assembly::course::Phase;
+use yepiao_election::ruling::{Remedy, Ruling as Correction};
+use yepiao_store::voting::{objection, revote};
+
+use crate::accounts::two_people::TwoPeople;
+use crate::voting::polls::signed_result::{ItemTotals, SignedResult, Tie};
+use crate::voting::polls::{self, Poll};
+use crate::voting::rulings::{
+    Order, Ruling, RulingKind, RulingState, drop_outdated_proposals, find, list,
+};
+use crate::voting::{counting, disclosure, paper};
+use crate::{Context, Fault, Result, reactions};
+
+const SECOND_ROUND_REASON: &str = "第一轮的结果已经更正，这一轮不再进行";
+
+pub(super) fn carry_out(
+    ctx: &mut Context<'_>,
+    poll: &mut Poll,
+    mut ruling: Ruling,
+    people: &TwoPeople,
+) -> Result<()> {
+    let proposal = ruling.proposal.clone();
+    match proposal.kind {
+        RulingKind::Stands => disclosure::log_if_changed(ctx, poll),
+        RulingKind::Recount => {
+            ruling.first_count = Some(paper::recount::begin(ctx, poll)?);
+            ruling.save(ctx, poll)
+        }
+        RulingKind::Annul => correct(ctx, poll, ruling, Remedy::Annul { items: proposal.items }),
+        RulingKind::Order => {
+            let (Some(Order { issuer, number }), Some(scan)) = (proposal.order, ruling.scan) else {
+                return Err(Fault::Impossible("an order without its document").into());
+            };
+            let remedy = Remedy::Order { items: proposal.items.clone(), issuer, number, scan };
+            correct(ctx, poll, ruling, remedy)?;
+            reactions::after_annulment_changed(ctx, poll, &proposal.items, people)
+        }
+        RulingKind::Publish => polls::publish_by_ruling(ctx, poll, people),
+        RulingKind::Finalize => {
+            polls::finalize_by_ruling(ctx, poll, people, &proposal.reason)?;
+            reactions::after_poll_finalized(ctx, &poll.row.community_id)
+        }
+        RulingKind::Cancel => polls::cancel_by_ruling(ctx, poll, people, &proposal.reason),
+        RulingKind::Revoke => revoke(ctx, poll, ruling, people),
+    }
+}
+
+fn revoke(
+    ctx: &mut Context<'_>,
+    poll: &mut Poll,
+    ruling: Ruling,
+    people: &TwoPeople,
+) -> Result<()> {
+    let number = ruling.proposal.revokes.ok_or(Fault::Impossible("a revocation of nothing"))?;
+    let mut revoked = find(ctx, poll, number)?;
+    revoked.state = RulingState::Revoked;
+    revoked.save(ctx, poll)?;
+
+    if let Some(first_count) = &revoked.first_count {
+        paper::recount::abandon(ctx, poll, first_count)?;
+    }
+    if let Some(position) = revoked.correction {
+        correct(ctx, poll, ruling, Remedy::Revoke { ruling: position })?;
+        reactions::after_annulment_changed(ctx, poll, &revoked.proposal.items, people)?;
+    }
+    disclosure::log_if_changed(ctx, poll)
+}
+
+/// Corrects the result with the signed tally sheet of the running recount.
+pub(crate) fn finish_recount(ctx: &mut Context<'_>, poll: &mut Poll, sheet: String) -> Result<()> {
+    let recount = list(ctx, poll)?.into_iter().find(Ruling::is_running_recount);
+    let mut recount = recount.ok_or(Fault::Impossible("a recount without a ruling"))?;
+    recount.objections = objection::list_miscount_flags(ctx.conn, &poll.row.id)?;
+
+    correct(ctx, poll, recount, Remedy::Recount { sheet })?;
+    drop_outdated_proposals(ctx, poll)
+}
+
+/// Signs a tally that supersedes the current one.
+fn correct(
+    ctx: &mut Context<'_>,
+    poll: &mut Poll,
+    mut ruling: Ruling,
+    remedy: Remedy,
+) -> Result<()> {
+    let id = poll.row.id.clone();
+    let people = ruling.authors()?;
+    let before = counting::certified_result(ctx, &id)?;
+
+    // The ruling is saved first, because the correction states the facts as they are after it.
+    ruling.correction = Some(counting::list_corrections(ctx, &id)?.len());
+    ruling.save(ctx, poll)?;
+    let correction = Correction {
+        remedy,
+        by: people.names().into(),
+        reason: ruling.proposal.reason,
+        time: u64::try_from(ctx.now)?,
+        facts: disclosure::load_facts(ctx, poll)?,
+        superseded: before.certificate,
+    };
+    let certificate = counting::add_correction(ctx, poll, correction)?;
+    polls::supersede_result(ctx, poll, certificate)?;
+    disclosure::log_if_changed(ctx, poll)?;
+
+    let after = counting::certified_result(ctx, &id)?.result;
+    cancel_outdated_second_rounds(ctx, poll, [&before.result, &after], &people)
+}
+
+fn find_seat_tie(result: &SignedResult) -> Option<&Tie> {
+    result.items.iter().flat_map(|item| &item.readings.by_rule.ties).find(|tie| tie.seats > 0)
+}
+
+/// Cancels a re-vote or a run-off that the corrected result no longer calls for.
+fn cancel_outdated_second_rounds(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    [before, after]: [&SignedResult; 2],
+    people: &TwoPeople,
+) -> Result<()> {
+    let list_leaders = |item: &ItemTotals| item.readings.by_rule.run_off.clone();
+
+    let mut outdated = Vec::new();
+    if find_seat_tie(before) != find_seat_tie(after) {
+        outdated.extend(revote::list(ctx.conn, &poll.row.id)?);
+    }
+    if before.items.iter().map(list_leaders).ne(after.items.iter().map(list_leaders)) {
+        outdated.extend(poll.run_off.as_ref().map(|run_off| run_off.id.clone()));
+    }
+
+    for id in outdated {
+        let mut second_round = polls::lock_as_system(ctx, &id)?;
+        if second_round.phase() < Phase::Counted {
+            polls::cancel_by_ruling(ctx, &mut second_round, people, SECOND_ROUND_REASON)?;
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,107 @@
+//! Lists the rulings that a poll's state allows. Proposals, confirmations and the staff console all
+//! use this list.
+
+use yepiao_assembly::course::Phase;
+use yepiao_store::TextEnum as _;
+
+use crate::voting::paper;
+use crate::voting::polls::{self, Poll};
+use crate::voting::repeat;
+use crate::voting::rulings::doubts::Dispute;
+use crate::voting::rulings::{Awaited, Proposal, Ruling, RulingKind, RulingState};
+use crate::{Context, Result};
+
+/// A ruling that is possible now.
+#[derive(Debug)]
+pub struct RulingOption {
+    pub kind: RulingKind,
+    /// The items that can be annulled.
+    pub items: Vec<usize>,
+    /// The numbers of the rulings that can be revoked.
+    pub rulings: Vec<i64>,
+    /// Whether a recount has to come first unless the seals are broken.
+    pub needs_broken_seals: bool,
+}
+
+impl RulingOption {
+    pub(super) fn allows(&self, proposal: &Proposal) -> bool {
+        self.kind == proposal.kind
+            && proposal.items.iter().all(|item| self.items.contains(item))
+            && proposal.revokes.is_none_or(|number| self.rulings.contains(&number))
+            && (proposal.seals_broken || !self.needs_broken_seals)
+    }
+}
+
+pub(super) fn list_options(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    dispute: &Dispute,
+) -> Result<Vec<RulingOption>> {
+    let awaited = dispute.awaited();
+    let has_recount = dispute.rulings.iter().any(|ruling| ruling.is_confirmed(RulingKind::Recount));
+
+    let mut options = Vec::new();
+    for &kind in RulingKind::ALL {
+        let mut option = RulingOption {
+            kind,
+            items: Vec::new(),
+            rulings: Vec::new(),
+            needs_broken_seals: false,
+        };
+        let is_possible = match kind {
+            RulingKind::Stands => awaited == Some(Awaited::Ruling),
+            RulingKind::Recount => {
+                poll.has_provisional_result()
+                    && !has_recount
+                    && !poll.list_items_in_force().is_empty()
+                    && paper::has_counted_papers(ctx, poll)?
+            }
+            RulingKind::Annul => {
+                option.needs_broken_seals = dispute.has_miscount && !has_recount;
+                option.items.clone_from(if dispute.has_miscount {
+                    &dispute.miscounted_items
+                } else {
+                    &dispute.doubtful_items
+                });
+                awaited == Some(Awaited::Ruling) && !option.items.is_empty()
+            }
+            RulingKind::Publish => poll.phase() == Phase::Counted,
+            RulingKind::Finalize => awaited.is_none() && polls::is_finality_overdue(ctx, poll)?,
+            RulingKind::Cancel => polls::needs_ruling_to_cancel(poll),
+            RulingKind::Order => {
+                option.items = poll.list_items_in_force();
+                !option.items.is_empty()
+            }
+            RulingKind::Revoke => {
+                for ruling in &dispute.rulings {
+                    if is_revocable(ctx, poll, ruling)? {
+                        option.rulings.push(ruling.number);
+                    }
+                }
+                !option.rulings.is_empty()
+            }
+        };
+        options.extend(is_possible.then_some(option));
+    }
+    Ok(options)
+}
+
+fn is_revocable(ctx: &mut Context<'_>, poll: &Poll, ruling: &Ruling) -> Result<bool> {
+    // The rulings that led to a final result are final with it.
+    let was_result_final = ruling.confirmation.as_ref().is_some_and(|made| made.was_result_final);
+    if ruling.state != RulingState::Confirmed || (poll.has_ended() && !was_result_final) {
+        return Ok(false);
+    }
+
+    Ok(match ruling.proposal.kind {
+        RulingKind::Stands => true,
+        RulingKind::Recount => ruling.is_running_recount(),
+        // Otherwise two polls could decide the same question.
+        RulingKind::Annul | RulingKind::Order => {
+            !repeat::is_repeated(ctx, poll, &ruling.proposal.items)?
+        }
+        RulingKind::Publish | RulingKind::Finalize | RulingKind::Cancel | RulingKind::Revoke => {
+            false
+        }
+    })
+}

@@ -1,0 +1,264 @@
+//! Decides who may propose and confirm a ruling.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::Deserialize;
+use yepiao_store::accounts::{account, audit as audit_rows, membership};
+use yepiao_store::base::cursor::StaffCursor;
+use yepiao_store::upkeep::task;
+use yepiao_store::voting::objection::ObjectionDecision;
+use yepiao_store::voting::poll_staff;
+
+use crate::accounts::audit::Action;
+use crate::accounts::offices;
+use crate::accounts::roles::Role;
+use crate::accounts::two_people::{Person, TwoPeople};
+use crate::base::column;
+use crate::voting::findings;
+use crate::voting::polls::{self, Poll};
+use crate::voting::rulings::{Ruling, RulingKind, is_pending};
+use crate::{CommunityAccess, Context, Error, Refusal, Result};
+
+/// Which people a ruling needs.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Requirement {
+    /// Any two of the staff.
+    Staff,
+    /// Two of the staff who did not raise the doubt themselves.
+    Uninvolved,
+    /// Somebody who can vouch for an order: a supervisor or, if there is none, the operator.
+    Authority,
+}
+
+impl Requirement {
+    pub(super) fn of(kind: RulingKind, revokes: Option<i64>, rulings: &[Ruling]) -> Self {
+        let revokes_order = rulings.iter().any(|ruling| {
+            Some(ruling.number) == revokes && ruling.proposal.kind == RulingKind::Order
+        });
+        match kind {
+            RulingKind::Annul => Self::Uninvolved,
+            RulingKind::Order => Self::Authority,
+            RulingKind::Revoke if revokes_order => Self::Authority,
+            _ => Self::Staff,
+        }
+    }
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Capacity {
+    Chair,
+    Colleague,
+    Supervisor,
+    Operator,
+}
+
+struct Member {
+    person: Person,
+    capacities: Vec<Capacity>,
+    has_conflict: bool,
+    has_raised_doubt: bool,
+}
+
+impl Member {
+    fn is(&self, capacity: Capacity) -> bool {
+        self.capacities.contains(&capacity)
+    }
+
+    fn check(&self, requirement: Requirement) -> Result<(), Refusal> {
+        if self.capacities == [Capacity::Operator] && requirement != Requirement::Authority {
+            return Err(Refusal::Forbidden);
+        }
+        if self.has_conflict {
+            return Err(Refusal::RulingConflict);
+        }
+        if self.has_raised_doubt && requirement == Requirement::Uninvolved {
+            return Err(Refusal::OwnDoubt);
+        }
+        Ok(())
+    }
+}
+
+/// Everybody who has a say in a poll's rulings.
+pub(super) struct Panel {
+    members: Vec<Member>,
+}
+
+impl Panel {
+    pub(super) fn load(ctx: &mut Context<'_>, poll: &Poll) -> Result<Self> {
+        let doubters = list_doubters(ctx, poll)?;
+        let mut members = Vec::new();
+        for (account, capacities) in list_capacities(ctx, poll)? {
+            let person = poll.identify(ctx, &account)?;
+            members.push(Member {
+                has_conflict: has_conflict(ctx, poll, &person)?,
+                has_raised_doubt: doubters.iter().any(|doubter| doubter.may_be_same_as(&person)),
+                person,
+                capacities,
+            });
+        }
+        Ok(Self { members })
+    }
+
+    /// Returns the person behind an account, if they may take part in such a ruling.
+    pub(super) fn admit(
+        &self,
+        account: &str,
+        requirement: Requirement,
+    ) -> Result<&Person, Refusal> {
+        let member = self.members.iter().find(|member| member.person.account() == account);
+        let member = member.ok_or(Refusal::NotServing)?;
+        member.check(requirement)?;
+        Ok(&member.person)
+    }
+
+    /// Checks that `account` may confirm what `proposer` proposed.
+    pub(super) fn pair(
+        &self,
+        proposer: &Person,
+        account: &str,
+        requirement: Requirement,
+    ) -> Result<TwoPeople, Refusal> {
+        let people = TwoPeople::new(proposer.clone(), self.admit(account, requirement)?.clone())?;
+
+        let overseers = self.list_overseers(requirement);
+        let needs_overseer = requirement == Requirement::Authority || !overseers.is_empty();
+        let has_overseer = overseers.contains(&account) || overseers.contains(&proposer.account());
+        if needs_overseer && !has_overseer {
+            return Err(Refusal::SupervisorMustRule);
+        }
+        Ok(people)
+    }
+
+    /// Lists the names of the people who can confirm what `proposer` proposed.
+    pub(super) fn list_confirmers(
+        &self,
+        proposer: &Person,
+        requirement: Requirement,
+    ) -> Vec<String> {
+        let people = self.members.iter().map(|member| &member.person);
+        people
+            .filter(|person| self.pair(proposer, person.account(), requirement).is_ok())
+            .map(|person| person.name().to_owned())
+            .collect()
+    }
+
+    /// Lists the accounts of which one has to take part in the ruling.
+    pub(super) fn list_overseers(&self, requirement: Requirement) -> Vec<&str> {
+        let eligible = || self.members.iter().filter(|member| member.check(requirement).is_ok());
+        // A chair must not gain a veto through a supervisor's account that she could be using.
+        let may_be_chair = |member: &Member| {
+            let mut chairs = self.members.iter().filter(|other| other.is(Capacity::Chair));
+            chairs.any(|chair| chair.person.may_be_same_as(&member.person))
+        };
+
+        let mut overseers: Vec<&Member> = eligible()
+            .filter(|member| member.is(Capacity::Supervisor) && !may_be_chair(member))
+            .collect();
+        if overseers.is_empty() && requirement == Requirement::Authority {
+            overseers.extend(eligible().filter(|member| member.is(Capacity::Operator)));
+        }
+        overseers.into_iter().map(|member| member.person.account()).collect()
+    }
+}
+
+fn list_capacities(ctx: &mut Context<'_>, poll: &Poll) -> Result<BTreeMap<String, Vec<Capacity>>> {
+    let community = poll.row.community_id.as_str();
+    let appointments = poll_staff::page(ctx.conn, &poll.row.id, StaffCursor::START, i64::MAX)?;
+    let is_appointed_teller = |account: &str| {
+        appointments.iter().any(|(held, _)| held.role == Role::Teller && held.account_id == account)
+    };
+
+    let mut accounts: BTreeMap<String, Vec<Capacity>> = BTreeMap::new();
+    for row in membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)? {
+        let capacity = match row.membership.role {
+            Role::Chair => Capacity::Chair,
+            Role::Supervisor => Capacity::Supervisor,
+            Role::Member => Capacity::Colleague,
+            Role::Teller if is_appointed_teller(&row.membership.account_id) => Capacity::Colleague,
+            Role::Teller | Role::Canvasser | Role::Auditor => continue,
+        };
+        accounts.entry(row.membership.account_id).or_default().push(capacity);
+    }
+    for account in offices::list_supervising_staff(ctx, community)? {
+        accounts.entry(account).or_default().push(Capacity::Supervisor);
+    }
+    for operator in account::operators(ctx.conn)? {
+        accounts.entry(operator.id).or_default().push(Capacity::Operator);
+    }
+    Ok(accounts)
+}
+
+/// Whether anybody who could be using the account has an interest in the outcome.
+fn has_conflict(ctx: &mut Context<'_>, poll: &Poll, person: &Person) -> Result<bool> {
+    for account in person.list_linked_accounts() {
+        match polls::check_no_conflict(ctx, poll, account) {
+            Ok(()) => {}
+            Err(Error::Refused(_)) => return Ok(true),
+            Err(error) => return Err(error),
+        }
+    }
+    Ok(false)
+}
+
+/// Lists who voided a ballot or upheld an objection that casts doubt on the result. It reads the
+/// audit log, because an objection only keeps its latest answer.
+fn list_doubters(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Person>> {
+    #[derive(Deserialize)]
+    struct AnswerDetails {
+        number: i64,
+        decision: ObjectionDecision,
+    }
+
+    let mut upheld = findings::list_upheld(ctx, poll)?;
+    upheld.retain(|objection| objection.miscount || !objection.voters.is_empty());
+
+    let mut list_entries = |action: Action| {
+        audit_rows::list_actions_on(ctx.conn, &poll.row.community_id, action.as_str(), &poll.row.id)
+    };
+    let voids = list_entries(Action::BallotVoided)?;
+    let mut accounts: BTreeSet<String> =
+        voids.into_iter().filter_map(|entry| entry.account_id).collect();
+    for entry in list_entries(Action::ObjectionAnswered)? {
+        let answer: AnswerDetails = column::from_json("audit_entries.details", &entry.details)?;
+        if answer.decision != ObjectionDecision::Rejected
+            && upheld.iter().any(|objection| objection.number == answer.number)
+        {
+            accounts.extend(entry.account_id);
+        }
+    }
+
+    accounts.iter().map(|account| poll.identify(ctx, account)).collect()
+}
+
+/// Checks that an account may count in a recount. Anybody who may rule can, because a team of three
+/// has no third teller.
+pub(crate) fn check_may_recount(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    account: &str,
+) -> Result<Person> {
+    Ok(Panel::load(ctx, poll)?.admit(account, Requirement::Staff)?.clone())
+}
+
+/// Stops a chair from removing, or taking over the account of, somebody who could overrule her in a
+/// pending dispute.
+pub(crate) fn check_may_lock_out(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    account: &str,
+) -> Result<()> {
+    if !access.roles().contains(&Role::Chair) || access.caller().account == account {
+        return Ok(());
+    }
+
+    for id in task::active_poll_ids(ctx.conn, access.community(), i64::MAX)? {
+        let poll = polls::load_as_system(ctx, &id)?;
+        if poll.has_provisional_result()
+            && is_pending(ctx, &poll)?
+            && list_capacities(ctx, &poll)?.contains_key(account)
+        {
+            return Err(Refusal::NeededForRuling.into());
+        }
+    }
+    Ok(())
+}

@@ -1,0 +1,40 @@
+//! Rulings on a poll's result, and proposals for them.
+
+use crate::base::prelude::*;
+use crate::base::schema::rulings;
+use crate::{Connection, Result, column_enum};
+
+column_enum! {
+    pub enum RulingState { Proposed, Confirmed, Revoked, Withdrawn }
+}
+
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = rulings, treat_none_as_default_value = false)]
+pub struct RulingRow {
+    pub poll_id: String,
+    /// The ruling's number within its poll, from 1.
+    pub number: i64,
+    pub state: RulingState,
+    /// The ruling as JSON.
+    pub content: String,
+}
+
+/// Stores a ruling, replacing its earlier version. The poll must be locked.
+pub fn save(conn: &mut Connection, row: &RulingRow) -> Result<()> {
+    diesel::delete(rulings::table.find((&row.poll_id, row.number))).execute(conn)?;
+    diesel::insert_into(rulings::table).values(row).execute(conn)?;
+    Ok(())
+}
+
+/// Counts a poll's rulings, including withdrawn proposals.
+pub fn count(conn: &mut Connection, poll: &str) -> Result<i64> {
+    Ok(rulings::table.filter(rulings::poll_id.eq(poll)).count().get_result(conn)?)
+}
+
+/// Lists a poll's rulings by number, without withdrawn proposals.
+pub fn list(conn: &mut Connection, poll: &str) -> Result<Vec<RulingRow>> {
+    let rows = rulings::table
+        .filter(rulings::poll_id.eq(poll))
+        .filter(rulings::state.ne(RulingState::Withdrawn));
+    Ok(rows.order(rulings::number).select(RulingRow::as_select()).load(conn)?)
+}
