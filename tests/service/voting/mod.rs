@@ -6,6 +6,7 @@ pub(crate) mod choice;
 pub(crate) mod counting;
 pub(crate) mod course;
 pub(crate) mod damage;
+mod disclosure;
 mod eligibility;
 pub(crate) mod extent;
 pub(crate) mod extracts;

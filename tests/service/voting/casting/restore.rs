@@ -284,4 +284,8 @@ fn an_intact_poll_resumes_immediately_and_a_lost_ballot_is_recorded_permanently(
         "{words}"
     );
     assert!(words.contains("were lost in a restore (see entry 2)"), "{words}");
+
+    open.opens();
+    let disclosure = server.get(&open.path("result")).ok(200)["disclosure"].to_string();
+    assert!(disclosure.contains("恢复备份时丢失，没有重投：1 人"), "{disclosure}");
 }

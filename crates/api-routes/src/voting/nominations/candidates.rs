@@ -348,8 +348,8 @@ fn publish_candidates(
 ///
 /// Use this if a candidate withdrew in writing, is no longer eligible, or died. The name stays on
 /// the ballot and its votes are counted, but the seat goes to the next candidate by rank. The
-/// removal is public at once and cannot be undone. Only the chair may do this, and only until the
-/// paper ballots are counted. Before the announcement, use `…/nominations/{nomination}/remove`.
+/// removal is public at once and cannot be undone. Only the chair may do this, and only until
+/// voting ends. Before the announcement, use `…/nominations/{nomination}/remove`.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/candidates/{candidate}/strike",

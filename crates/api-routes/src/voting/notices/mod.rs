@@ -45,7 +45,8 @@ struct NewNotice {
     /// `first_committee_meeting`, `filing` or `correction`.
     #[schema(value_type = String, example = "meeting")]
     kind: Kind,
-    /// The digest of the frozen notice to correct, if `kind` is `correction`.
+    /// The digest of the frozen notice to correct, if `kind` is `correction`. If a ruling has yet
+    /// to be announced, it defaults to the result notice, and the draft states the ruling.
     #[schema(value_type = Option<String>)]
     corrects: Option<Digest>,
     /// Whether posting the notice counts as delivering ballots to the flats that it lists. The

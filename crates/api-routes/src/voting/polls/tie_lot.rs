@@ -94,9 +94,10 @@ impl From<TieDrawState> for TieLot {
 
 /// Announce the random draw between tied candidates.
 ///
-/// This is possible after the count, if the rule set breaks ties by a draw. The announcement is
-/// published at once, is recorded in the log and never changes. A poll has only one such draw. Only
-/// the chair may do this.
+/// This is possible after the count, if the rule set breaks ties by a draw. A tie that affects only
+/// alternates is drawn under every rule set. The announcement is published at once and recorded in
+/// the log. A poll has only one such draw, unless a recount changes who is tied. Only the chair may
+/// do this.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/tie-lot",

@@ -148,6 +148,9 @@ pub fn list_missing_steps(
         .iter()
         .filter(|notice| notice.text.kind == Kind::Result)
     {
+        if notices::is_superseded(ctx, poll, notice)? && notice.corrected_by.is_empty() {
+            continue;
+        }
         is_result_posted |= !notices::list_postings(ctx, notice, "", 1)?.is_empty();
     }
 

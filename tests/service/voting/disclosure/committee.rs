@@ -1,0 +1,163 @@
+//! Tests of a paper election in which two candidates tie for the only alternate's place.
+
+use serde_json::json;
+
+use super::desk::Desk;
+use super::periods::publish_roll;
+use super::{assert_contains, read_sheet};
+use crate::governance::terms;
+use crate::stories;
+use crate::support::election::{Election, Nominee, form, id_number, next_code};
+use crate::support::server::{PASSWORD, Server};
+use crate::support::wait::wait_for;
+use crate::upkeep::tasks::{find_task, read_list};
+use crate::voting::casting::world::Open;
+use crate::voting::notices::begun;
+use crate::voting::opening::{DAY, later};
+
+/// The candidates in stroke order, followed by the other owners.
+const OWNERS: [&str; 12] = [
+    "丁一", "王二", "石三", "刘四", "李五", "周六", "赵七", "钱八", "孙九", "吴十", "郑兰", "冯梅",
+];
+const VOTES: [u64; 7] = [10, 9, 9, 9, 8, 7, 7];
+
+fn phone(owner: usize) -> String {
+    format!("139000000{owner:02}")
+}
+
+/// Runs the election until the tellers agree on the totals. The candidates stand while the roll is
+/// on display, and are reviewed and published at once when that period ends.
+fn count_election(server: &Server) -> (Open<'_>, Desk<'_>) {
+    let mut roll = String::from("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n");
+    for (index, name) in OWNERS.iter().enumerate() {
+        let room = 101 + index;
+        roll.push_str(&format!("1,1,{room},80.00,{name},{},{}\n", id_number(room), phone(index)));
+    }
+    let item = json!({
+        "type": "committee", "title": "选举委员", "scope": "whole", "seats": 5, "alternates": 1
+    });
+    let mut poll = publish_roll(server, &roll, &item);
+
+    poll.wait(server, 8 * DAY);
+    let election = Election {
+        server,
+        community: poll.community.clone(),
+        chair: server.sign_in(&poll.chair.login, PASSWORD),
+        members: [0, 1].map(|_| poll.chair.add_staff(&poll.community, "member")),
+        poll: poll.poll.clone(),
+    };
+    let nominees: Vec<Nominee> = (0..VOTES.len()).map(|owner| nominate(&election, owner)).collect();
+    poll.step("open-nomination", &json!({}));
+    for nominee in &nominees {
+        election.accept(nominee);
+    }
+    poll.step("publish-candidates", &json!({ "rule": "strokes" }));
+
+    poll.wait(server, 8 * DAY);
+    let [opens, closes] = [21, 31].map(|days| later(poll.waited, days));
+    poll.step("announce", &json!({ "opens": opens, "closes": closes }));
+
+    let mut open = Open::of(server, poll);
+    let mut desk = Desk::new(&open);
+    assert!((0..OWNERS.len()).all(|voter| desk.vote(voter)));
+    desk.count(&mut open, &VOTES, 0);
+    (open, desk)
+}
+
+fn nominate(election: &Election<'_>, owner: usize) -> Nominee {
+    let room = (101 + owner).to_string();
+    let sent = election.request_code(&room, OWNERS[owner]).ok(202);
+    let code = next_code(election.server, &phone(owner), 0);
+    let answer = election.try_nominate(&room, OWNERS[owner], &sent["challenge"], &code, &form());
+    Nominee::of(&answer.ok(201))
+}
+
+fn publish_election(server: &Server) -> Open<'_> {
+    let (mut open, desk) = count_election(server);
+    desk.seal_and_decrypt(&mut open);
+    open.step("publish-result").ok(200);
+    open
+}
+
+fn wait_for_term(open: &mut Open<'_>) {
+    open.poll.wait(open.server, 20 * DAY);
+    open.poll.comes_to("final");
+    wait_for("the term", || !terms::current(&open.poll.chair, &open.poll.community).is_null());
+}
+
+fn a_chair_who_knows_the_totals_cannot_strike_off_a_winner(server: &Server) {
+    let (open, _) = count_election(server);
+
+    let path = format!("{}/candidates/0/strike", open.poll.path);
+    let body = json!({ "name": OWNERS[0], "cause": "withdrew" });
+    open.poll.chair.post(&path, &body).problem(409, "counted_already");
+}
+
+fn tied_alternates_draw_lots_under_rules_that_prescribe_a_revote(server: &Server) {
+    let mut open = publish_election(server);
+    let (_, notice) = begun(&open.poll.chair, &open.poll.path, &json!({ "kind": "result" }));
+    for text in [notice.to_string(), read_sheet(&open, "poster")] {
+        assert_eq!(text.matches("得票相同，候补待定").count(), 2, "{text}");
+        assert!(!text.contains("未当选"), "{text}");
+    }
+
+    let path = format!("{}/tie-lot", open.poll.path);
+    let draw = json!({ "source": "双色球开奖号码", "seed_from": later(open.poll.waited, 1) });
+    assert_eq!(open.poll.chair.post(&path, &draw).ok(201)["entrants"], json!(["周六", "赵七"]));
+    wait_for_term(&mut open);
+
+    let chair = &open.poll.chair;
+    let has_task =
+        || read_list(chair, &open.poll.community).to_string().contains("draw_alternates");
+    assert!(has_task());
+    let drawn = chair.post(&format!("{path}/seed"), &json!({ "seed": "03 08 11" })).ok(200);
+    assert!(!has_task());
+
+    let [winner, loser] = [0, 1].map(|place| drawn["order"][place].as_str().unwrap());
+    assert_eq!(terms::names(&terms::current(chair, &open.poll.community), "alternate"), [winner]);
+    for sheet in ["poster", "summary"] {
+        let text = read_sheet(&open, sheet).replace("</b>", "");
+        assert_contains(&text, &[&format!("{winner}（候补）"), &format!("{loser}（未当选）")]);
+    }
+}
+
+fn the_minutes_state_how_long_nominations_were_accepted(server: &Server) {
+    let minutes = read_sheet(&publish_election(server), "minutes");
+    let read_times = |label: &str| -> Vec<&str> {
+        let row =
+            minutes.split("<tr>").find(|row| row.contains(&format!(">{label}<"))).expect(label);
+        row.split(['<', '>']).filter(|text| text.contains('年')).take(2).collect()
+    };
+
+    let nomination = read_times("接受报名");
+    assert_eq!(nomination, [read_times("名册公示期")[0], read_times("候选人公示期")[0]]);
+    assert_ne!(nomination[0].split(' ').next(), nomination[1].split(' ').next());
+    assert!(!minutes.contains(">报名<"), "{minutes}");
+}
+
+fn a_first_meeting_that_is_held_before_the_term_begins_is_not_overdue(server: &Server) {
+    let mut open = publish_election(server);
+    let tasks = read_list(&open.poll.chair, &open.poll.community);
+    assert_eq!(find_task(&tasks, "first_meeting")["tickable_duty"], "first_meeting");
+
+    let duties = format!("/api/v1/communities/{}/duties", open.poll.community);
+    let tick = format!("{duties}/first_meeting/{}/tick", open.poll.poll);
+    open.poll.chair.request("PUT", &tick).send().ok(204);
+    wait_for_term(&mut open);
+
+    let tasks = read_list(&open.poll.chair, &open.poll.community);
+    assert!(!tasks["tasks"].to_string().contains("first_meeting"), "{tasks}");
+    let due = find_task(&tasks, "enter_offices")["due"].as_str().unwrap();
+    assert!(due >= tasks["today"].as_str().unwrap(), "{tasks}");
+
+    // A mistaken tick can be taken back.
+    open.poll.chair.request("DELETE", &tick).send().ok(204);
+    find_task(&read_list(&open.poll.chair, &open.poll.community), "first_meeting");
+}
+
+stories!(
+    a_chair_who_knows_the_totals_cannot_strike_off_a_winner,
+    tied_alternates_draw_lots_under_rules_that_prescribe_a_revote,
+    the_minutes_state_how_long_nominations_were_accepted,
+    a_first_meeting_that_is_held_before_the_term_begins_is_not_overdue,
+);

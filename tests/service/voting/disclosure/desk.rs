@@ -1,0 +1,76 @@
+//! Two tellers who handle the paper ballots of a poll with one question.
+
+use serde_json::{Value, json};
+
+use super::weight;
+use crate::support::pictures::photo;
+use crate::support::server::{Answer, PASSWORD, Person};
+use crate::voting::casting::world::Open;
+use crate::voting::opening::DAY;
+
+pub(super) struct Desk<'s> {
+    tellers: [Person<'s>; 2],
+    path: String,
+}
+
+impl<'s> Desk<'s> {
+    pub(super) fn new(open: &Open<'s>) -> Self {
+        let tellers = [0, 1].map(|_| open.poll.appoints("teller"));
+        let path = format!("{}/papers", open.poll.path);
+        tellers[0].post(&path, &json!({ "count": 15 })).ok(201);
+        Self { tellers, path }
+    }
+
+    /// Has the first teller hand out a paper, and returns its serial.
+    pub(super) fn hand_out(&self, voter: usize) -> Value {
+        let body = json!({ "voters": [{ "number": voter + 1 }], "handed": true, "again": true });
+        self.post(0, "issue", &body).ok(200)["papers"][0]["serial"].clone()
+    }
+
+    pub(super) fn receive(&self, teller: usize, serial: &Value, envelope: &str) -> Answer {
+        self.post(teller, "return", &json!({ "serial": serial, "envelope": envelope }))
+    }
+
+    /// Hands out and receives a paper, and returns whether it counts.
+    pub(super) fn vote(&self, voter: usize) -> bool {
+        self.receive(1, &self.hand_out(voter), "sound").ok(200)["fate"] == "valid"
+    }
+
+    pub(super) fn read_state(&self) -> Value {
+        self.tellers[0].get(&self.path).ok(200)
+    }
+
+    /// Ends the voting and has both tellers enter the same totals.
+    pub(super) fn count(&mut self, open: &mut Open<'s>, votes: &[u64], invalid: u64) {
+        open.poll.wait(open.server, 10 * DAY);
+        open.poll.comes_to("closed");
+        self.tellers =
+            self.tellers.each_ref().map(|teller| open.server.sign_in(&teller.login, PASSWORD));
+
+        let balance = &self.read_state()["balance"];
+        let pile = ["unused", "valid", "void", "duplicate"].map(|key| (key, balance[key].clone()));
+        let question = json!({
+            "options": Value::from_iter(votes.iter().copied().map(weight)),
+            "valid": weight(balance["valid"].as_u64().unwrap() - invalid),
+            "blank": weight(0),
+            "invalid": weight(invalid)
+        });
+        let tally = json!({ "pile": Value::from_iter(pile), "questions": [question] });
+        for teller in [0, 1] {
+            self.post(teller, "tally", &tally).ok(200);
+        }
+    }
+
+    pub(super) fn seal_and_decrypt(&self, open: &mut Open<'s>) {
+        let upload = self.tellers[1].request("PUT", &format!("{}/scan", self.path));
+        let uploaded = upload.raw("application/octet-stream", &photo(60, 40)).send().ok(200);
+        self.post(0, "seal", &json!({ "scan": uploaded["scan"] })).ok(200);
+
+        open.count_comes_to("signing");
+        open.opens();
+    }
+
+    fn post(&self, teller: usize, step: &str, body: &Value) -> Answer {
+        self.tellers[teller].post(&format!("{}/{step}", self.path), body)
+    }
+}

@@ -1,0 +1,102 @@
+//! Tests that every page and printout accounts for uncounted ballots, short periods and rulings.
+
+mod committee;
+mod desk;
+mod papers;
+mod periods;
+mod posted_rulings;
+mod voids;
+
+use serde_json::{Value, json};
+
+use crate::support::identity_check::announce;
+use crate::support::server::{Server, program};
+use crate::voting::casting::world::Open;
+
+/// Opens a poll on one proposal. Each flat has 80 m².
+fn open_poll(server: &Server, flats: usize) -> Open<'_> {
+    Open::of(server, announce(server, flats))
+}
+
+/// Has the first voters cast these choices on their phones.
+fn cast_all(open: &Open<'_>, choices: &[usize]) {
+    let teller = open.poll.appoints("teller");
+    for (voter, choice) in open.voters.iter().zip(choices) {
+        open.cast(&open.token(&teller, voter), &open.ballot(voter, *choice, 1), None).ok(201);
+    }
+}
+
+fn void_ballot(open: &Open<'_>, voter: usize) {
+    let path = format!("{}/voters/{}/void-ballot", open.poll.path, open.voters[voter].number);
+    open.poll.chair.post(&path, &json!({ "reason": "据说是家人代投" })).ok(200);
+}
+
+/// Raises "I did not vote" for a voter's flat and upholds it.
+fn uphold_objection(open: &Open<'_>, voter: usize) {
+    let objection = json!({
+        "about": "ballot",
+        "name": "周某某",
+        "room": format!("1-1-{}", 101 + voter),
+        "contact": "13904317788",
+        "text": "我没有投过票"
+    });
+    let raised = open.server.post(&open.path("objections"), &objection).ok(201);
+
+    let answer = json!({
+        "decision": "upheld",
+        "summary": "业主否认投过票",
+        "answer": "经核对属实",
+        "disputed": weight(1)
+    });
+    let path = format!("{}/objections/{}/answer", open.poll.path, raised["number"]);
+    open.poll.chair.put(&path, "\"1\"", &answer).ok(200);
+}
+
+fn weight(people: u64) -> Value {
+    json!({ "people": people, "area": people * 8000 })
+}
+
+fn read_disclosure(open: &Open<'_>) -> Value {
+    open.server.get(&open.path("result")).ok(200)["disclosure"].clone()
+}
+
+fn read_sheet(open: &Open<'_>, name: &str) -> String {
+    let sheet = open.poll.chair.get(&format!("{}/sheets/{name}", open.poll.path));
+    assert_eq!(sheet.status, 200, "{}", sheet.text);
+    sheet.text
+}
+
+/// Verifies the record and returns the disclosure in the verifier's report.
+fn verify_record(open: &Open<'_>) -> Value {
+    let file = open.server.folder().join("record.zip");
+    std::fs::write(&file, open.server.get(&open.path("record")).bytes).unwrap();
+    let report = program(&["verify", "--json", file.to_str().unwrap()]).ok();
+    serde_json::from_str::<Value>(&report).unwrap()["disclosure"].clone()
+}
+
+/// Asserts that the chair's dialog, the notice, the result and the printouts of a counted poll all
+/// contain these sentences.
+#[track_caller]
+fn assert_disclosed(open: &Open<'_>, sentences: &[&str]) {
+    let chair = &open.poll.chair;
+    let preview = chair
+        .request("POST", &format!("{}/preview", open.poll.path))
+        .header("If-Match", &chair.get(&open.poll.path).etag())
+        .json(&json!({ "step": "publish_result" }))
+        .send()
+        .ok(200);
+    assert_eq!(preview["disclosure"], read_disclosure(open));
+
+    let pages = [&preview["notice"], &preview["disclosure"]].map(Value::to_string);
+    let sheets = ["poster", "summary", "minutes"].map(|name| read_sheet(open, name));
+    for text in pages.iter().chain(&sheets) {
+        assert_contains(text, sentences);
+    }
+}
+
+#[track_caller]
+fn assert_contains(text: &str, sentences: &[&str]) {
+    for sentence in sentences {
+        assert!(text.contains(sentence), "{sentence} is missing from {text}");
+    }
+}

@@ -1,0 +1,65 @@
+//! Tests of legal periods that the chair shortened.
+
+use serde_json::{Value, json};
+
+use super::{assert_contains, assert_disclosed, cast_all, read_disclosure, verify_record};
+use crate::stories;
+use crate::support::identity_check::write_roll;
+use crate::support::server::Server;
+use crate::voting::casting::world::Open;
+use crate::voting::opening::{Announced, DAY, later, make_key};
+
+/// Creates a poll under the national rules and publishes its roll.
+pub(super) fn publish_roll<'s>(server: &'s Server, roll: &str, item: &Value) -> Announced<'s> {
+    let operator = server.operator();
+    let community = operator.create_community_with_rules("湖光小区", "national");
+    let chair = operator.add_staff(&community, "chair");
+    let version = chair.import_roll(&community, roll.as_bytes());
+
+    let polls = format!("/api/v1/communities/{community}/polls");
+    let created = chair.post(&polls, &json!({ "title": "业主大会", "items": [item] })).ok(201);
+    let id = created["id"].as_str().unwrap().to_owned();
+    let poll = Announced { chair, community, path: format!("{polls}/{id}"), poll: id, waited: 0 };
+    poll.step("publish-roll", &json!({ "roll_version": version["id"] }));
+    poll
+}
+
+fn the_record_and_the_printouts_state_shortened_periods(server: &Server) {
+    let item = json!({ "type": "matter", "subject": "property_company", "title": "续聘" });
+    let mut poll = publish_roll(server, &write_roll(6), &item);
+    poll.wait(server, 2 * DAY);
+    let reasons = json!({ "roll": "名册没有变", "notice": "合同快到期", "vote_window": "户数少" });
+    let [opens, closes] = [5, 6].map(|days| later(poll.waited, days));
+    poll.step(
+        "announce",
+        &json!({ "opens": opens, "closes": closes, "override_reasons": reasons }),
+    );
+
+    // The notice is posted three and a half days after it appears online.
+    poll.wait(server, 3 * DAY + DAY / 2);
+    let credentials = json!({ "made_by": "service", "because": "业主同意由系统制作" });
+    poll.chair.post(&format!("{}/voters", poll.path), &credentials).ok(201);
+    let trustees = make_key(server, &poll);
+    poll.prepares();
+
+    let mut open = Open::after(server, poll, trustees, DAY + DAY / 2);
+    cast_all(&open, &[0, 0, 0, 1]);
+    open.ends(None);
+    open.opens();
+
+    let sentences = [
+        "名册公示期不足：应满 7 天，实际历时 2 天。理由：“名册没有变”",
+        "会议公告期不足：应满 15 天，实际历时 1 天。理由：“合同快到期”",
+        "投票期不足",
+        "没有投票的业主如果投了票，可能改变结果",
+    ];
+    assert_contains(&verify_record(&open).to_string(), &sentences);
+    assert_disclosed(&open, &sentences);
+
+    open.step("publish-result").ok(200);
+    open.poll.step("make-final", &json!({ "override_reason": "急着签约" }));
+    assert_contains(&read_disclosure(&open).to_string(), &["结果公示期不足", "急着签约"]);
+    open.assert_latest_checkpoint_verifies("final");
+}
+
+stories!(the_record_and_the_printouts_state_shortened_periods);

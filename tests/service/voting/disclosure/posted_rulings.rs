@@ -1,0 +1,108 @@
+//! Tests that rulings reach the notice boards and the filing with both names.
+
+use serde_json::{Value, json};
+
+use super::periods::publish_roll;
+use super::{assert_contains, cast_all, read_sheet, void_ballot};
+use crate::stories;
+use crate::support::identity_check::write_roll;
+use crate::support::server::{PASSWORD, Server};
+use crate::upkeep::tasks::{freeze_notice, read_list, record_posting};
+use crate::voting::casting::world::Open;
+use crate::voting::notices::{begun, filled, request_freeze};
+use crate::voting::opening::{DAY, later};
+
+/// The logins and names of the two members who rule.
+const MEMBERS: [(&str, &str); 2] = [("du-qiang", "杜强"), ("dong-lihua", "董丽华")];
+
+/// Posts a result that one voided ballot decided. Returns the poll and the notice's path.
+fn post_doubtful_result(server: &Server) -> (Open<'_>, String) {
+    let item = json!({ "type": "matter", "subject": "property_company", "title": "续聘" });
+    let mut poll = publish_roll(server, &write_roll(4), &item);
+    for (login, name) in MEMBERS {
+        let secret = poll.chair.invite(&poll.community, "member");
+        let account =
+            json!({ "secret": secret, "login": login, "name": name, "password": PASSWORD });
+        server.post("/api/v1/invitations/accept", &account).ok(201);
+    }
+
+    poll.wait(server, 13 * DAY);
+    let [opens, closes] = [21, 31].map(|days| later(poll.waited, days));
+    poll.step("announce", &json!({ "opens": opens, "closes": closes }));
+
+    let mut open = Open::of(server, poll);
+    cast_all(&open, &[1, 1, 0, 0]);
+    void_ballot(&open, 0);
+    open.ends(None);
+    open.opens();
+
+    open.step("publish-result").ok(200);
+    let notice = freeze_notice(&open.poll.chair, &open.poll.path, "result");
+    record_posting(&open.poll.chair, &notice);
+    (open, notice)
+}
+
+fn rule(open: &Open<'_>, proposal: &Value) {
+    let [first, second] = MEMBERS.map(|(login, _)| open.server.sign_in(login, PASSWORD));
+    let path = format!("{}/rulings", open.poll.path);
+    let number = &first.post(&path, proposal).ok(200)["proposals"][0]["number"];
+    second.request("POST", &format!("{path}/{number}/confirm")).send().ok(200);
+}
+
+fn has_task(open: &Open<'_>, screen: &str) -> bool {
+    read_list(&open.poll.chair, &open.poll.community).to_string().contains(screen)
+}
+
+fn a_ruling_that_the_result_stands_is_posted_as_a_correction(server: &Server) {
+    let (open, result_notice) = post_doubtful_result(server);
+    let chair = &open.poll.chair;
+    assert!(!has_task(&open, "notices/write/correction"));
+
+    rule(&open, &json!({ "kind": "stands", "reason": "本人确认【请填写】没有投过" }));
+    assert!(has_task(&open, "notices/write/correction"));
+
+    let (path, _) = begun(chair, &open.poll.path, &json!({ "kind": "correction" }));
+    let correction = request_freeze(chair, &path, "\"1\"").ok(200);
+    assert_eq!(correction["corrects"], chair.get(&result_notice).ok(200)["digest"]);
+    for text in [correction.to_string(), read_sheet(&open, "minutes")] {
+        assert_contains(&text, &["杜强、董丽华决定维持结果", "本人确认", "选票可能改变结果"]);
+        assert!(!text.contains("不生效"), "{text}");
+    }
+
+    let screen = format!("notices/{}", correction["id"].as_str().unwrap());
+    assert!(!has_task(&open, "notices/write/correction"));
+    assert!(has_task(&open, &screen));
+    record_posting(chair, &path);
+    assert!(!has_task(&open, &screen));
+}
+
+fn an_annulled_item_is_not_printed_as_carried(server: &Server) {
+    let (open, old_notice) = post_doubtful_result(server);
+    let chair = &open.poll.chair;
+    let (old_draft, draft) = begun(chair, &open.poll.path, &json!({ "kind": "result" }));
+    chair.put(&old_draft, "\"1\"", &filled(&draft, &json!(["大门"]))).ok(200);
+
+    rule(&open, &json!({ "kind": "annul", "items": [0], "reason": "作废没有依据" }));
+    let refused = request_freeze(chair, &old_draft, "\"2\"").problem(422, "field_invalid");
+    assert_eq!(refused["errors"][0]["code"], "superseded");
+    assert!(has_task(&open, "notices/write/result"));
+
+    let print = |notice: &str| {
+        let digest = chair.get(notice).ok(200)["digest"].as_str().unwrap().to_owned();
+        server.get(&format!("/api/v1/public/notices/{digest}/print")).text
+    };
+    assert_contains(&print(&old_notice), &["后来有更正"]);
+    let notice = print(&freeze_notice(chair, &open.poll.path, "result"));
+    assert_contains(&notice, &["（更正）", "表决已撤销"]);
+    assert!(!notice.contains("后来有更正"), "{notice}");
+    assert!(!has_task(&open, "notices/write/correction"));
+
+    for text in [notice, read_sheet(&open, "summary")] {
+        assert_contains(&text, &["杜强、董丽华决定撤销第 1 项", "已撤销，未形成有效决定"]);
+    }
+}
+
+stories!(
+    a_ruling_that_the_result_stands_is_posted_as_a_correction,
+    an_annulled_item_is_not_printed_as_carried,
+);
