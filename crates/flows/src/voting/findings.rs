@@ -27,6 +27,7 @@ pub struct Upheld {
     pub about: ObjectionTopic,
     pub summary: String,
     pub raised_at: Millis,
+    pub answered_at: Millis,
     pub voters: Vec<i64>,
     pub miscount: bool,
 }
@@ -50,6 +51,7 @@ pub fn list_upheld(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Upheld>> {
             number: row.number,
             about: row.about,
             raised_at: row.at,
+            answered_at: row.answered_at.unwrap_or(row.at),
             voters: column::from_json(VOTERS_COLUMN, &row.named_voters)?,
             miscount: row.miscount,
             summary: row.summary.unwrap_or_default(),

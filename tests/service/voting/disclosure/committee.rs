@@ -4,7 +4,8 @@ use serde_json::json;
 
 use super::desk::Desk;
 use super::periods::publish_roll;
-use super::{assert_contains, read_sheet};
+use super::posted_rulings::{add_members, rule, sign_in_members};
+use super::{assert_contains, raise_objection, read_sheet, uphold};
 use crate::governance::terms;
 use crate::stories;
 use crate::support::election::{Election, Nominee, form, id_number, next_code};
@@ -37,13 +38,14 @@ fn count_election(server: &Server) -> (Open<'_>, Desk<'_>) {
         "type": "committee", "title": "选举委员", "scope": "whole", "seats": 5, "alternates": 1
     });
     let mut poll = publish_roll(server, &roll, &item);
+    add_members(server, &poll);
 
     poll.wait(server, 8 * DAY);
     let election = Election {
         server,
         community: poll.community.clone(),
         chair: server.sign_in(&poll.chair.login, PASSWORD),
-        members: [0, 1].map(|_| poll.chair.add_staff(&poll.community, "member")),
+        members: sign_in_members(server),
         poll: poll.poll.clone(),
     };
     let nominees: Vec<Nominee> = (0..VOTES.len()).map(|owner| nominate(&election, owner)).collect();
@@ -121,6 +123,36 @@ fn tied_alternates_draw_lots_under_rules_that_prescribe_a_revote(server: &Server
     }
 }
 
+fn a_recount_that_changes_the_tie_needs_a_new_notice_and_a_new_draw(server: &Server) {
+    let (mut open, mut desk) = count_election(server);
+    desk.seal_and_decrypt(&mut open);
+    open.step("publish-result").ok(200);
+
+    let chair = &open.poll.chair;
+    let path = format!("{}/tie-lot", open.poll.path);
+    let draw = json!({ "source": "双色球开奖号码", "seed_from": later(open.poll.waited, 1) });
+    chair.post(&path, &draw).ok(201);
+
+    uphold(&open, &raise_objection(&open, "result", 0));
+    rule(
+        &open,
+        &json!({ "kind": "recount", "reason": "两行抄反了", "witnesses": ["彭建", "蔡金"] }),
+    );
+    assert_contains(&read_sheet(&open, "poster"), &["数错了", "正在重新计票"]);
+    desk.recount(sign_in_members(server), &[10, 9, 9, 9, 7, 8, 7]);
+
+    let (_, notice) = begun(chair, &open.poll.path, &json!({ "kind": "result" }));
+    assert_contains(&notice.to_string(), &["（更正）", "周六：得票 8 人"]);
+    for text in [notice.to_string(), read_sheet(&open, "minutes"), read_sheet(&open, "members")] {
+        assert_contains(&text, &["经杜强、董丽华决定，纸质选票已重新计票", "两行抄反了"]);
+        assert!(!text.contains("数错了"), "{text}");
+    }
+
+    server.get(&open.path("tie-lot")).problem(404, "not_found");
+    assert_eq!(chair.post(&path, &draw).ok(201)["entrants"], json!(["李五", "赵七"]));
+    chair.post(&path, &draw).problem(409, "drawn_already");
+}
+
 fn the_minutes_state_how_long_nominations_were_accepted(server: &Server) {
     let minutes = read_sheet(&publish_election(server), "minutes");
     let read_times = |label: &str| -> Vec<&str> {
@@ -156,6 +188,7 @@ fn a_first_meeting_that_is_held_before_the_term_begins_is_not_overdue(server: &S
 }
 
 stories!(
+    a_recount_that_changes_the_tie_needs_a_new_notice_and_a_new_draw,
     a_chair_who_knows_the_totals_cannot_strike_off_a_winner,
     tied_alternates_draw_lots_under_rules_that_prescribe_a_revote,
     the_minutes_state_how_long_nominations_were_accepted,

@@ -46,7 +46,17 @@ impl<'s> Desk<'s> {
         open.poll.comes_to("closed");
         self.tellers =
             self.tellers.each_ref().map(|teller| open.server.sign_in(&teller.login, PASSWORD));
+        self.enter_totals(votes, invalid);
+    }
 
+    /// Has two other people count again after a ruling.
+    pub(super) fn recount(&mut self, counters: [Person<'s>; 2], votes: &[u64]) {
+        self.tellers = counters;
+        self.enter_totals(votes, 0);
+        self.seal();
+    }
+
+    fn enter_totals(&self, votes: &[u64], invalid: u64) {
         let balance = &self.read_state()["balance"];
         let pile = ["unused", "valid", "void", "duplicate"].map(|key| (key, balance[key].clone()));
         let question = json!({
@@ -61,11 +71,14 @@ impl<'s> Desk<'s> {
         }
     }
 
-    pub(super) fn seal_and_decrypt(&self, open: &mut Open<'s>) {
+    fn seal(&self) {
         let upload = self.tellers[1].request("PUT", &format!("{}/scan", self.path));
         let uploaded = upload.raw("application/octet-stream", &photo(60, 40)).send().ok(200);
         self.post(0, "seal", &json!({ "scan": uploaded["scan"] })).ok(200);
+    }
 
+    pub(super) fn seal_and_decrypt(&self, open: &mut Open<'s>) {
+        self.seal();
         open.count_comes_to("signing");
         open.opens();
     }

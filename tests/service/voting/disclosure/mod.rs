@@ -33,22 +33,29 @@ fn void_ballot(open: &Open<'_>, voter: usize) {
 
 /// Raises "I did not vote" for a voter's flat and upholds it.
 fn uphold_objection(open: &Open<'_>, voter: usize) {
+    uphold(open, &raise_objection(open, "ballot", voter));
+}
+
+/// Raises an objection from a voter's flat and returns its number.
+fn raise_objection(open: &Open<'_>, about: &str, voter: usize) -> Value {
     let objection = json!({
-        "about": "ballot",
+        "about": about,
         "name": "周某某",
         "room": format!("1-1-{}", 101 + voter),
         "contact": "13904317788",
         "text": "我没有投过票"
     });
-    let raised = open.server.post(&open.path("objections"), &objection).ok(201);
+    open.server.post(&open.path("objections"), &objection).ok(201)["number"].clone()
+}
 
+fn uphold(open: &Open<'_>, number: &Value) {
     let answer = json!({
         "decision": "upheld",
         "summary": "业主否认投过票",
         "answer": "经核对属实",
         "disputed": weight(1)
     });
-    let path = format!("{}/objections/{}/answer", open.poll.path, raised["number"]);
+    let path = format!("{}/objections/{number}/answer", open.poll.path);
     open.poll.chair.put(&path, "\"1\"", &answer).ok(200);
 }
 

@@ -4,8 +4,8 @@ use serde_json::json;
 
 use super::desk::Desk;
 use super::{
-    assert_contains, assert_disclosed, open_poll, read_disclosure, read_sheet, uphold_objection,
-    verify_record, weight,
+    assert_contains, assert_disclosed, open_poll, raise_objection, read_disclosure, read_sheet,
+    uphold, uphold_objection, verify_record, weight,
 };
 use crate::stories;
 use crate::support::server::Server;
@@ -40,7 +40,11 @@ fn an_owner_replaces_a_disowned_envelope(server: &Server) {
 fn a_quorum_that_rests_on_a_disowned_envelope_is_in_doubt(server: &Server) {
     let mut open = open_poll(server, 6);
     let mut desk = Desk::new(&open);
+
+    // The second flat's envelope is still in a box when its owner objects.
+    let early_objection = raise_objection(&open, "ballot", 1);
     assert!((0..4).all(|voter| desk.vote(voter)));
+    uphold(&open, &early_objection);
 
     uphold_objection(&open, 0);
     assert!(desk.vote(0));
@@ -49,7 +53,7 @@ fn a_quorum_that_rests_on_a_disowned_envelope_is_in_doubt(server: &Server) {
 
     desk.count(&mut open, &[4, 0, 0], 0);
     desk.seal_and_decrypt(&mut open);
-    assert_disclosed(&open, &["仍然计入：1 人", "选票可能改变结果"]);
+    assert_disclosed(&open, &["仍然计入：2 人", "选票可能改变结果"]);
     assert_eq!(read_disclosure(&open)["items_in_doubt"], json!([0]));
 }
 

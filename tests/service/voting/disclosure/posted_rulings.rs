@@ -6,25 +6,33 @@ use super::periods::publish_roll;
 use super::{assert_contains, cast_all, read_sheet, void_ballot};
 use crate::stories;
 use crate::support::identity_check::write_roll;
-use crate::support::server::{PASSWORD, Server};
+use crate::support::server::{PASSWORD, Person, Server};
 use crate::upkeep::tasks::{freeze_notice, read_list, record_posting};
 use crate::voting::casting::world::Open;
 use crate::voting::notices::{begun, filled, request_freeze};
-use crate::voting::opening::{DAY, later};
+use crate::voting::opening::{Announced, DAY, later};
 
 /// The logins and names of the two members who rule.
 const MEMBERS: [(&str, &str); 2] = [("du-qiang", "杜强"), ("dong-lihua", "董丽华")];
 
-/// Posts a result that one voided ballot decided. Returns the poll and the notice's path.
-fn post_doubtful_result(server: &Server) -> (Open<'_>, String) {
-    let item = json!({ "type": "matter", "subject": "property_company", "title": "续聘" });
-    let mut poll = publish_roll(server, &write_roll(4), &item);
+pub(super) fn add_members(server: &Server, poll: &Announced<'_>) {
     for (login, name) in MEMBERS {
         let secret = poll.chair.invite(&poll.community, "member");
         let account =
             json!({ "secret": secret, "login": login, "name": name, "password": PASSWORD });
         server.post("/api/v1/invitations/accept", &account).ok(201);
     }
+}
+
+pub(super) fn sign_in_members(server: &Server) -> [Person<'_>; 2] {
+    MEMBERS.map(|(login, _)| server.sign_in(login, PASSWORD))
+}
+
+/// Posts a result that one voided ballot decided. Returns the poll and the notice's path.
+fn post_doubtful_result(server: &Server) -> (Open<'_>, String) {
+    let item = json!({ "type": "matter", "subject": "property_company", "title": "续聘" });
+    let mut poll = publish_roll(server, &write_roll(4), &item);
+    add_members(server, &poll);
 
     poll.wait(server, 13 * DAY);
     let [opens, closes] = [21, 31].map(|days| later(poll.waited, days));
@@ -42,8 +50,8 @@ fn post_doubtful_result(server: &Server) -> (Open<'_>, String) {
     (open, notice)
 }
 
-fn rule(open: &Open<'_>, proposal: &Value) {
-    let [first, second] = MEMBERS.map(|(login, _)| open.server.sign_in(login, PASSWORD));
+pub(super) fn rule(open: &Open<'_>, proposal: &Value) {
+    let [first, second] = sign_in_members(open.server);
     let path = format!("{}/rulings", open.poll.path);
     let number = &first.post(&path, proposal).ok(200)["proposals"][0]["number"];
     second.request("POST", &format!("{path}/{number}/confirm")).send().ok(200);

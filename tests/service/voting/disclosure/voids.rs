@@ -3,8 +3,8 @@
 use serde_json::{Value, json};
 
 use super::{
-    assert_contains, assert_disclosed, cast_all, open_poll, read_disclosure, read_sheet,
-    uphold_objection, verify_record, void_ballot, weight,
+    assert_contains, assert_disclosed, cast_all, open_poll, raise_objection, read_disclosure,
+    read_sheet, uphold, uphold_objection, verify_record, void_ballot, weight,
 };
 use crate::stories;
 use crate::support::identity_check::{FIRST_OWNERS_PHONE, owner, write_roll};
@@ -47,7 +47,7 @@ fn voids_that_reverse_a_result_are_disclosed_everywhere(server: &Server) {
 fn an_owner_is_told_of_a_void_and_settles_it_by_voting_again(server: &Server) {
     let mut open = open_poll(server, 3);
     cast_all(&open, &[1, 0, 1]);
-    uphold_objection(&open, 0);
+    let objection = raise_objection(&open, "ballot", 0);
     void_ballot(&open, 0);
 
     let read_slip = |voter: usize| open.begin(&open.voters[voter]).ok(201)["ballot_notes"].clone();
@@ -64,6 +64,7 @@ fn an_owner_is_told_of_a_void_and_settles_it_by_voting_again(server: &Server) {
 
     cast_all(&open, &[0]);
     assert_eq!(read_home(), home, "My Home must not reveal that the owner voted again");
+    uphold(&open, &objection);
     open.ends(None);
     open.opens();
 
@@ -109,7 +110,20 @@ fn an_objection_upheld_after_the_count_reaches_the_log_and_a_waiting_draft(serve
     assert_eq!(log.matches("challenged").count(), 1, "{log}");
 }
 
+fn an_upheld_objection_that_names_no_ballots_is_mentioned(server: &Server) {
+    let mut open = open_poll(server, 2);
+    cast_all(&open, &[0, 0]);
+    uphold(&open, &raise_objection(&open, "notice", 0));
+    open.ends(None);
+    open.opens();
+
+    assert_disclosed(&open, &["有 1 条异议成立"]);
+    assert_eq!(read_disclosure(&open)["clean"], false);
+    assert!(!read_sheet(&open, "poster").contains(CLEAN));
+}
+
 stories!(
+    an_upheld_objection_that_names_no_ballots_is_mentioned,
     voids_that_reverse_a_result_are_disclosed_everywhere,
     an_owner_is_told_of_a_void_and_settles_it_by_voting_again,
     a_void_that_revives_an_earlier_ballot_is_disclosed,

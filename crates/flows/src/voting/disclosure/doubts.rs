@@ -28,6 +28,9 @@ struct VoterHistory {
     papers: Vec<Paper>,
     /// Upheld objections dispute any vote that was cast up to this time.
     disputed_until: Option<Millis>,
+    /// The same limit for a vote that replaced a voided one, which staff may allow before they
+    /// answer the objection.
+    recast_disputed_until: Option<Millis>,
 }
 
 pub(super) fn add_to_facts(ctx: &mut Context<'_>, poll: &Poll, facts: &mut Facts) -> Result<()> {
@@ -62,10 +65,12 @@ fn load_histories(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashMap<String, 
     for upheld in findings::list_upheld(ctx, poll)? {
         // Voting again settles "I did not vote", but not a dispute about who may vote.
         let is_about_ballot = upheld.about == ObjectionTopic::Ballot;
-        let until = if is_about_ballot { upheld.raised_at } else { Millis::MAX };
+        let [until, recast_until] =
+            if is_about_ballot { [upheld.answered_at, upheld.raised_at] } else { [Millis::MAX; 2] };
         for number in upheld.voters {
             let history = by_number.entry(number).or_default();
             history.disputed_until = history.disputed_until.max(Some(until));
+            history.recast_disputed_until = history.recast_disputed_until.max(Some(recast_until));
         }
     }
 
@@ -106,7 +111,9 @@ impl VoterHistory {
                 Some(index) => Some(Millis::try_from(log::leaf(ctx, poll, index)?.time)?),
                 None => self.papers.iter().find_map(|row| row.log_idx.and(row.returned_at)),
             };
-            if cast_at <= self.disputed_until {
+            let is_recast = self.last_voided.is_some() || self.has_replaced_envelope;
+            let limit = if is_recast { self.recast_disputed_until } else { self.disputed_until };
+            if cast_at <= limit {
                 return Ok(Some(Doubt::Challenged));
             }
         }

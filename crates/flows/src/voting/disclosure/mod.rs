@@ -11,7 +11,7 @@ mod short_periods;
 
 pub use printed::{PrintedDisclosure, load_printed};
 use yepiao_election::certificate::Decision;
-use yepiao_election::disclosure::{Disclosure, Facts};
+use yepiao_election::disclosure::{Disclosure, Facts, Line};
 use yepiao_election::log::leaf::{Entry, Leaf, State};
 use yepiao_store::upkeep::erasure;
 use yepiao_store::voting::count;
@@ -19,7 +19,7 @@ use yepiao_store::voting::log::{self as logs, Log};
 
 use crate::base::cache::Cached;
 use crate::voting::polls::{self, Poll};
-use crate::voting::{counting, log, rulings};
+use crate::voting::{counting, findings, log, rulings};
 use crate::{Context, Refusal, Result, ResultExt as _};
 
 impl Cached for Facts {
@@ -32,7 +32,32 @@ impl Cached for Facts {
 /// Returns the disclosure of a poll's current result, or fails with [`Refusal::NotCounted`].
 pub fn load(ctx: &mut Context<'_>, poll: &Poll) -> Result<Disclosure> {
     let facts = load_facts(ctx, poll)?;
-    assess(ctx, poll, facts)
+    let mut disclosure = assess(ctx, poll, facts)?;
+
+    if let Some(line) = describe_other_objections(ctx, poll)? {
+        if disclosure.is_clean() {
+            disclosure.lines.clear();
+        }
+        disclosure.lines.push(line);
+    }
+    Ok(disclosure)
+}
+
+/// Points out the upheld objections that name no ballots, and so have no weight in the facts.
+fn describe_other_objections(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Line>> {
+    let upheld = findings::list_upheld(ctx, poll)?;
+    let count = upheld.iter().filter(|one| one.voters.is_empty() && !one.miscount).count();
+
+    Ok((count > 0).then(|| Line {
+        item: None,
+        warning: true,
+        is_ruling: false,
+        zh: format!("有 {count} 条异议成立或部分成立，但没有指明涉及哪些选票，详见异议的答复。"),
+        en: format!(
+            "Objections that were upheld, at least in part, without naming any ballots: {count}. \
+             See their answers."
+        ),
+    }))
 }
 
 /// Works out what these facts would mean for a poll's current result.

@@ -57,11 +57,11 @@ pub(super) fn set_aside_disowned(
     let papers = paper::list_by_voter(ctx.conn, id, voter)?;
     let Some(logged) = papers.iter().find(|row| row.log_idx.is_some()) else { return Ok(None) };
 
-    // An objection cannot be about an envelope that arrived after it was raised.
+    // An objection cannot be about an envelope that arrived after it was upheld.
     let objection = findings::list_upheld(ctx, poll)?.into_iter().find(|upheld| {
         upheld.about == ObjectionTopic::Ballot
             && upheld.voters.contains(&voter)
-            && logged.returned_at <= Some(upheld.raised_at)
+            && logged.returned_at <= Some(upheld.answered_at)
     });
     let Some(objection) = objection else { return Ok(None) };
 
