@@ -28,6 +28,7 @@ mod people;
 mod petitions;
 mod polls;
 mod rolls;
+mod rulings;
 mod terms;
 
 use std::cell::RefCell;
@@ -323,6 +324,7 @@ impl<'s> World<'s> {
             .replace("{role}", role)
             .replace("{poll}", self.polls.of(template))
             .replace("{objection}", "1")
+            .replace("{ruling}", "1")
             .replace("{term}", self.term["id"].as_str().unwrap())
             .replace("{member}", self.term["members"][0]["id"].as_str().unwrap())
             .replace("{event}", "none")
@@ -411,6 +413,7 @@ fn table() -> impl Iterator<Item = &'static RouteCase> {
         polls::TABLE,
         nominations::TABLE,
         papers::TABLE,
+        rulings::TABLE,
         filing::TABLE,
         meetings::TABLE,
         annexes::TABLE,

@@ -634,7 +634,7 @@ fn a_poll_cancelled_while_trustees_sign_keeps_its_tally_encrypted(server: &Serve
     let what = open.to_decrypt(RecordStage::Closed);
     open.trustees[0].submit_signature(server, &what).ok(200);
 
-    open.poll.step("cancel", &json!({ "reason": "街道责令重新表决" }));
+    open.cancel_with_supervisor();
     let record = open.record(RecordStage::Cancelled);
     assert_eq!(record.report.log.ballots, 2);
     assert!(record.report.statement.is_some(), "the sums stand in it");

@@ -25,6 +25,7 @@ pub(crate) mod plan;
 pub(crate) mod polls;
 pub(crate) mod preparation;
 pub(crate) mod publication;
+pub(crate) mod rulings;
 pub(crate) mod sheets;
 pub(crate) mod slept;
 mod team;

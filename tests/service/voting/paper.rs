@@ -217,7 +217,7 @@ fn envelopes_stay_sealed_when_a_poll_is_cancelled(server: &Server) {
     let mut desk = Desk::new(server, 3, &[], 3);
     assert_eq!(desk.votes(0)["fate"], "valid");
     desk.closes();
-    desk.open.poll.step("cancel", &json!({ "reason": "名册有误" }));
+    desk.open.cancel_with_supervisor();
     let record = desk.open.record(RecordStage::Cancelled);
     assert_eq!((record.report.log.papers, record.report.log.ballots), (1, 0));
     assert_eq!(record.report.cancelled.unwrap().reason, "名册有误");

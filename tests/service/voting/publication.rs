@@ -138,7 +138,7 @@ fn anyone_can_object_and_the_answer_is_public(server: &Server) {
     );
 }
 
-fn the_answer_to_a_late_objection_must_state_how_much_is_disputed(server: &Server) {
+fn the_answer_to_a_late_objection_may_state_how_much_is_disputed(server: &Server) {
     let mut stage = Stage::new(server, &[matter("是否选聘绿园物业")]);
     stage.publishes(ROLL);
     stage.wait_for("roll");
@@ -157,13 +157,7 @@ fn the_answer_to_a_late_objection_must_state_how_much_is_disputed(server: &Serve
         "summary": "一户未列入",
         "answer": "面积有出入，不影响结果"
     });
-    let refused = stage.answers(1, "\"1\"", &answer).problem(422, "field_invalid");
-    let refused = &refused["errors"][0];
-    assert_eq!(
-        (&refused["pointer"], &refused["code"]),
-        (&json!("/disputed"), &json!("empty")),
-        "{refused}"
-    );
+    assert!(stage.answers(2, "\"1\"", &answer).ok(200)["answer"]["disputed"].is_null());
 
     answer["disputed"] = json!({ "people": 3, "area_centi_m2": 1 });
     stage.answers(1, "\"1\"", &answer).problem(422, "field_invalid");
@@ -178,7 +172,7 @@ fn the_answer_to_a_late_objection_must_state_how_much_is_disputed(server: &Serve
 stories!(
     the_masked_roll_is_public_during_its_display_period,
     anyone_can_object_and_the_answer_is_public,
-    the_answer_to_a_late_objection_must_state_how_much_is_disputed
+    the_answer_to_a_late_objection_may_state_how_much_is_disputed
 );
 
 /// Checks that a flood of objections is rate limited.

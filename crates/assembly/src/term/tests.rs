@@ -148,3 +148,38 @@ fn lookup_by_name_fails_when_it_could_match_two_people() {
     );
     assert!(find_only_holding(&[flat("101", &["张三"]), flat("102", &["张三"])], "张三").is_none());
 }
+
+/// Returns a term in which `m7` won the seat of `m1` in the poll `by-election`.
+fn term_after_by_election() -> Term {
+    let mut term = term();
+    apply(&mut term, EventKind::Recalled, "m1", START).unwrap();
+    term.events[0].poll = Some("recall".into());
+    apply(&mut term, EventKind::Elected, "m7", START).unwrap();
+    term.members[7].candidacy =
+        Some(Candidacy { poll: "by-election".into(), position: 0, photo: None });
+    term
+}
+
+#[test]
+fn an_annulled_by_election_vacates_only_its_own_seats_until_it_is_reinstated() {
+    let mut term = term_after_by_election();
+    assert_eq!(term.unseat_winners("by-election", START).len(), 1);
+    assert!(!term.reinstate_election("another poll"));
+    assert_eq!(term.count_vacancies(), 1);
+
+    assert!(term.reinstate_election("by-election"));
+    assert_eq!(term.members[7].standing(), Standing::Sitting);
+}
+
+#[test]
+fn annulments_never_seat_more_members_than_there_are_seats() {
+    let mut term = term_after_by_election();
+    assert_eq!(term.annul_event("Recalled m1"), Err(TermFault::NoVacancy));
+    assert!(term.events[0].poll.is_some());
+
+    term.unseat_winners("by-election", START);
+    term.annul_event("Recalled m1").unwrap();
+    term.reinstate_election("by-election");
+    assert_eq!(term.members[1].standing(), Standing::Sitting);
+    assert_eq!(term.members[7].standing(), Standing::Alternate);
+}

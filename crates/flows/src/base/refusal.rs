@@ -2942,9 +2942,9 @@ refusals! {
             409,
             "new_counter_needed",
             [
-                "重新计票至少要换一个人。请没有参加第一次计票的同事来点，负责人也可以",
+                "重新计票至少要换一个人。请没有参加第一次计票的同事来点，负责人也可以。没有这样的人，请系统管理员邀请街道或社区的人",
                 "A recount needs at least one new counter. Ask a colleague who did not make the \
-                 first count, such as the chair"
+                 first count, such as the chair, or ask the operator to invite a supervisor"
             ]
         ),
         FindingStands => (

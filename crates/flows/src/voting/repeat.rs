@@ -57,10 +57,11 @@ pub fn find_repeat(ctx: &mut Context<'_>, poll: &Poll) -> Result<Repeat> {
     find_repeat_of_items(ctx, poll, &open_items)
 }
 
-/// Whether a later poll puts any of the items at these positions to a new vote.
+/// Whether a new vote on any of the items at these positions has been announced.
 pub(crate) fn is_repeated(ctx: &mut Context<'_>, poll: &Poll, positions: &[usize]) -> Result<bool> {
     let items: Vec<_> = positions.iter().filter_map(|position| poll.items.get(*position)).collect();
-    Ok(matches!(find_repeat_of_items(ctx, poll, &items)?, Repeat::Begun(_)))
+    let Repeat::Begun(id) = find_repeat_of_items(ctx, poll, &items)? else { return Ok(false) };
+    Ok(poll::by_id(ctx.conn, &id)?.is_some_and(|row| row.state >= Phase::Announced))
 }
 
 fn find_repeat_of_items(

@@ -273,7 +273,7 @@ fn a_poll_can_be_cancelled_while_it_waits_for_envelopes(server: &Server) {
     let mut desk = Desk::new(server, 3, &[], 1);
     desk.enable_offline_entry().ok(204);
     desk.advance_past_close();
-    desk.open.poll.step("cancel", &json!({ "reason": "票箱丢失" }));
+    desk.open.cancel_with_supervisor();
     desk.open.record(RecordStage::Cancelled);
 }
 

@@ -7,6 +7,7 @@ mod lot;
 mod papers;
 mod quorum;
 mod road;
+mod rulings;
 mod struck;
 mod votes;
 

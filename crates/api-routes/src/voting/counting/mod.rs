@@ -20,7 +20,8 @@ use yepiao_flows::voting::counting::Edition;
 #[derive(Debug, serde::Deserialize, utoipa::IntoParams)]
 #[into_params(parameter_in = Query)]
 struct EditionQuery {
-    /// Set to `true` to get the version from before any recount or annulment.
+    /// Set to `true` to get the version from before any recount or annulment. A result's state,
+    /// rulings and disclosure are always the current ones.
     original: Option<bool>,
 }
 

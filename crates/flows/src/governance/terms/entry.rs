@@ -190,7 +190,10 @@ fn build_term(ctx: &mut Context<'_>, community: &str, new_term: &NewTerm) -> Res
 /// Whether the caller may still change a term that has ended. A committee may not, or it could give
 /// itself more time.
 fn may_edit_ended_term(access: &CommunityAccess, term: &Term, today: Date) -> bool {
-    roles::is_supervisor(access) || term.find_typist(&access.caller().account, today).is_some()
+    // Only revoking the order can bring an annulled committee back.
+    !term.is_annulled()
+        && (roles::is_supervisor(access)
+            || term.find_typist(&access.caller().account, today).is_some())
 }
 
 /// Enters a committee that was elected outside this service, to replace the current one. Returns
@@ -303,10 +306,6 @@ pub fn update_term(
 }
 
 pub(super) fn set_settings(term: &mut Term, settings: &Settings) -> Result<()> {
-    // Only revoking the order can bring an annulled committee back.
-    if term.is_annulled() {
-        return Err(Refusal::TermEnded.into());
-    }
     if term.set_dates(settings.starts_on, settings.ends_on).is_err() {
         let messages = [
             "已经登记的变动要在任期之内，请核对这两个日期",

@@ -120,6 +120,14 @@ pub fn make_final(
     poll: &mut Poll,
     reasons: WaiverReasons,
 ) -> Result<()> {
+    // A proposal cannot extend the objection period, but the chair cannot cut it short either.
+    if poll.phase() == Phase::Published
+        && rulings::is_recount_proposed(ctx, poll)?
+        && !is_finality_overdue(ctx, poll)?
+    {
+        return Err(Refusal::RulingNeeded.into());
+    }
+
     finalize(ctx, poll, |ctx, poll, action| apply(ctx, access, poll, action, reasons))
 }
 

@@ -28,6 +28,7 @@ impl Awaited {
 pub(super) struct Dispute {
     pub(super) rulings: Vec<Ruling>,
     pub(super) facts: Facts,
+    upheld: Vec<Upheld>,
     pub(super) has_miscount: bool,
     /// The items that the voided and disputed ballots could change.
     pub(super) doubtful_items: Vec<usize>,
@@ -49,6 +50,7 @@ impl Dispute {
             return Ok(dispute);
         }
 
+        dispute.upheld = findings::list_upheld(ctx, poll)?;
         dispute.doubtful_items = list_contested(ctx, poll, facts.clone())?;
         if facts.miscount {
             let papers = counting::certified_result(ctx, &poll.row.id)?.result.participation.paper;
@@ -58,6 +60,12 @@ impl Dispute {
             dispute.has_miscount = true;
         }
         Ok(dispute)
+    }
+
+    /// Whether a proposal would let the result stand against doubts that its author never saw.
+    pub(super) fn has_outgrown(&self, ruling: &Ruling) -> bool {
+        ruling.proposal.kind == RulingKind::Stands
+            && !covers_doubts(ruling, &self.facts, &self.upheld)
     }
 
     pub(super) fn awaited(&self) -> Option<Awaited> {
@@ -113,11 +121,14 @@ pub(crate) fn add_to_facts(ctx: &mut Context<'_>, poll: &Poll, facts: &mut Facts
     let stands = rulings.iter().rfind(|ruling| {
         ruling.is_confirmed(RulingKind::Stands)
             && recount.is_none_or(|recount| recount.number < ruling.number)
-            && ruling.doubts == facts.doubts
-            && covers_miscounts(ruling, &upheld)
+            && covers_doubts(ruling, facts, &upheld)
     });
     facts.stands = stands.map(describe_stands).transpose()?;
     Ok(())
+}
+
+fn covers_doubts(ruling: &Ruling, facts: &Facts, upheld: &[Upheld]) -> bool {
+    ruling.doubts == facts.doubts && covers_miscounts(ruling, upheld)
 }
 
 fn covers_miscounts(ruling: &Ruling, upheld: &[Upheld]) -> bool {

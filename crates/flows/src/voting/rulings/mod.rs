@@ -177,3 +177,9 @@ pub(crate) fn find_count_under_review(ctx: &mut Context<'_>, poll: &Poll) -> Res
     let recount = list(ctx, poll)?.into_iter().find(Ruling::is_running_recount);
     Ok(recount.and_then(|ruling| ruling.first_count))
 }
+
+pub(crate) fn is_recount_proposed(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    Ok(list(ctx, poll)?.iter().any(|ruling| {
+        ruling.state == RulingState::Proposed && ruling.proposal.kind == RulingKind::Recount
+    }))
+}

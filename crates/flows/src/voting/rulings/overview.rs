@@ -55,6 +55,7 @@ pub fn load_overview(
 
     let is_open = |ruling: &&Ruling| {
         ruling.state == RulingState::Proposed
+            && !dispute.has_outgrown(ruling)
             && options.iter().any(|option| option.allows(&ruling.proposal))
     };
     let describe = |ruling: &Ruling| {

@@ -126,6 +126,10 @@ pub fn confirm(
     let mut ruling = find_proposal(ctx, poll, number)?;
     let dispute = Dispute::load(ctx, poll)?;
     let requirement = check_possible(ctx, poll, &dispute, &ruling.proposal)?;
+    if dispute.has_outgrown(&ruling) {
+        return Err(Refusal::RulingNotPossible.into());
+    }
+
     let panel = Panel::load(ctx, poll)?;
     let people = check_confirmer(&panel, &ruling, &access.caller().account, requirement)?;
 

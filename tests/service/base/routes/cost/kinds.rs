@@ -104,7 +104,7 @@ pub(super) const READS_EVERYTHING: &[Reading] = &[
     Reading {
         measured: "counting_show_secrecy",
         once: "lists_close_list lists_cancel_list counting_share counting_sign polls_publish_result
-            polls_publish_result_before_answers polls_make_final polls_file",
+            polls_publish_result_before_answers polls_make_final polls_file rulings_confirm_ruling",
         // Needs a trustee's link.
         without_data: "counting_look",
     },
@@ -165,6 +165,7 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
          opening_show opening_extend slips_set_photo_rule voting_list_reminders notices_print_stair_poster
          polls_name_team polls_show_team polls_renew_team_invitation trustees_create_own_link
          trustees_show trustees_name trustees_relink trustees_hand_in trustees_look
+         rulings_show_rulings rulings_propose_ruling rulings_withdraw_ruling
          filing_record_dealing filing_remove_dealing filing_write_minutes papers_record_box_opening papers_confirm_box",
     ),
     (
@@ -172,7 +173,8 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
         "polls_upload_annex polls_download_annex public_download_public_annex lists_download_list_annex lists_upload_scan
          lists_download_scan claims_paper claims_attach claims_detach issues_add_issue_photo issues_download_issue_photo
          filing_list_documents filing_add_document filing_download_document filing_remove_document papers_show_scan
-         papers_keep_scan slips_show_visit_photo notices_show_photo notices_download_taken_down_file",
+         papers_keep_scan slips_show_visit_photo notices_show_photo notices_download_taken_down_file
+         rulings_upload_order rulings_download_order",
     ),
     (
         "finds one row by its key",

@@ -1,0 +1,107 @@
+//! Who counts as a second person.
+
+use serde_json::json;
+
+use super::{annul, open_with_team, publish_decisive_void, ruling};
+use crate::stories;
+use crate::support::server::{Answer, PASSWORD, Person, Server, program, secret};
+use crate::voting::casting::world::{ORIGIN, Open};
+
+fn request_reset(open: &Open<'_>, superior: &Person<'_>, colleague: &Person<'_>) -> Answer {
+    let path = format!("/api/v1/communities/{}/staff/{}/reset", open.poll.community, colleague.id);
+    superior.request("POST", &path).send()
+}
+
+fn reset_password<'s>(
+    open: &Open<'s>,
+    superior: &Person<'_>,
+    colleague: &Person<'_>,
+) -> Person<'s> {
+    let reset = request_reset(open, superior, colleague).ok(201);
+    let body = json!({ "secret": secret(reset["link"].as_str().unwrap()), "password": PASSWORD });
+    open.server.post("/api/v1/invitations/reset", &body).ok(204);
+    open.server.sign_in(&colleague.login, PASSWORD)
+}
+
+fn accounts_that_one_person_reset_or_invited_late_are_one_person(server: &Server) {
+    let mut desk = open_with_team(server, 3);
+    desk.closes();
+    let open = &desk.open;
+    let chair = &open.poll.chair;
+    let reset = reset_password(open, chair, &desk.tellers[0]);
+    let invited = chair.add_staff(&open.poll.community, "member");
+
+    let accounts = [chair, &invited, &reset];
+    let mut last = 0;
+    for proposer in accounts {
+        last = open.propose(proposer, &ruling("cancel"));
+        for confirmer in accounts {
+            open.confirm_ruling(confirmer, last).problem(409, "same_person");
+        }
+    }
+
+    // A later reset frees the account, but not what was proposed with it.
+    let freed = reset_password(open, &server.operator(), &reset);
+    open.confirm_ruling(chair, last).problem(409, "same_person");
+    open.rule([&freed, chair], &ruling("cancel"));
+}
+
+fn a_supervisor_has_to_take_part_and_the_chair_cannot_lock_anybody_out(server: &Server) {
+    let desk = publish_decisive_void(server);
+    let open = &desk.open;
+    let chair = &open.poll.chair;
+    let [first, second] = &desk.tellers;
+
+    request_reset(open, chair, first).problem(409, "needed_for_ruling");
+    let role =
+        format!("/api/v1/communities/{}/staff/{}/roles/teller", open.poll.community, first.id);
+    chair
+        .request("DELETE", &role)
+        .header("If-Match", "\"1\"")
+        .send()
+        .problem(409, "needed_for_ruling");
+    let invited = chair.add_staff(&open.poll.community, "member");
+    open.try_propose(&invited, &annul(0)).problem(409, "own_doubt");
+
+    let rival = open.propose(chair, &ruling("stands"));
+    let number = open.propose(first, &annul(0));
+    open.withdraw_ruling(chair, number).problem(409, "not_own_proposal");
+    open.confirm_ruling(&server.operator(), number).problem(403, "forbidden");
+
+    let supervisor = open.add_supervisor();
+    open.confirm_ruling(second, number).problem(409, "supervisor_must_rule");
+    assert_eq!(open.rulings(second)["proposals"][1]["obstacle"]["code"], "supervisor_must_rule");
+    open.confirm_ruling(&supervisor, number).ok(200);
+    open.confirm_ruling(&supervisor, rival).problem(404, "not_found");
+    request_reset(open, chair, first).ok(201);
+}
+
+#[test]
+fn the_command_line_can_add_a_second_person_when_all_accounts_are_linked() {
+    let server = Server::spawn(None);
+    let mut open = Open::new(&server, 3);
+    open.ends(None);
+
+    // The operator now controls the chair's account and invites the supervisor too.
+    open.poll.chair = reset_password(&open, &server.operator(), &open.poll.chair);
+    let linked = open.add_supervisor();
+    let number = open.propose(&open.poll.chair, &ruling("cancel"));
+    assert_eq!(open.rulings(&linked)["proposals"][0]["confirmers"], json!([]));
+
+    let secrets = server.folder().join("secrets.toml");
+    let options = [
+        ["admin", "invite"],
+        ["--role", "supervisor"],
+        ["--community", &open.poll.community],
+        ["--database", server.database()],
+        ["--secrets-file", secrets.to_str().unwrap()],
+        ["--public-url", ORIGIN],
+    ];
+    let link = program(options.as_flattened()).ok();
+    open.confirm_ruling(&server.accept_invitation(&secret(link.trim())), number).ok(200);
+}
+
+stories!(
+    accounts_that_one_person_reset_or_invited_late_are_one_person,
+    a_supervisor_has_to_take_part_and_the_chair_cannot_lock_anybody_out
+);

@@ -1,0 +1,115 @@
+//! Tests that the committee follows a recount and a court's order.
+
+use serde_json::{Value, json};
+
+use super::estate::{Estate, LANDLORD, OWNERS, Owner};
+use super::papers::Desk;
+use super::road::{NOMINEES, announce_election};
+use super::votes::{Choice, Voting};
+use super::{DAY, owner};
+use crate::governance::terms;
+use crate::stories;
+use crate::support::pictures::PAPER;
+use crate::support::server::{PASSWORD, Person, Server};
+use crate::voting::casting::world::Open;
+use crate::voting::rulings::{annul, order, recount, revoke};
+
+/// Holds a paper election whose tellers swap the rows of 丁一, whom everybody chose, and 钱八, whom
+/// nobody did. Two members recount it. Returns the final poll and these members.
+fn elect_after_recount(server: &Server) -> (Open<'_>, [Person<'_>; 2]) {
+    let estate = Estate::new(server);
+    let logins = estate.members.each_ref().map(|member| member.login.clone());
+    let (poll, candidates) = announce_election(server, estate, &[]);
+    let mut voting = Voting::new(Open::of(server, poll), candidates);
+    let mut desk = Desk::new(&voting, 12);
+    let voters: Vec<&Owner> = OWNERS.iter().chain([&LANDLORD]).collect();
+    for voter in &voters {
+        desk.vote_on_paper(&voting, voter);
+    }
+
+    voting.open.poll.wait(server, 10 * DAY);
+    voting.open.poll.comes_to("closed");
+    desk.sign_in_again(&voting);
+    let pile = json!({ "unused": 0, "valid": 12, "void": 0, "duplicate": 0 });
+    let wrong =
+        Choice { elects: &["张三", "李四", "王小明", "欧阳春", "钱八"], favours: true };
+    desk.count_and_seal(&voting, &pile, &voters, wrong);
+    voting.open.count_comes_to("signing");
+    voting.open.opens();
+
+    let open = &voting.open;
+    open.step("publish-result").ok(200);
+    open.answer_with(open.raise_objection("result"), &json!({ "miscount": true })).ok(200);
+    open.try_finalize().problem(409, "ruling_needed");
+
+    let candidate = json!({
+        "secret": open.poll.chair.invite(&open.poll.community, "member"),
+        "login": "candidate",
+        "name": "钱八",
+        "phone": owner("钱八").phone,
+        "password": PASSWORD
+    });
+    server.post("/api/v1/invitations/accept", &candidate).ok(201);
+    let candidate = server.sign_in("candidate", PASSWORD);
+    open.try_propose(&candidate, &recount()).problem(409, "ruling_conflict");
+
+    desk.tellers = logins.map(|login| server.sign_in(&login, PASSWORD));
+    open.rule(desk.tellers.each_ref(), &recount());
+    desk.count_and_seal(&voting, &pile, &voters, Choice { elects: &NOMINEES[..5], favours: true });
+    open.try_finalize().ok(200);
+    (voting.open, desk.tellers)
+}
+
+fn the_committee_follows_a_recount_an_order_and_its_revocation(server: &Server) {
+    let (open, members) = elect_after_recount(server);
+    let [first, second] = &members;
+    let read_term = || -> Value { terms::current(first, &open.poll.community) };
+    let elected = read_term();
+    let sitting = terms::names(&elected, "sitting");
+    assert!(sitting.contains(&"丁一") && !sitting.contains(&"钱八"), "{elected}");
+
+    open.step("file").ok(200);
+    open.try_propose(first, &annul(0)).problem(409, "ruling_not_possible");
+    let operator = server.operator();
+    let number = open.propose(first, &order(0));
+    open.confirm_ruling(&operator, number).problem(409, "order_scan_missing");
+    open.scan_order(second, number).problem(409, "not_own_proposal");
+    open.scan_order(first, number).ok(200);
+    assert_eq!(operator.get(&format!("{}/rulings/{number}/scan", open.poll.path)).text, PAPER);
+
+    // Until the operator confirms it, the order is only a warning.
+    open.confirm_ruling(second, number).problem(409, "supervisor_must_rule");
+    assert_eq!(open.public_result()["rulings"][1]["state"], "proposed");
+    assert_eq!(read_term()["ends_on"], elected["ends_on"]);
+
+    open.confirm_ruling(&operator, number).ok(200);
+    assert_eq!(open.corrected_result()["annulled"], json!([0]));
+    assert_eq!(read_term()["ends_on"], terms::day(server, -1));
+    let board = server.get(&format!("/api/v1/public/communities/{}/board", open.poll.community));
+    assert!(board.text.contains("业主委员会变动公告"), "{}", board.text);
+
+    let supervisor = open.add_supervisor();
+    let term = read_term();
+    let path = format!(
+        "/api/v1/communities/{}/terms/{}",
+        open.poll.community,
+        term["id"].as_str().unwrap()
+    );
+    let dates = json!({ "starts_on": elected["starts_on"], "ends_on": elected["ends_on"] });
+    let refused = supervisor.put(&path, &format!("\"{}\"", term["version"]), &dates);
+    refused.problem(409, "term_ended");
+
+    // Only the election is repeated. A mere draft does not stand in the way of an appeal.
+    let repeat = open.poll.chair.request("POST", &format!("{}/begin-again", open.poll.path)).send();
+    assert_eq!(repeat.ok(201)["items"].as_array().unwrap().len(), 1);
+    let revocation = open.propose(first, &revoke(number));
+    assert!(open.has_own_task(&supervisor, "confirm_ruling"));
+    open.confirm_ruling(&supervisor, revocation).ok(200);
+    assert_eq!(open.corrected_result()["annulled"], json!([]));
+    assert_eq!(read_term()["ends_on"], elected["ends_on"]);
+
+    let false_order = open.propose(first, &order(1));
+    assert_eq!(open.withdraw_ruling(&supervisor, false_order).ok(200)["proposals"], json!([]));
+}
+
+stories!(the_committee_follows_a_recount_an_order_and_its_revocation);
