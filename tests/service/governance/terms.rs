@@ -8,6 +8,7 @@ use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
 use crate::voting::casting::world::{Open, number, roll};
 use crate::voting::opening::{Announced, DAY, later};
+use crate::voting::rulings;
 
 /// Returns the date in China `days` days from now.
 pub(crate) fn day(server: &Server, days: i64) -> String {
@@ -475,6 +476,16 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
     assert!(!estate.has_access(&server.sign_in(&director.login, PASSWORD)));
     let event = format!("{}/events/{}", estate.term, term["events"][0]["id"].as_str().unwrap());
     open.poll.chair.request("DELETE", &event).send().problem(409, "event_stands");
+
+    // A court's order returns the seat, but not the access. Revoking it takes the seat again.
+    let panel =
+        [&server.sign_in(&deputy.login, PASSWORD), &server.sign_in(&supervisor.login, PASSWORD)];
+    let order = open.rule(panel, &rulings::order(0));
+    assert_eq!(names(&current(&open.poll.chair, &community), "sitting").len(), 5);
+    assert!(!estate.has_access(&server.sign_in(&director.login, PASSWORD)));
+    open.rule(panel, &rulings::revoke(order));
+    let term = current(&open.poll.chair, &community);
+    assert_eq!(names(&term, "left"), ["张三"]);
 
     assert_eq!(
         open.poll.chair.get(&format!("{}/next", open.poll.path)).ok(200)["convener"],

@@ -190,10 +190,7 @@ fn build_term(ctx: &mut Context<'_>, community: &str, new_term: &NewTerm) -> Res
 /// Whether the caller may still change a term that has ended. A committee may not, or it could give
 /// itself more time.
 fn may_edit_ended_term(access: &CommunityAccess, term: &Term, today: Date) -> bool {
-    // Only revoking the order can bring an annulled committee back.
-    !term.is_annulled()
-        && (roles::is_supervisor(access)
-            || term.find_typist(&access.caller().account, today).is_some())
+    roles::is_supervisor(access) || term.find_typist(&access.caller().account, today).is_some()
 }
 
 /// Enters a committee that was elected outside this service, to replace the current one. Returns
@@ -283,6 +280,10 @@ pub fn update_term(
     settings: Settings,
 ) -> Result<Submission> {
     let (law, today) = load_law_and_today(ctx, access.community())?;
+    // Only revoking the order can bring an annulled committee back.
+    if stored_term.term.is_annulled() {
+        return Err(Refusal::TermEnded.into());
+    }
     if stored_term.term.has_ended(today) && !may_edit_ended_term(access, &stored_term.term, today) {
         return Err(Refusal::TermEnded.into());
     }
