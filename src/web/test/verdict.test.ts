@@ -1,5 +1,8 @@
 /** Tests the one-sentence summary of a result. */
 import { describe, expect, it } from 'vitest';
+import type { Schema } from '../src/base/asked.ts';
+import { drawn } from '../src/public/candidates/draw.ts';
+import { lotHolds } from '../src/public/result/lot.ts';
 import { rankCandidates } from '../src/public/result/ranking.ts';
 import type { Committee, Decided } from '../src/public/result/shape.ts';
 import { outcomeOf, tagOf, verdictOf, type Outcome } from '../src/public/result/verdict.ts';
@@ -42,6 +45,18 @@ describe('the verdict', () => {
     expect([verdict.tone, verdict.headline.zh]).toEqual([tone, headline]);
     expect(verdict.detail.zh).toContain(detail);
     expect(verdict.headline.en + verdict.detail.en).not.toMatch(/\p{Script=Han}/u);
+  });
+
+  it('does not call an uncertain result valid', () => {
+    expect(verdictOf([matter('carried')], true).headline.zh).toBe('计票结果：1 项通过');
+  });
+
+  it('names no winner of an annulled item', () => {
+    const annulled = [election('annulled', 7), choice('annulled', 'Lüyuan')];
+
+    expect(annulled.map((outcome) => tagOf(outcome).word.zh)).toEqual(['已撤销', '已撤销']);
+    expect(verdictOf(annulled).headline.zh).toBe('表决结果已撤销');
+    expect(verdictOf([...annulled, matter('carried')]).headline.zh).toBe('计票结果：1 项通过，另有 2 项已撤销');
   });
 
   const decided = (verdict: string): Decided =>
@@ -91,6 +106,20 @@ describe('the ranking', () => {
       readings: { by_rule: { ...item.readings.by_rule, verdict: 'too_few_elected' } },
     } as Committee;
     expect(rankCandidates(failed, [])[0]).toMatchObject({ name: '丙', standing: 'unseated' });
+  });
+
+  it('keeps a tie for a seat open when only the alternates have drawn lots', () => {
+    const ties = [...item.readings.by_rule.ties, { candidates: [0, 4], seats: 0, alternates: 1 }];
+    const election = { ...item, readings: { by_rule: { ...item.readings.by_rule, ties } } } as Committee;
+    const entrants = ['甲', '戊'];
+    const order = drawn('7', entrants);
+    const settled = [{ seats: [], alternates: order.slice(0, 1), nothing: order.slice(1) }];
+    const lot = { seed: '7', entrants, order, settled } as unknown as Schema<'TieLot'>;
+    const listStandings = (draw?: Schema<'TieLot'>): string[] => rankCandidates(election, [], draw).map(({ standing }) => standing).sort();
+
+    expect(lotHolds(lot, election)).toBe(true);
+    expect(listStandings()).toEqual(['elected', 'tied', 'tied', 'tiedAlternate', 'tiedAlternate']);
+    expect(listStandings(lot)).toEqual(['alternate', 'elected', 'notElected', 'tied', 'tied']);
   });
 
   it('orders tied candidates by the drawing of lots', () => {

@@ -16,11 +16,11 @@ export const elects = (poll: Poll): boolean => poll.items.some((item) => item.ty
 export const takesNominations = (poll: Poll): boolean => poll.state === 'roll_published' || poll.state === 'nominating';
 
 /** Whether its published result leaves every question open. */
-export const isUndecided = (poll: Poll): boolean => poll.decided_nothing === true && (poll.state === 'published' || poll.state === 'final');
+export const isUndecided = (poll: Poll): boolean => poll.decided_nothing === true && reached(poll, 'published');
 
 /** The stops of this poll: without an election nobody is nominated, and without a decision nothing is filed. */
 export const stopsOf = (poll: Poll): readonly Stop[] =>
-  ROAD.filter((stop) => (stop === 'filed' ? !isUndecided(poll) : elects(poll) || (stop !== 'nominating' && stop !== 'candidates_published')));
+  ROAD.filter((stop) => (stop === 'filed' ? poll.state === 'filed' || !isUndecided(poll) : elects(poll) || (stop !== 'nominating' && stop !== 'candidates_published')));
 
 export const period = (poll: Poll, name: string): Poll['periods'][number] | undefined => poll.periods.find((own) => own.period === name);
 

@@ -129,7 +129,7 @@ it('similar objections can be answered together', async () => {
   await close();
 });
 
-it('after the announcement, an answer states how much is disputed', async () => {
+it('after the announcement, an upheld objection names the flats that it affects', async () => {
   await stage.answer(2);
   await stage.waitFor('roll');
   await stage.step('open-nomination', {});
@@ -137,20 +137,22 @@ it('after the announcement, an answer states how much is disputed', async () => 
   await stage.publishCandidates();
   await stage.waitFor('candidates');
   await stage.announce();
+  await stage.chair.ok('POST', `${stage.path}/voters`, { body: { made_by: 'service', because: '业主同意由系统制作' } });
   await stage.object('我家少算了一间。');
 
   const { page, complaints, close } = await sitDown(browser, program, stage.chair, screen());
   await page.getByRole('button', { name: /看全文，答复/ }).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByLabel('不成立').check();
+  await dialog.getByLabel('成立', { exact: true }).check();
   await dialog.getByLabel('提的是什么').fill('某户面积');
-  await dialog.getByLabel('答复和理由').fill('与登记簿一致。');
-  await dialog.getByLabel('几个人').fill('一个');
-  await dialog.getByLabel('多少平方米').fill('89.567');
+  await dialog.getByLabel('答复和理由').fill('与登记簿不符。');
+  await dialog.getByLabel('某几户的票').check();
   await dialog.getByRole('button', { name: '公开答复' }).click();
-  await dialog.getByText('请填整数').waitFor();
-  await dialog.getByLabel('几个人').fill('1');
-  await dialog.getByLabel('多少平方米').fill('81.5');
+  await dialog.getByText('请至少加上一户').waitFor();
+
+  await dialog.getByLabel('是哪几户').fill('3-2-102');
+  await dialog.getByRole('button', { name: '加上' }).click();
+  await dialog.getByRole('button', { name: '去掉' }).waitFor();
   await dialog.getByRole('button', { name: '公开答复' }).click();
   await page.getByText('没有等答复的异议').waitFor();
   const { items } = await program.ok<{ items: { number: number; answer: object }[] }>(
@@ -158,7 +160,7 @@ it('after the announcement, an answer states how much is disputed', async () => 
     `/api/v1/public/polls/${stage.poll}/objections`,
   );
   expect(items.find(({ number }) => number === 6)?.answer).toMatchObject({
-    disputed: { people: 1, area_centi_m2: 8150 },
+    disputed: { people: 1, area_centi_m2: 8156 },
   });
   expect(complaints).toEqual([]);
   await close();

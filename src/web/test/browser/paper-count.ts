@@ -76,7 +76,8 @@ export async function emptyBox(first: Page, second: Page, serials: readonly stri
   await second.getByRole('button', { name: '打印开箱记录' }).waitFor();
 }
 
-async function tally(teller: Page, papers: readonly Paper[], marks: readonly string[]): Promise<void> {
+/** Enters every paper with the same `marks`, one for each item, and submits the count. */
+export async function tally(teller: Page, papers: readonly Pick<Paper, 'area'>[], marks: readonly string[]): Promise<void> {
   await teller.getByLabel('有效', { exact: true }).fill(String(papers.length));
   await teller.getByLabel('面积（㎡）').click();
   for (const { area } of papers) await enter(teller, [area, ...marks]);

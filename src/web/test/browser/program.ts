@@ -179,7 +179,7 @@ export class Program {
   operator = (): Promise<Person> => this.accepts(this.operatorLink());
 
   /** Somebody uses a link to make an account, and signs in. */
-  async accepts(link: string, contact: { phone?: string } = { phone: '13804312345' }): Promise<Person> {
+  async accepts(link: string, contact: { name?: string; phone?: string } = { phone: '13804312345' }): Promise<Person> {
     const login = `person-${(this.#people += 1)}`;
     const secret = link.slice(link.indexOf('#') + 1);
     await this.ok('POST', '/api/v1/invitations/accept', { body: { secret, login, name: '王小明', ...contact, password: PASSWORD } });

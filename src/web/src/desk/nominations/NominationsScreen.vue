@@ -49,7 +49,7 @@ const state = computed(() => screenQuery.value?.poll.state ?? '');
 const hasElection = computed(() => screenQuery.value?.poll.items.some(({ type }) => type === 'committee') ?? true);
 const isBeforeReviews = computed(() => state.value === 'draft' || state.value === 'roll_published');
 /** Candidates can be struck off after the ballot is fixed and before the votes are counted. */
-const canStrikeCandidates = computed(() => ['announced', 'open', 'closed'].includes(state.value));
+const canStrikeCandidates = computed(() => ['announced', 'open'].includes(state.value));
 const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
 const isReviewPeriod = computed(() => state.value === 'nominating' || state.value === 'candidates_published');
 /** A run-off between tied candidates does not accept new nominations. */
@@ -207,6 +207,7 @@ useKeys({
         :is-chair="isChair"
         @done="screenQuery.again"
       />
+      <p v-else-if="['closed', 'counted', 'published'].includes(state)" class="hint">{{ say(T.tooLateToStrike) }}</p>
     </template>
   </AskedPart>
 </template>

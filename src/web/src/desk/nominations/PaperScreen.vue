@@ -15,6 +15,7 @@ import { api, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { loadWork } from '../work.ts';
 import { T } from './form-words.ts';
+import type { ListedVoter } from '../parts/listed-voter.ts';
 import FormPart from './FormPart.vue';
 import NominationReceipt from './NominationReceipt.vue';
 import './nominations.css';
@@ -25,7 +26,6 @@ import {
   toForm,
   type RecordedNomination,
   type PaperForm,
-  type Recommender,
 } from './paper.ts';
 import RecommenderField from './RecommenderField.vue';
 import { sendIdentity, sendPhoto } from './requests.ts';
@@ -36,7 +36,7 @@ const props = defineProps<{ community: string; poll: string }>();
 type Entry = PaperForm & {
   origin: 'self_nominated' | 'owners' | 'body' | '';
   body: string;
-  voters: readonly Recommender[];
+  voters: readonly ListedVoter[];
   name: string;
   building: string;
   stair: string;

@@ -15,17 +15,6 @@ export const T = {
   bodyName: said('哪个单位推荐的', 'Recommending organisation'),
   bodyHint: said('例如：湖光社区居委会', 'For example: the residents’ committee of Huguang'),
   recommenders: said('推荐人是哪几户', 'Recommending flats'),
-  recommendersHint: said(
-    '逐户输入房号，例如 3-2-501，再按“加上”。',
-    'Type each flat, such as 3-2-501, and press “Add”.',
-  ),
-  add: said('加上', 'Add'),
-  remove: said('去掉', 'Remove'),
-  noFlat: said('公示的名册上没有这一户。', 'The published roll has no such flat.'),
-  severalFlats: said(
-    '有几户都符合。请写全楼栋、单元和房号，例如 3-2-501。',
-    'Several flats match. Enter the building, stairwell and flat, such as 3-2-501.',
-  ),
   noRecommender: said('请至少加上一户推荐人。', 'Add at least one flat.'),
   name: said('姓名', 'Name'),
   building: said('楼栋', 'Building'),

@@ -10,13 +10,6 @@ export interface PaperForm extends Answers {
   surname: string;
 }
 
-/** A flat whose owners recommend somebody. */
-export interface Recommender {
-  /** The voter's number on the published roll. */
-  readonly number: number;
-  readonly words: string;
-}
-
 /** A nomination that was just recorded. */
 export interface RecordedNomination extends Schema<'NominationMade'> {
   readonly name: string;

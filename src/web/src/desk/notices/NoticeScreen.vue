@@ -5,7 +5,7 @@ import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
-import { isReplaced } from '../../public/notices/replaced.ts';
+import { isReplaced, loadCurrentDigests } from '../../public/notices/replaced.ts';
 import { nameKind } from '../../public/notices/words.ts';
 import { api, read, readVersion } from '../client.ts';
 import { linkTo } from '../link.ts';
@@ -16,7 +16,7 @@ import DraftForm from './DraftForm.vue';
 import { findMeetingNoticeDeadline } from './due.ts';
 import PostingPart from './PostingPart.vue';
 import './notices.css';
-import { findCandidateListProblem, REPLACED } from './outdated.ts';
+import { explainReplaced, findCandidateListProblem } from './outdated.ts';
 import { mayPost } from './posting.ts';
 import { T } from './words.ts';
 
@@ -35,8 +35,8 @@ const noticeQuery = ask(async () => {
     ),
     read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } })),
   ]);
-  if (isReplaced(versionedNotice.value, pollDetails.candidates))
-    return { versionedNotice, pollDetails, due: undefined, detour: REPLACED };
+  if (isReplaced(versionedNotice.value, await loadCurrentDigests(pollDetails)))
+    return { versionedNotice, pollDetails, due: undefined, detour: explainReplaced(versionedNotice.value.kind) };
 
   const isCurrentMeeting = versionedNotice.value.kind === 'meeting' && pollDetails.state === 'announced';
   const isCurrentList = versionedNotice.value.kind === 'candidates' && pollDetails.state === 'candidates_published';

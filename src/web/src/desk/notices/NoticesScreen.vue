@@ -12,7 +12,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { serviceNow } from '../../base/service.ts';
-import { isReplaced } from '../../public/notices/replaced.ts';
+import { isReplaced, loadCurrentDigests } from '../../public/notices/replaced.ts';
 import { nameKind } from '../../public/notices/words.ts';
 import { dayNamed, moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
@@ -24,7 +24,7 @@ import DetourPanel from './DetourPanel.vue';
 import { findMeetingNoticeDeadline } from './due.ts';
 import { KINDS, getNoticeTiming, type Kind } from './kinds.ts';
 import './notices.css';
-import { findCandidateListProblem, REPLACED } from './outdated.ts';
+import { explainReplaced, findCandidateListProblem } from './outdated.ts';
 import { describePostingDeadline, missingParts, missingPlaces, postedAt, T } from './words.ts';
 
 type Notice = Schema<'Notice'>;
@@ -55,6 +55,7 @@ const screenQuery = ask(async () => {
   return {
     pollDetails,
     notices,
+    digests: await loadCurrentDigests(pollDetails),
     warnings: road.warnings,
     due: findMeetingNoticeDeadline(pollDetails, road),
     detour: findCandidateListProblem(road),
@@ -71,7 +72,7 @@ interface NoticeRow {
 
 const rows = computed((): readonly NoticeRow[] => {
   if (!screenQuery.value) return [];
-  const { pollDetails, notices } = screenQuery.value;
+  const { pollDetails, notices, digests } = screenQuery.value;
   const hasElection = pollDetails.items.some((item) => item.type === 'committee');
   const adoptsRules = pollDetails.items.some(
     (item) => item.type !== 'committee' && ['management_rules', 'rules_of_procedure'].includes(item.subject),
@@ -89,7 +90,7 @@ const rows = computed((): readonly NoticeRow[] => {
 
     const writtenRows = written.map((notice) => ({ ...row, notice, name: nameKind(notice.kind, notice.delivery) }));
     const needsNew =
-      pollDetails.state !== 'cancelled' && written.every((notice) => isReplaced(notice, pollDetails.candidates));
+      pollDetails.state !== 'cancelled' && written.every((notice) => isReplaced(notice, digests));
     return needsNew ? [...writtenRows, row] : writtenRows;
   });
 
@@ -105,7 +106,7 @@ const isOnHold = (kind: string | undefined): boolean =>
 /** Whether the row needs action because it is a draft, is missing a photo, or is due and not yet written. */
 function needsAction({ notice, kind, time }: NoticeRow): boolean {
   if (isOnHold(kind?.kind)) return false;
-  if (notice && isReplaced(notice, screenQuery.value?.pollDetails.candidates)) return false;
+  if (notice && isReplaced(notice, screenQuery.value?.digests)) return false;
 
   const isMissed =
     screenQuery.value?.warnings.some((warning) => isUnposted(warning) && warning.notice === kind?.kind) ?? false;
@@ -139,7 +140,7 @@ const optionalRows = computed(() =>
 );
 
 function describeStatus(notice: Notice): Said {
-  if (isReplaced(notice, screenQuery.value?.pollDetails.candidates)) return REPLACED.reason;
+  if (isReplaced(notice, screenQuery.value?.digests)) return explainReplaced(notice.kind).reason;
   if (notice.kind === 'candidates' && screenQuery.value?.detour) return screenQuery.value.detour.reason;
 
   if (!notice.digest) return notice.missing.length > 0 ? missingParts(notice.missing.length) : T.ready;

@@ -4,7 +4,7 @@ import { useRouter } from 'vue-router';
 import { ask, type Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
-import { isReplaced } from '../../public/notices/replaced.ts';
+import { isReplaced, loadCurrentDigests } from '../../public/notices/replaced.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { isInGroup, usePlace } from '../work.ts';
@@ -27,11 +27,12 @@ const path = { community, poll };
 const context = usePlace();
 const router = useRouter();
 
-/** Leaves out drafts and notices that were written for an earlier list of candidates. */
+/** Leaves out drafts and notices that were written for an earlier list of candidates or result. */
 async function dropReplaced(kind: string, notices: readonly NoticeSummary[]): Promise<readonly NoticeSummary[]> {
-  if (kind !== 'candidates') return notices;
+  if (kind !== 'candidates' && kind !== 'result') return notices;
 
-  const { candidates } = await read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }));
+  const pollDetails = await read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params: { path } }));
+  const digests = await loadCurrentDigests(pollDetails);
   const details = await Promise.all(
     notices.map(({ id }) =>
       read(
@@ -41,7 +42,7 @@ async function dropReplaced(kind: string, notices: readonly NoticeSummary[]): Pr
       ),
     ),
   );
-  return details.filter((notice) => !isReplaced(notice, candidates));
+  return details.filter((notice) => !isReplaced(notice, digests));
 }
 
 async function findNotice(kind: string): Promise<string | undefined> {
@@ -61,8 +62,9 @@ async function findNotice(kind: string): Promise<string | undefined> {
 
   if (final && hasWarning('notice_unposted')) return final.id;
   if (!isInGroup(context.community.value)) return final?.id;
-  // A list that was published again needs a new notice.
-  return (draft ?? (hasWarning('notice_unwritten') ? undefined : final) ?? (await draftNotice(path, { kind }))).id;
+  // A list that was published again needs a new notice, and so does each new ruling.
+  const needsNew = hasWarning('notice_unwritten') || kind === 'correction';
+  return (draft ?? (needsNew ? undefined : final) ?? (await draftNotice(path, { kind }))).id;
 }
 
 const initialPath = router.currentRoute.value.path;

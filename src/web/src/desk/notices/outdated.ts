@@ -1,4 +1,4 @@
-/** Keeps staff from finalising or posting a notice that lists the wrong candidates. */
+/** Keeps staff from finalising or posting a notice that lists the wrong candidates or result. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 
@@ -25,11 +25,18 @@ const CANDIDATE_LIST_PROBLEMS: Readonly<Record<string, Detour>> = {
   },
 };
 
-export const REPLACED: Detour = {
+const REPLACED_LIST: Detour = {
   reason: said('旧名单，已被新名单取代，不要再贴。', 'A newer list has replaced this one. Do not post it.'),
   action: said('看现在要贴的公告', 'See what to post now'),
   path: 'notices',
 };
+
+const REPLACED_RESULT: Detour = {
+  ...REPLACED_LIST,
+  reason: said('旧结果，后来更正或撤销过，不要再贴。', 'This result has been superseded. Do not post it.'),
+};
+
+export const explainReplaced = (kind: string): Detour => (kind === 'result' ? REPLACED_RESULT : REPLACED_LIST);
 
 /** Returns what has to be done before the published candidates can be posted. */
 export function findCandidateListProblem({ state, next }: Schema<'PollRoad'>): Detour | undefined {

@@ -16,11 +16,13 @@ import { api, read } from '../client.ts';
 import { useDraft } from '../draft.ts';
 import { linkTo } from '../link.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
+import { addressOf } from '../roll/flats.ts';
 import { readWhole } from '../whole.ts';
 import { labelled, W as DESK } from '../words.ts';
 import { rolesIn, usePlace } from '../work.ts';
-import { DECISIONS, validateAnswer, parseNumbers, toAnswer, toAnswerFields, type Objection } from './answer.ts';
+import { DECISIONS, validateAnswer, parseNumbers, toAnswer, toAnswerFields, upholds, type Objection } from './answer.ts';
 import CastDetails from './CastDetails.vue';
+import FindingFields from './FindingFields.vue';
 import StatementPart from './StatementPart.vue';
 import { FOLLOW_UP_HINTS, T } from './words.ts';
 
@@ -36,6 +38,11 @@ const path = { community, poll, objection: objection.number };
 const detailsQuery = ask(() =>
   read(api.POST('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/look', { params: { path } })),
 );
+
+const flat = computed(() => {
+  const details = detailsQuery.value;
+  return details?.flat ? addressOf(details.flat) : details?.room;
+});
 
 const context = usePlace();
 const isSupervisor = computed(() => rolesIn(context.community.value).includes('supervisor'));
@@ -85,7 +92,7 @@ const publish = (): Promise<void> =>
       await read(
         api.PUT('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/answer', {
           params,
-          body: toAnswer(fields, objection.late),
+          body: toAnswer(fields, current.value),
         }),
       );
     } catch (reason) {
@@ -94,7 +101,7 @@ const publish = (): Promise<void> =>
     }
 
     if (numbers?.length) {
-      const body = { numbers, answer: toAnswer(fields, objection.late) };
+      const body = { numbers, answer: toAnswer(fields, current.value) };
       try {
         await read(
           api.POST('/api/v1/communities/{community}/polls/{poll}/objection-answers', {
@@ -141,25 +148,13 @@ const publish = (): Promise<void> =>
         :wrong="wrong['decision']"
       />
       <p
-        v-if="FOLLOW_UP_HINTS[objection.about] && !objection.late && fields.decision && fields.decision !== 'rejected'"
+        v-if="FOLLOW_UP_HINTS[objection.about] && !objection.late && upholds(fields.decision)"
         class="panel warn"
         >{{
           say(FOLLOW_UP_HINTS[objection.about]!)
         }}</p
       >
-      <template v-if="objection.late">
-        <p class="panel">{{ say(T.late) }}</p>
-        <div class="fields-row">
-          <TextField
-            v-model="fields.people"
-            :label="say(T.people)"
-            :most="6"
-            inputmode="numeric"
-            :wrong="wrong['disputed/people'] ?? wrong['disputed']"
-          />
-          <TextField v-model="fields.area" :label="say(T.area)" :most="12" :wrong="wrong['disputed/area_centi_m2']" />
-        </div>
-      </template>
+      <FindingFields v-if="objection.late && upholds(fields.decision)" v-model:finding="fields.finding" v-model:voters="fields.voters" :community="community" :poll="poll" :objection="current" :flat="flat" :wrong="wrong" />
       <TextField
         v-model="fields.summary"
         :label="say(T.summary)"

@@ -6,6 +6,7 @@ import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { api, read } from '../client.ts';
+import { linkTo } from '../link.ts';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
 import PageActions from '../parts/PageActions.vue';
@@ -28,6 +29,7 @@ const canAnswer = computed(() => isInGroup(context.community.value));
 const task = computed(() =>
   tasksOf(context.community.value)?.tasks.find((entry) => entry.kind === 'objections' && entry.poll === poll),
 );
+const rulingTask = computed(() => tasksOf(context.community.value)?.tasks.find((entry) => entry.kind === 'propose_ruling' && entry.poll === poll));
 const states = computed(() => [
   { value: 'open', name: say(T.waiting) },
   { value: 'answered', name: say(T.answered) },
@@ -66,6 +68,7 @@ async function showEntered(number: number): Promise<void> {
   </PageActions>
   <p class="soft">{{ say(T.intro) }}</p>
   <p v-if="task" class="panel warn"><b>{{ say(task.title) }}</b>{{ say(COLON) }}{{ say(task.hint) }}</p>
+  <p v-if="rulingTask" class="panel warn"><b>{{ say(rulingTask.title) }}</b><RouterLink class="small-button apart" :to="linkTo('result', community, poll)">{{ say(T.toRuling) }}</RouterLink></p>
   <ListFrame
     :key="refreshCount"
     :page="loadPage"

@@ -2,36 +2,35 @@
 import type { FieldProblem } from '../../base/api.ts';
 import type { RowOf, Schema } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
+import type { ListedVoter } from '../parts/listed-voter.ts';
 import { T } from './words.ts';
 
 export type Objection = RowOf<'/api/v1/communities/{community}/polls/{poll}/objections'>;
+
+/** How an upheld objection affects the votes. `unchanged` keeps what an earlier answer found. */
+export type Finding = 'miscount' | 'voters' | 'none' | 'unchanged';
 
 export interface AnswerFields {
   decision: 'upheld' | 'partly' | 'rejected' | '';
   summary: string;
   answer: string;
-  people: string;
-  area: string;
+  finding: Finding | '';
+  voters: readonly ListedVoter[];
 }
 
 export const DECISIONS = ['upheld', 'partly', 'rejected'] as const;
 
+export const upholds = (decision: string | undefined): boolean => decision === 'upheld' || decision === 'partly';
+
 /** Returns the initial form values, prefilled with the published answer if there is one. */
 export function toAnswerFields({ answer: published }: Objection): AnswerFields {
-  const { people = '', area_centi_m2: area } = published?.disputed ?? {};
   return {
     decision: DECISIONS.find((decision) => decision === published?.decision) ?? '',
     summary: published?.summary ?? '',
     answer: published?.text ?? '',
-    people: String(people),
-    area: area === undefined ? '' : String(area / 100),
+    finding: upholds(published?.decision) ? 'unchanged' : '',
+    voters: [],
   };
-}
-
-/** Parses an area into hundredths of a square metre, so `89.56` becomes 8956. Returns `undefined` if it is invalid. */
-export function parseArea(text: string): number | undefined {
-  const [, whole = '', decimals = ''] = /^(\d{1,9})(?:\.(\d{1,2}))?$/.exec(text.trim()) ?? [];
-  return whole === '' ? undefined : Number(whole + decimals.padEnd(2, '0'));
 }
 
 /** The maximum number of objections that can be answered in one request. */
@@ -73,14 +72,23 @@ export function validateAnswer(fields: AnswerFields, late: boolean): readonly Fi
 
   if (!fields.decision) add('decision', say(T.choose));
   problems.push(...findEmptyTexts({ summary: fields.summary, answer: fields.answer }));
-  if (late && !/^\d{1,6}$/.test(fields.people.trim())) add('disputed/people', say(T.whole));
-  if (late && parseArea(fields.area) === undefined) add('disputed/area_centi_m2', say(T.decimal));
+  if (!late || !upholds(fields.decision)) return problems;
+
+  if (!fields.finding) add('miscount', say(T.choose));
+  if (fields.finding === 'voters' && fields.voters.length === 0) add('voters', say(T.noVoters));
   return problems;
 }
 
-export const toAnswer = (fields: AnswerFields, late: boolean): Schema<'NewAnswer'> => ({
+function toFinding({ finding, voters }: AnswerFields, { answer: earlier }: Objection): Pick<Schema<'NewAnswer'>, 'miscount' | 'voters'> {
+  // Without either field, the service keeps an earlier finding, but guesses one from the topic if there was none.
+  if (finding === 'unchanged' && (earlier?.miscount || earlier?.disputed?.people)) return {};
+
+  return { miscount: finding === 'miscount', voters: finding === 'voters' ? voters.map(({ number }) => number) : [] };
+}
+
+export const toAnswer = (fields: AnswerFields, objection: Objection): Schema<'NewAnswer'> => ({
   decision: fields.decision,
   summary: fields.summary.trim(),
   answer: fields.answer.trim(),
-  ...(late && { disputed: { people: Number(fields.people), area_centi_m2: parseArea(fields.area) ?? 0 } }),
+  ...(objection.late && upholds(fields.decision) && toFinding(fields, objection)),
 });

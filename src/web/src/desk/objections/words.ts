@@ -1,5 +1,6 @@
 import type { ObjectionTopic } from '../../api/enums.ts';
 import { said, type Said } from '../../audit/said.ts';
+import type { Finding } from './answer.ts';
 
 export const T = {
   heading: said('异议', 'Objections'),
@@ -63,14 +64,22 @@ export const T = {
     '查了什么，结果怎样，接下来怎么办。不写姓名、房号、电话。',
     'What you checked, what you found, and what happens next. No names, flats or phone numbers.',
   ),
-  late: said(
-    '这条是会议公告以后提的，名册和名单已经不能改。不论是否成立，请写明它最多牵涉多少人、多少面积，让业主看到它会不会影响结果。不牵涉谁的票的，都填 0。',
-    'This objection arrived after the meeting was announced, so the roll and candidates can no longer change. Whether or not you uphold it, enter the maximum number of voters and the maximum floor area affected, so that owners can see if it could change the result. If no votes are affected, enter 0.',
+  finding: said('对票数有什么影响？', 'How does it affect the votes?'),
+  voters: said('是哪几户（只公开人数和面积）', 'Flats affected (only their number and area are published)'),
+  noVoters: said('请至少加上一户。', 'Add at least one flat.'),
+  miscountEffect: said(
+    '答复以后，结果暂不生效，要两个人决定是否重新计票。改答复也不能收回这一点。',
+    'The result will be on hold until two people rule on a recount. Changing your answer will not undo this.',
   ),
-  people: said('最多牵涉几个人', 'Maximum number of people affected'),
-  area: said('最多牵涉多少平方米', 'Maximum area affected (m²)'),
-  whole: said('请填整数，例如 1。', 'Enter a whole number, such as 1.'),
-  decimal: said('请填数字，最多两位小数，例如 89.56。', 'Enter a number with up to two decimal places, such as 89.56.'),
+  votersEffect: said(
+    '这几票可能改变结果的，要两个人作出处理决定，结果才能生效。投票截止以后，写上的户不能再去掉。',
+    'If these votes could change the outcome, the result will need a ruling by two people. Once voting has ended, you cannot remove a flat from your answer.',
+  ),
+  replacePaper: said(
+    '被冒用的是纸质选票的，请通知业主：截止以前带证件找计票人，可以换一张重新投。',
+    'If it was a paper ballot, tell the owner to bring their ID to a teller for a replacement before voting ends.',
+  ),
+  toRuling: said('去处理', 'Go to the ruling'),
   missing: said('这里还没有填。', 'This field is required.'),
   choose: said('请选一项。', 'Please choose one.'),
   common: said('别的几条也这样答复', 'Use this answer for other objections'),
@@ -95,6 +104,13 @@ export const T = {
     'This objection was just answered or changed elsewhere. What you wrote is still below; the published answer is:',
   ),
 } satisfies Record<string, Said>;
+
+export const FINDINGS: Readonly<Record<Finding, Said>> = {
+  unchanged: said('和上次答复的一样', 'As in the previous answer'),
+  miscount: said('纸质选票数错了，或者录错了', 'The paper ballots were miscounted'),
+  voters: said('某几户的票不该算，或者该算没算', 'Some flats’ votes were wrongly counted or left out'),
+  none: said('不影响票数', 'It affects no votes'),
+};
 
 /** The field labels for an objection that was handed in on paper. */
 export const ON_PAPER = {

@@ -16,6 +16,7 @@ import { linkTo } from '../link.ts';
 import FolderPart from '../parts/FolderPart.vue';
 import MinuteField from '../parts/MinuteField.vue';
 import SheetButton from '../parts/SheetButton.vue';
+import { splitNames } from './witnesses.ts';
 import { BOXES as T, describeSeal, SEALS } from './words.ts';
 
 const { poll, boxes, returned, isTeller } = defineProps<{
@@ -56,7 +57,7 @@ const unrecorded = computed(() => boxes.seals.reduce((sum, { envelopes }) => sum
 const { sending, problem, wrong, key, send } = useForm();
 const record = (): Promise<void> =>
   send(async () => {
-    const witnesses = fields.witnesses.split(/[\n,;，；、]/).filter((name) => name.trim());
+    const witnesses = splitNames(fields.witnesses);
     const body = {
       opened_at: openedAt.value,
       place: fields.place,

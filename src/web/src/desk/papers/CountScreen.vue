@@ -1,12 +1,14 @@
 <script setup lang="ts">
 /** The paper count. Two tellers count independently and are told only which totals differ. */
-import { onBeforeUnmount, watch } from 'vue';
+import { computed, onBeforeUnmount, watch } from 'vue';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import FormProblem from '../../base/parts/FormProblem.vue';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import { useRepeat } from '../repeat.ts';
+import { readRulings } from '../rulings/rulings.ts';
 import { loadWork } from '../work.ts';
 import BalancePart from './BalancePart.vue';
 import BoxesPart from './BoxesPart.vue';
@@ -21,6 +23,12 @@ const { community, poll } = defineProps<{ community: string; poll: string }>();
 const { params, asked, isTeller } = usePapers(community, poll);
 const boxes = ask(() => read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/boxes', { params })));
 const ENDED_STATES = ['closed', 'counted', 'published', 'final', 'filed'];
+
+// A recount needs someone who did not count before, so the service also admits staff who are not tellers.
+const isRecount = computed(() => asked.value?.papers.recount === true && !asked.value.papers.sealed_at);
+const rulings = ask(async () => (isRecount.value ? readRulings(community, poll) : undefined));
+watch(isRecount, () => rulings.again());
+const canCount = computed(() => (isRecount.value ? rulings.value?.can_count === true : isTeller.value));
 
 const draft = useCountDraft(poll);
 // A ballot's area can identify the voter, so erase the entered ballots as soon as the counts agree.
@@ -50,6 +58,9 @@ async function refresh(): Promise<void> {
 <template>
   <h1 class="unseen">{{ say(T.count) }}</h1>
   <AskedPart v-slot="{ value: { details, papers } }" :asked="asked">
+    <p v-if="isRecount" class="panel warn">{{ say(T.recountHow) }}</p>
+    <FormProblem :problem="rulings.problem" />
+    <p v-if="papers.set_aside && !papers.agreed" class="panel warn">{{ say(T.setAside) }}<b>{{ papers.set_aside.join('、') }}</b></p>
     <CountProgress
       v-if="!isTeller && details.state === 'closed' && papers.balance.returned > 0 && !papers.sealed_at"
       :community="community"
@@ -63,11 +74,11 @@ async function refresh(): Promise<void> {
       :community="community"
       :poll="poll"
       :papers="papers"
-      :is-teller="isTeller"
-      :needs-photos="boxes.value?.photos === 0"
+      :is-teller="canCount"
+      :needs-photos="!isRecount && boxes.value?.photos === 0"
       @done="refresh"
     />
-    <AskedPart v-if="ENDED_STATES.includes(details.state)" v-slot="{ value }" :asked="boxes">
+    <AskedPart v-if="!isRecount && ENDED_STATES.includes(details.state)" v-slot="{ value }" :asked="boxes">
       <BoxesPart
         v-if="papers.balance.issued > 0 || value.takes_entries"
         :poll="details"
@@ -91,7 +102,7 @@ async function refresh(): Promise<void> {
         <button type="button" class="small-button apart" @click="refresh">{{ say(T.look) }}</button>
       </p>
       <TallyForm
-        v-if="isTeller && boxes.value?.openings.length && draft.fields.round !== papers.round"
+        v-if="canCount && (isRecount || boxes.value?.openings.length) && draft.fields.round !== papers.round"
         :community="community"
         :poll="poll"
         :items="details.items"

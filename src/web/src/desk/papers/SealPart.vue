@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** Once both counts agree, the tellers print, sign and upload the tally sheet, then review and seal it. */
 import { ref, shallowRef } from 'vue';
-import type { Schema } from '../../base/asked.ts';
+import { ask, type Schema } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
@@ -32,6 +32,13 @@ const sheet = shallowRef<string>();
 const reviewedDigest = ref<string>();
 const reason = ref('');
 const sealsWithoutPhotos = ref(false);
+
+const revealsChoices = ask(async () => {
+  if (!papers.recount || papers.sealed_at) return false;
+
+  const totals = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/totals', { params }));
+  return totals.difference_shows_choices;
+});
 
 const sendChange = (request: () => Promise<unknown>): Promise<void> => send(() => request().then(() => emit('done')));
 
@@ -113,7 +120,8 @@ const restartCount = (): Promise<void> =>
         <span v-if="papers.scan" class="is-good"> ✓ {{ say(T.uploaded) }}</span>
       </li>
       <li>
-        <p>{{ say(T.sealHow) }}</p>
+        <p>{{ say(papers.recount ? T.sealRecountHow : T.sealHow) }}</p>
+        <p v-if="revealsChoices.value || revealsChoices.problem" class="panel warn">{{ say(T.recountReveals) }}</p>
         <div v-if="needsPhotos && papers.scan" class="panel warn">
           <p>{{ say(T.photosFirst) }}</p>
           <TickField v-model="sealsWithoutPhotos">{{ say(T.withoutPhotos) }}</TickField>

@@ -212,8 +212,24 @@ export const T = {
   ),
   lookAtScan: said('看上传的计票单', 'View the uploaded sheet'),
   sealHow: said(
-    '另一位计票人看过以后封存。封存以后不能再改。',
-    'The other teller reviews and seals the tally sheet. Nothing can be changed after that.',
+    '另一位计票人看过以后封存。封存以后发现数错了，要两个人决定重新计票。请把选票装好、贴上封条保存。',
+    'The other teller reviews and seals the tally sheet. After that, only a recount can correct it, so store the ballots under seal.',
+  ),
+  recountHow: said(
+    '正在重新计票。请两个人当着见证人，照纸质选票各数一遍，不要照抄原来的计票单。至少一人要是上次没有数过的，负责人也可以。',
+    'This is a recount. Two people each count the ballots before the witnesses, without copying the old sheet. At least one must be new to the count, and can be the chair.',
+  ),
+  sealRecountHow: said(
+    '另一位看过以后封存。封存以后，新结果马上取代原来的，不能再重数。',
+    'The other counter reviews and seals the sheet. The new result then replaces the old one, and cannot be recounted again.',
+  ),
+  recountReveals: said(
+    '前后两次的票数都会公开，两相比较，可能推算出个别住户的选择。请不要去推算、议论。',
+    'Both counts will be public, and comparing them may reveal how some households voted. Do not try to work this out.',
+  ),
+  setAside: said(
+    '拆信封以前，请先挑出这些编号的，不要拆，算作“作废”。业主说不是本人投的，已经另投了一张：',
+    'Before opening any envelopes, take these out, keep them sealed and count them as void. Their owners disowned them and have voted again: ',
   ),
   photosFirst: said(
     '还没有开箱照片，备案要用。请先在下面的“开箱记录”里上传。',

@@ -9,9 +9,11 @@ import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { saveBytes } from '../../base/save.ts';
+import { listCurrentItems } from '../../public/result/current.ts';
 import { tiedElection } from '../../public/result/lot.ts';
 import ResultView from '../../public/result/ResultView.vue';
-import { electedOf, outcomeOf, tagOf } from '../../public/result/verdict.ts';
+import { listCaveats } from '../../public/result/ruling-words.ts';
+import { tagOf } from '../../public/result/verdict.ts';
 import { api, download, read } from '../client.ts';
 import { linkTo } from '../link.ts';
 import GroupPostButton from '../parts/GroupPostButton.vue';
@@ -22,6 +24,7 @@ import { mayOpen } from '../road/access.ts';
 import { writePollPost } from '../road/post.ts';
 import { isCounted, readProgress } from '../road/progress.ts';
 import StepButton from '../road/StepButton.vue';
+import RulingsFrame from '../rulings/RulingsFrame.vue';
 import { tell } from '../told.ts';
 import { W } from '../words.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
@@ -49,11 +52,13 @@ const tiedItem = computed(() => resultQuery.value?.counted && tiedElection(resul
 
 const resultLines = computed(() => {
   const counted = resultQuery.value?.counted;
-  return counted?.result.certified.items.map((item) => {
-    const elected = item.type === 'committee' ? electedOf(item, counted.lot) : [];
+  if (!counted) return undefined;
+
+  const lines = listCurrentItems(counted.result, counted.lot).map(({ item, outcome, elected }) => {
     const names = elected.length > 0 ? `（${elected.join('、')}）` : '';
-    return `${item.title}：${tagOf(outcomeOf(item, counted.lot)).word.zh}${names}`;
+    return `${item.title}：${tagOf(outcome).word.zh}${names}`;
   });
+  return [...lines, ...listCaveats(counted.result).map(({ zh }) => zh)];
 });
 
 const mayPublish = computed(() => {
@@ -79,7 +84,10 @@ const saveRecord = (): Promise<void> =>
 
 <template>
   <h1 class="unseen">{{ say(T.result) }}</h1>
-  <AskedPart v-slot="{ value: { progress, count, counted } }" :asked="resultQuery">
+  <RulingsFrame :community="community" :poll="poll" :state="resultQuery.value?.progress.road.state" @changed="refresh">
+  <!-- The operator comes here to confirm an order, but may read only the public result. -->
+  <p v-if="resultQuery.problem?.status === 403"><a class="button" :href="`/p/${poll}#/result`">{{ say(T.publicResult) }}</a></p>
+  <AskedPart v-else v-slot="{ value: { progress, count, counted } }" :asked="resultQuery">
     <template v-if="counted">
       <PageActions>
         <SheetButton :community="community" :poll="poll" sheet="summary" :name="say(T.sheet)" />
@@ -108,12 +116,13 @@ const saveRecord = (): Promise<void> =>
         }}</RouterLink>
       </PageActions>
       <FormProblem :problem="problem" />
-      <ResultView :result="counted.result" :poll="progress.poll" :lot="counted.lot">
+      <ResultView :key="counted.result.certificate_digest" :result="counted.result" :poll="progress.poll" :lot="counted.lot">
         <template #urgent>
           <RoundLink :poll="progress.poll" />
-          <RunOffPart :poll="progress.poll" :result="counted.result" />
+          <p v-if="counted.result.annulled.length > 0 && progress.road.can_repeat && roles.includes('chair')"><RouterLink class="button main" :to="linkTo('', community, poll)">{{ say(T.toRepeat) }}</RouterLink></p>
+          <RunOffPart v-if="!counted.result.awaiting" :poll="progress.poll" :result="counted.result" />
           <TiePart
-            v-if="tiedItem"
+            v-if="tiedItem && !counted.result.awaiting"
             :community="community"
             :poll="poll"
             :item="tiedItem"
@@ -148,4 +157,5 @@ const saveRecord = (): Promise<void> =>
     </section>
     <p v-else class="empty">{{ say(T.when) }}</p>
   </AskedPart>
+  </RulingsFrame>
 </template>

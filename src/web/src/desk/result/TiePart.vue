@@ -50,6 +50,8 @@ const tieBreak = ask(async () => {
 });
 
 const { ties } = item.readings.by_rule;
+const hasSeatTie = ties.some(({ seats }) => seats > 0);
+const hasAlternateTie = ties.some(({ seats }) => seats === 0);
 const context = usePlace();
 const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
 const openDialog = ref<'announce' | 'seed' | 'revote'>();
@@ -92,21 +94,14 @@ async function beginRevote(_: string, header: Readonly<Record<string, string>>):
           <p v-else>{{ say(LOT.waits) }}</p>
         </template>
       </template>
-      <RouterLink v-else-if="revote" class="button" :to="linkTo('', community, revote.id)">{{
-        say(T.toRevote)
-      }}</RouterLink>
-      <p v-else-if="!byLot && ties.every(({ seats }) => seats === 0)">{{ say(T.onlyAlternates) }}</p>
-      <template v-else>
-        <p>{{ say(byLot ? T.byLot : T.byRevote) }}</p>
-        <button
-          v-if="isChair && published"
-          type="button"
-          class="button main"
-          @click="openDialog = byLot ? 'announce' : 'revote'"
-          >{{
-            say(byLot ? LOT.announce : T.revote)
-          }}</button
-        >
+      <template v-else-if="byLot || hasAlternateTie">
+        <p>{{ say(byLot && hasSeatTie ? T.byLot : T.alternatesByLot) }}</p>
+        <button v-if="isChair && published" type="button" class="button main" @click="openDialog = 'announce'">{{ say(LOT.announce) }}</button>
+      </template>
+      <RouterLink v-if="revote" class="button" :to="linkTo('', community, revote.id)">{{ say(T.toRevote) }}</RouterLink>
+      <template v-else-if="!byLot && hasSeatTie">
+        <p>{{ say(T.byRevote) }}</p>
+        <button v-if="isChair && published" type="button" class="button main" @click="openDialog = 'revote'">{{ say(T.revote) }}</button>
       </template>
     </AskedPart>
     <ReasonDialog

@@ -14,6 +14,8 @@ export const T = {
     '选举档案正在下载，文件名是 record.zip。里面是全部加密的选票和计票的证明，凭它可以重新核对结果。请原样保存，不用解压。',
     'Downloading record.zip. It contains all the encrypted ballots and the proofs needed to verify the result. Keep it without unzipping it.',
   ),
+  publicResult: said('到公开页看结果', 'See the result on the public page'),
+  toRepeat: said('去重新表决', 'Hold a new poll'),
   next: said('看下一步', 'See the next step'),
 };
 
@@ -36,7 +38,7 @@ export const TIE = {
       `The rules require a revote between these candidates. The ${chair.en} starts the revote once the result is published.`,
     ),
   ),
-  onlyAlternates: said('只关系到候补，不用再次表决。', 'The tie affects only alternates, so no revote is needed.'),
+  alternatesByLot: said('只关系到候补的，公布结果以后抽签决定，不耽误结果生效。', 'A tie between alternates is decided by lot once the result is published. It does not delay the result.'),
   revote: said('发起再次表决', 'Start the revote'),
   revoteNote: said(
     '会新建一次表决，候选人只有这几位。名册、候选人和会议公告都要重新公示。',

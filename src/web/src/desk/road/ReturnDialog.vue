@@ -5,6 +5,7 @@ import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { api, read } from '../client.ts';
+import { linkTo } from '../link.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { STATES, W } from '../words.ts';
 import { T } from './words.ts';
@@ -44,7 +45,7 @@ async function submit(): Promise<void> {
 
 <template>
   <FormDialog
-    v-slot="{ wrong }"
+    v-slot="{ wrong, problem }"
     :heading="say(isCancelling ? T.cancel : T.back)"
     :button="say(isCancelling ? T.cancel : T.back)"
     danger
@@ -52,6 +53,7 @@ async function submit(): Promise<void> {
     :submit="submit"
     @close="$emit('close')"
   >
+    <p v-if="problem?.code === 'ruling_needed'"><RouterLink :to="linkTo('result', community, poll)">{{ say(T.cancelByRuling) }}</RouterLink></p>
     <p v-if="isCancelling" class="panel warn">{{ say(T.cancelNote) }}</p>
     <ChoiceField v-else v-model="to" :label="say(T.backTo)" :choices="choices" />
     <p v-if="isCancelling && answersPetition">{{ say(T.cancelPetitionNote) }}</p>

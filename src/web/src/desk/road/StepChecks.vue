@@ -5,6 +5,8 @@ import { computed } from 'vue';
 import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
+import DisclosureNote from '../../public/result/DisclosureNote.vue';
+import type { Disclosure } from '../../public/result/shape.ts';
 import { listed } from '../words.ts';
 import { withShortDays } from './dates.ts';
 import './road.css';
@@ -27,6 +29,8 @@ const {
   isRefused?: boolean;
   /** The legal periods that the step would cut short. */
   shortened?: readonly Said[];
+  /** Set for steps that concern a result, where it replaces "All checks passed". It is null until it has loaded. */
+  disclosure?: Disclosure | null | undefined;
 }>();
 const otherWarnings = computed(() => warnings.filter((warning) => !against.includes(warning)));
 </script>
@@ -46,12 +50,13 @@ const otherWarnings = computed(() => warnings.filter((warning) => !against.inclu
         ><AppIcon :icon="TriangleAlert" />{{ say(formatShortPeriodsWarning(listed(shortened))) }}</li
       >
       <li v-if="reminder" class="is-warn"><AppIcon :icon="Info" />{{ say(reminder) }}</li>
-      <li v-else-if="against.length === 0 && !refusal && !isRefused && shortened.length === 0" class="passed"
+      <li v-else-if="against.length === 0 && !refusal && !isRefused && shortened.length === 0 && disclosure === undefined" class="passed"
         ><AppIcon :icon="CircleCheck" />{{ say(T.nothingFound) }}</li
       >
       <li v-for="{ code, words } in otherWarnings" :key="words.en" class="soft"
         ><AppIcon :icon="Info" />{{ say(describeWarning({ code, words })) }}{{ say(T.notNow) }}</li
       >
     </ul>
+    <DisclosureNote v-if="disclosure" :disclosure="disclosure" />
   </section>
 </template>

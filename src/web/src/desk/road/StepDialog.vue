@@ -20,6 +20,7 @@ import DialogFrame from '../parts/DialogFrame.vue';
 import NoticeText from '../parts/NoticeText.vue';
 import SecrecyNote from '../parts/SecrecyNote.vue';
 import TimeField from '../parts/TimeField.vue';
+import { readResult } from '../result/result.ts';
 import { T as NAMESAKES } from '../roll/namesakes/words.ts';
 import { labelled, W } from '../words.ts';
 import './road.css';
@@ -147,6 +148,9 @@ watch(() => JSON.stringify([enteredReasons.value, input.value.reason, opens.valu
 });
 onBeforeUnmount(() => clearTimeout(timer));
 
+const isAboutResult = next.action === 'publish_result' || next.action === 'make_final';
+const disclosure = ask(async () => (isAboutResult ? (await readResult(poll)).result.disclosure : undefined));
+
 const notice = computed(() => currentPreview.value?.notice);
 
 // Warnings to hide for each step. `petition_limit` is based on the planned dates, not the ones entered here, and
@@ -195,13 +199,14 @@ const submit = (): Promise<void> =>
     <form @submit.prevent="submit" @change="refresh">
       <div :class="{ 'step-columns': hasNotice(next.action) }">
         <div>
-          <FormProblem :problem="problem" />
+          <FormProblem :problem="problem ?? disclosure.problem" />
           <StepChecks
             :warnings="warnings"
             :against="stepWarnings"
             :reminder="reminder"
             :refusal="previewError"
             :shortened="shortenedPeriods.map(namePeriod)"
+            :disclosure="isAboutResult ? (disclosure.value ?? null) : undefined"
             :is-refused="problem !== undefined"
           />
           <SecrecyNote
@@ -287,7 +292,7 @@ const submit = (): Promise<void> =>
         <button
           type="submit"
           class="button main"
-          :disabled="sending || isStale || preview.waiting || awaitsNote || !areWarningsAccepted"
+          :disabled="sending || isStale || preview.waiting || disclosure.waiting || awaitsNote || !areWarningsAccepted"
           >{{
             say(words.name)
           }}</button

@@ -61,16 +61,21 @@ export const REMEDIES: Readonly<Record<string, Remedy>> = {
   no_opening: OPENING,
   opening_differs: OPENING,
   notice_not_posted: { of: 'poll', path: 'notices', name: said('先把公告贴出去', 'Post the notice') },
+  ruling_needed: { of: 'poll', path: 'result', name: said('先处理结果的疑问', 'Rule on the result') },
+  recount_running: { of: 'poll', path: 'count', name: said('先办完重新计票', 'Finish the recount') },
   sheet_missing: { of: 'poll', path: 'count', name: said('先清点纸质选票', 'Count the paper ballots') },
 };
 
-/** Maps each kind of preparation task to the blocker that it resolves. */
+/** Maps each kind of task to the blocker that it resolves. */
 const REMOVED_BLOCKERS: Readonly<Record<string, string>> = {
   name_trustees: 'trustees_missing',
   make_keys: 'trustees_missing',
   lock_voters: 'voters_not_frozen',
   make_credentials: 'points_missing',
   lock_opening: 'no_opening',
+  propose_ruling: 'ruling_needed',
+  confirm_ruling: 'ruling_needed',
+  recount_papers: 'recount_running',
 };
 
 /** The kind of notice that must be posted before a poll can leave each state. */

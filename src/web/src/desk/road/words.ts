@@ -89,7 +89,7 @@ export const STEP_WORDS: Readonly<Partial<Record<StepAction, StepWords>>> = {
   publish_result: {
     name: said('公布结果', 'Publish the result'),
     publishes: said('结果、参加名单和选举档案会公开。', 'The result, participant list and record become public.'),
-    fixes: said('结果不能再改；业主可以提异议。', 'The result cannot be changed, but owners can object.'),
+    fixes: said('业主可以提异议。要更正结果，须由两个人作出处理决定。', 'Owners can object. Correcting the result takes a ruling by two people.'),
   },
   make_final: {
     name: said('让结果生效', 'Make the result final'),
@@ -186,6 +186,7 @@ export const T = {
     '这次表决是按业主的联名发起的。取消以后还要重新发起，联名的期限不会重算；重新发起以前，业主在联名的页面上看得到取消了。',
     'This poll was requested by petition, so you will have to start another poll. The petition’s deadline is unchanged, and its page will show the cancellation.',
   ),
+  cancelByRuling: said('到“结果”提出取消，请另一个人确认', 'Propose the cancellation under “Result”'),
   otherSteps: said('退回或取消', 'Go back or cancel'),
   done: said('已完成', 'Done'),
   announced: saidIf(

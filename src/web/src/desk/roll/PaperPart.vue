@@ -25,6 +25,11 @@ const T = {
     '补发以后，原来那张再交回来也作废。请先向业主核实。',
     'The previous ballot will be void if it is returned. Check with the owner first.',
   ),
+  disowned: said('业主说不是本人投的，补发一张', 'Replace a ballot that the owner did not cast'),
+  disownedWarning: said(
+    '请先看业主的证件。这一户“不是本人投的票”的异议已经答复为成立，新的一张才算数。只能换一次，要在截止以前由另一位计票人收回。',
+    'Check the owner’s ID first. The new ballot counts only if their “I did not vote” objection has been upheld. This works once, and another teller must receive it before voting ends.',
+  ),
   replaced: said('已经补发，这一张交回来也作废', 'Replaced (void if returned)'),
   confirmReplace: said('确定补发', 'Replace the ballot'),
 };
@@ -33,7 +38,8 @@ const isOutstanding = ({ state }: Schema<'PaperListed'>): boolean => state === '
 /** Only the most recently issued ballot counts. It is the last one in the list. */
 const isReplaced = (paper: Schema<'PaperListed'>): boolean =>
   isOutstanding(paper) && paper !== papers[papers.length - 1];
-const mayReplace = computed(() => papers.slice(-1).some(isOutstanding));
+const hasVoted = computed(() => papers.some(({ state }) => state === 'valid'));
+const mayReplace = computed(() => hasVoted.value || papers.slice(-1).some(isOutstanding));
 const isReplacing = ref(false);
 
 const { sending, problem, key, send } = useForm();
@@ -94,10 +100,10 @@ const handOver = ({ serial }: Schema<'PaperListed'>): Promise<void> =>
     </li>
   </ul>
   <template v-if="mayReplace">
-    <p v-if="isReplacing" class="panel warn" role="alert">{{ say(T.replaceWarning) }}</p>
+    <p v-if="isReplacing" class="panel warn" role="alert">{{ say(hasVoted ? T.disownedWarning : T.replaceWarning) }}</p>
     <button v-if="isReplacing" type="button" class="button main" :disabled="sending" @click="issue">{{
       say(T.confirmReplace)
     }}</button>
-    <button v-else type="button" class="button" @click="isReplacing = true">{{ say(T.replace) }}</button>
+    <button v-else type="button" class="button" @click="isReplacing = true">{{ say(hasVoted ? T.disowned : T.replace) }}</button>
   </template>
 </template>

@@ -6,7 +6,7 @@ import { people } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { serviceNow } from '../../base/service.ts';
-import { outcomeOf, verdictOf } from '../../public/result/verdict.ts';
+import { summarizeResult } from '../../public/result/current.ts';
 import { linkTo } from '../link.ts';
 import { readResult } from '../result/result.ts';
 import { mayOpen } from '../road/access.ts';
@@ -51,7 +51,7 @@ const outstandingVoters = computed(() => priorityStairwells.value.reduce((sum, {
 
 const verdict = computed(() => {
   const counted = pollQuery.value?.counted;
-  return counted && verdictOf(counted.result.certified.items.map((item) => outcomeOf(item, counted.lot)));
+  return counted && summarizeResult(counted.result, counted.lot);
 });
 </script>
 

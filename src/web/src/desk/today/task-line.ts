@@ -59,7 +59,7 @@ const KIND_ICONS: readonly (readonly [IconNode, readonly string[]])[] = [
   [UserRound, ['claims', 'nominations', 'find_candidates', 'candidate_in_doubt', 'check_forms', 'member_in_doubt']],
   [MessageSquareText, ['objections', 'list_comments']],
   [MessageSquareWarning, ['sms_out', 'sms_signature', 'failed_messages']],
-  [CircleAlert, ['restored', 'log_waits', 'decide_opening']],
+  [CircleAlert, ['restored', 'log_waits', 'decide_opening', 'propose_ruling', 'confirm_ruling', 'recount_papers']],
   [Megaphone, ['write_notice', 'post_notice', 'post_result', 'announce']],
   [LockKeyhole, ['name_trustees', 'lock_voters', 'make_credentials', 'make_keys', 'lock_opening', 'finish_count']],
   [Send, ['deliveries', 'remind_voters']],

@@ -58,6 +58,9 @@ const describeChange = ({ zh, en }: Said): Said =>
     </p>
   </div>
   <AskedPart v-slot="{ value: home }" :asked="homeQuery">
+    <p v-for="(note, index) in home.ballot_notes" :key="index" class="panel warn">
+      <a :href="`/p/${note.poll}`" lang="zh-CN">{{ note.title }}</a><br />{{ say(note) }}
+    </p>
     <h2 v-if="hasPolls" class="part">{{ say(T.polls) }}</h2>
     <div v-if="hasPolls" class="card things">
       <div v-for="poll in openPolls" :key="poll.id">

@@ -9,19 +9,23 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { DECIDED_NOTHING } from '../../base/undecided.ts';
-import { outcomeOf, tagOf } from '../../public/result/verdict.ts';
+import { listCurrentItems } from '../../public/result/current.ts';
+import { listCaveats } from '../../public/result/ruling-words.ts';
+import { tagOf } from '../../public/result/verdict.ts';
 import type { EstatePoll } from './states.ts';
 
 const { poll } = defineProps<{ poll: EstatePoll }>();
 const outcomes = ask(async () => {
-  const { items } = (await fetchJson(`polls/${poll.id}/result`)).certified;
-  const isTied = items.some((item) => item.type === 'committee' && item.readings.by_rule.ties.length > 0);
+  const result = await fetchJson(`polls/${poll.id}/result`, { fresh: true });
+  const isTied = result.certified.items.some((item) => item.type === 'committee' && item.readings.by_rule.ties.length > 0);
   const lot = isTied ? await orNone(fetchJson(`polls/${poll.id}/tie-lot`)) : null;
-  return items.map((item) => ({
+
+  const items = listCurrentItems(result, lot).map(({ item, outcome }) => ({
     title: item.title,
-    isUndecided: item.readings.by_rule.verdict === 'no_decision',
-    ...tagOf(outcomeOf(item, lot)),
+    isUndecided: outcome.verdict === 'no_decision',
+    ...tagOf(outcome),
   }));
+  return { items, caveats: listCaveats(result) };
 });
 
 const T = {
@@ -47,8 +51,9 @@ const EVIDENCE_LINKS = [
       ></p
     >
     <AskedPart v-slot="{ value }" :asked="outcomes">
+      <p v-for="caveat in value.caveats" :key="caveat.en" class="panel warn small">{{ say(caveat) }}</p>
       <a
-        v-for="({ title, isUndecided, word, tone }, index) in value"
+        v-for="({ title, isUndecided, word, tone }, index) in value.items"
         :key="index"
         class="go small"
         :href="`/p/${poll.id}#/result`"

@@ -8,7 +8,7 @@ import { say } from '../../base/lang.ts';
 import { NEVER_BEGAN } from '../../base/lapse.ts';
 import { titleOf } from '../../base/poll-title.ts';
 import { now, type Poll } from '../poll.ts';
-import { isUndecided, period } from '../states.ts';
+import { isUndecided, period, reached } from '../states.ts';
 import { ENDED, STATES } from '../words.ts';
 import type { Summary } from './summary.ts';
 
@@ -26,7 +26,7 @@ const TAGS: Readonly<Record<string, Said>> = {
 
 const tag = computed(() => {
   if (poll.never_began) return NEVER_BEGAN;
-  return poll.state === 'final' && isUndecided(poll) ? ENDED : (TAGS[poll.state] ?? poll.state_name);
+  return reached(poll, 'final') && isUndecided(poll) ? ENDED : (TAGS[poll.state] ?? poll.state_name);
 });
 
 /** The end of the current state, if known. */

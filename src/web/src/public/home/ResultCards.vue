@@ -13,6 +13,7 @@ const { summary } = defineProps<{ summary: Summary }>();
 const elections = computed(() => summary.items.filter(({ elected }) => elected.length > 0));
 const tagged = computed(() => summary.items.filter(({ isComplete }) => !isComplete));
 const ELECTED = said('当选的委员', 'Elected members');
+const PROVISIONAL = said('暂列当选', 'Provisional winners');
 const VOTES = said('看票数', 'See votes');
 </script>
 
@@ -20,10 +21,11 @@ const VOTES = said('看票数', 'See votes');
   <p v-if="summary.tone === 'warn'" class="note warn"
     ><AppIcon :icon="Info" /><span class="grow">{{ say(summary.detail) }}</span></p
   >
+  <p v-for="caveat in summary.caveats" :key="caveat.en" class="note warn"><AppIcon :icon="Info" /><a :href="linkTo('result')">{{ say(caveat) }}</a></p>
   <FacesCard
     v-for="({ elected }, index) in elections"
     :key="index"
-    :title="say(ELECTED)"
+    :title="say(summary.isOnHold ? PROVISIONAL : ELECTED)"
     :faces="elected"
     :link="say(VOTES)"
     :href="linkTo('result')"

@@ -4,7 +4,9 @@ import { fetchJson } from '../../base/api.ts';
 import { orNone } from '../../base/asked.ts';
 import { shortPercent } from '../../base/figures.ts';
 import { path, type Poll } from '../poll.ts';
-import { electedOf, meaningOf, outcomeOf, tagOf, verdictOf, type Tone, type Verdict } from '../result/verdict.ts';
+import { listCurrentItems, summarizeResult } from '../result/current.ts';
+import { listCaveats } from '../result/ruling-words.ts';
+import { meaningOf, tagOf, type Tone, type Verdict } from '../result/verdict.ts';
 
 export interface Face {
   readonly name: string;
@@ -25,21 +27,24 @@ export interface ItemSummary {
 export interface Summary extends Verdict {
   readonly turnout: Said;
   readonly items: readonly ItemSummary[];
+  readonly caveats: readonly Said[];
+  /** Whether the result is waiting for a ruling or a recount. */
+  readonly isOnHold: boolean;
   readonly unanswered: Said | undefined;
 }
 
 export async function loadSummary(poll: Poll): Promise<Summary> {
-  const { certified, objections_unanswered: unansweredCount } = await fetchJson(path('result'));
+  const result = await fetchJson(path('result'), { fresh: true });
+  const { certified, objections_unanswered: unansweredCount } = result;
   const isTied = certified.items.some((item) => item.type === 'committee' && item.readings.by_rule.ties.length > 0);
   const lot = isTied ? await orNone(fetchJson(path('tie-lot'))) : null;
 
-  const items = certified.items.map((item, index): ItemSummary => {
-    const outcome = outcomeOf(item, lot);
+  const items = listCurrentItems(result, lot).map(({ item, outcome, elected: names }, index): ItemSummary => {
     const announced = poll.items[index];
     const candidates = announced?.type === 'committee' ? announced.candidates : [];
     const elected =
       item.type === 'committee'
-        ? electedOf(item, lot).map((name, rank) => {
+        ? names.map((name, rank) => {
             // Match by position, because two candidates may share a name. Winners drawn by lot come last.
             const position = item.elected[rank]?.position ?? item.options.findIndex((option) => option.name === name);
             return { name, photo: candidates[position]?.photo };
@@ -58,7 +63,9 @@ export async function loadSummary(poll: Poll): Promise<Summary> {
   const byPeople = shortPercent(part.people, whole.people);
   const byArea = shortPercent(part.area, whole.area);
   return {
-    ...verdictOf(certified.items.map((item) => outcomeOf(item, lot))),
+    ...summarizeResult(result, lot),
+    caveats: listCaveats(result),
+    isOnHold: result.awaiting !== undefined,
     turnout: said(`参与人数 ${byPeople}，面积 ${byArea}`, `Turnout ${byPeople} by number of owners, ${byArea} by area`),
     items,
     unanswered:

@@ -11,7 +11,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import RelayedTag from '../../base/parts/RelayedTag.vue';
 import { linkTo } from '../place.ts';
 import type { Poll } from '../poll.ts';
-import { isReplaced } from './replaced.ts';
+import { isReplaced, loadCurrentDigests } from './replaced.ts';
 import { describeDelay, endsLater, W, WINDOWS } from './words.ts';
 import CodeFold from '../parts/CodeFold.vue';
 import RelayNote from '../parts/RelayNote.vue';
@@ -20,7 +20,7 @@ const { digest, poll } = defineProps<{ digest: string; poll: Poll | undefined }>
 const of = `notices/${encodeURIComponent(digest)}`;
 const asked = ask(async () => {
   const [notice, exact] = await Promise.all([json<Schema<'PublicNotice'>>(of), bytes(`${of}/frozen`)]);
-  return { notice, same: hex(sha256(exact)) === notice.digest };
+  return { notice, isOld: isReplaced(notice, poll && (await loadCurrentDigests(poll))), same: hex(sha256(exact)) === notice.digest };
 });
 /** The real last day of the period that a notice began, if that is later than its text says. */
 function findLaterEnd({ kind, window, hung }: Schema<'PublicNotice'>): string | undefined {
@@ -31,9 +31,12 @@ const mentionsCode = ({ text }: { text: string }): boolean => /下方的二维�
 </script>
 
 <template>
-  <AskedPart v-slot="{ value: { notice, same } }" :asked="asked">
+  <AskedPart v-slot="{ value: { notice, isOld, same } }" :asked="asked">
     <p v-if="!same" class="panel bad"><b>✗ {{ say(W.notSame) }}</b></p>
-    <p v-if="isReplaced(notice, poll?.candidates)" class="panel warn">
+    <p v-if="isOld && notice.kind === 'result'" class="panel warn">
+      {{ say(W.superseded) }} <a :href="linkTo('result')">{{ say(W.currentResult) }}</a>
+    </p>
+    <p v-else-if="isOld" class="panel warn">
       {{ say(W.replaced) }} <a :href="linkTo('candidates')">{{ say(W.currentList) }}</a>
     </p>
     <p v-if="notice.corrected_by.length > 0" class="panel warn">

@@ -17,6 +17,8 @@ export const W = {
   corrected: said('这份公告后来有更正', 'It was corrected later'),
   replaced: said('这是旧名单，已被新名单取代。', 'A newer list has replaced this one.'),
   currentList: said('看现在的候选人', 'See the current candidates'),
+  superseded: said('这份公告以后，结果更正或撤销过。', 'The result was corrected or annulled after this notice.'),
+  currentResult: said('看现在的结果', 'See the current result'),
   reissued: said('后来重新发过，以新的一份为准', 'Replaced by a later notice'),
   print: said('打印版和附件', 'Print version and attachments (in Chinese)'),
   digest: said('公告校验码', 'Notice digest'),

@@ -47,12 +47,13 @@ function linesOf({ title, word, tone, elected }: ItemSummary): Line[] {
 
 const lines = computed((): [string, ...Line[]] => {
   if (!asked.value) return [''];
-  const { headline, turnout, items } = asked.value;
+  const { headline, turnout, caveats, items } = asked.value;
   return [
     say(headline),
     fullTitleOf(poll),
     say(turnout),
     say(reached(poll, 'final') ? (poll.decided_nothing ? W.ended : W.final) : W.notFinal),
+    ...caveats.map(say),
     ...items.flatMap(linesOf),
   ];
 });

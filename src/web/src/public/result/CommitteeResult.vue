@@ -20,7 +20,7 @@ const whole = computed(() => item.readings.by_rule.took_part);
 const ranked = computed(() => rankCandidates(item, poll.struck.map(({ candidate }) => candidate), lot));
 const seated = computed(() => ranked.value.filter(hasSeat).length);
 
-const TAGS: Partial<Record<Standing, string>> = { elected: 'tag solid', drawn: 'tag solid', alternate: 'tag good', tied: 'tag warn', struck: 'tag warn' };
+const TAGS: Partial<Record<Standing, string>> = { elected: 'tag solid', drawn: 'tag solid', alternate: 'tag good', tied: 'tag warn', tiedAlternate: 'tag warn', struck: 'tag warn' };
 /** On a phone, those who got nothing are folded away. */
 const isRest = ({ standing }: Ranked): boolean => seated.value > 0 && !TAGS[standing];
 const rest = computed(() => ranked.value.filter(isRest).length);

@@ -20,7 +20,7 @@ import { objectUntil, unanswered, W } from './words.ts';
 
 defineProps<{ poll: Poll }>();
 const asked = ask(async () => {
-  const result = await json<Result>(path('result'));
+  const result = await json<Result>(path('result'), { fresh: true });
   const tied = tiedElection(result);
   // There is no lot where the rules have the owners vote again, and before it is announced.
   return { result, tied, lot: tied ? await orNone(json<Schema<'TieLot'>>(path('tie-lot'))) : null };
@@ -33,7 +33,7 @@ const asked = ask(async () => {
       <template #urgent>
         <p v-if="result.objections_unanswered > 0" class="panel warn"><a :href="linkTo('objections')">{{ say(unanswered(result.objections_unanswered)) }}</a></p>
       </template>
-      <RoundLinks v-if="poll.run_off || poll.follows" :poll="poll" />
+      <RoundLinks v-if="poll.run_off || poll.follows || poll.repeated_by" :poll="poll" />
       <TieLotView v-if="tied && lot" :lot="lot" :item="tied" />
       <div class="card result-ways">
         <a v-if="takesObjections(poll, now)" class="go" :href="linkTo('objections', 'result')">

@@ -14,13 +14,18 @@ import ProblemNote from '../../base/parts/ProblemNote.vue';
 import { certificateSays } from './certificate.ts';
 import ChoiceResult from './ChoiceResult.vue';
 import CommitteeResult from './CommitteeResult.vue';
+import { summarizeResult, wasRecounted } from './current.ts';
+import DisclosureNote from './DisclosureNote.vue';
 import FiguresTable from './FiguresTable.vue';
-import { lotHolds } from './lot.ts';
+import { lotHolds, tiedElection } from './lot.ts';
 import MatterResult from './MatterResult.vue';
+import OriginalResult from './OriginalResult.vue';
+import OutcomeTag from './OutcomeTag.vue';
 import './result.css';
+import { T } from './ruling-words.ts';
+import RulingDetails from './RulingDetails.vue';
 import SentenceList from './SentenceList.vue';
-import type { Decided, Result, ResultPoll } from './shape.ts';
-import { outcomeOf, verdictOf } from './verdict.ts';
+import type { Result, ResultPoll } from './shape.ts';
 import VerdictCard from './VerdictCard.vue';
 import { W } from './words.ts';
 
@@ -32,7 +37,9 @@ defineSlots<{
   default?(): unknown;
 }>();
 
-const items = computed(() => result.certified.items.map((item, index) => ({ item, number: index + 1 })));
+const agenda = computed(() => result.certified.items.map((item, index) => ({ item, number: index + 1 })));
+const items = computed(() => agenda.value.filter((_, index) => !result.annulled.includes(index)));
+const annulled = computed(() => agenda.value.filter((_, index) => result.annulled.includes(index)));
 const elections = computed(() =>
   items.value.flatMap(({ item, number }) => (item.type === 'committee' ? [{ item, number }] : [])),
 );
@@ -43,10 +50,12 @@ const matters = computed(() =>
   items.value.flatMap(({ item, number }) => (item.type === 'matter' ? [{ item, number }] : [])),
 );
 
-/** Returns the tie-breaking draw only if repeating it on this device gives the same result. */
-const lotOf = (item: Decided): Schema<'TieLot'> | null =>
-  lot && item.type === 'committee' && lotHolds(lot, item) ? lot : null;
-const verdict = computed(() => verdictOf(result.certified.items.map((item) => outcomeOf(item, lotOf(item)))));
+/** The tie-breaking draw, provided that repeating it on this device gives the same result. */
+const checkedLot = computed(() => {
+  const election = tiedElection(result);
+  return lot && election && lotHolds(lot, election) ? lot : null;
+});
+const verdict = computed(() => summarizeResult(result, checkedLot.value));
 
 const signed = ask(() =>
   certificateSays(poll.id, result).catch((reason: unknown) => {
@@ -65,7 +74,16 @@ const channels = computed(() =>
   <div class="result">
     <p v-if="signed.value === false" class="panel bad" role="alert"><b>✗ {{ say(W.unsigned) }}</b></p>
     <VerdictCard :verdict="verdict" :participation="result.certified.participation" />
+    <p v-if="wasRecounted(result)" class="panel"><b>{{ say(T.corrected) }}</b></p>
+    <p v-if="result.rulings.some(({ state }) => state === 'proposed')" class="panel warn">{{ say(T.orderPending) }}</p>
+    <DisclosureNote v-if="result.disclosure.could_change" :disclosure="result.disclosure" />
     <slot name="urgent" />
+    <section v-for="{ item, number } in annulled" :key="number" class="card">
+      <header>
+        <h2>{{ number }}. <span lang="zh-CN">{{ item.title }}</span></h2>
+        <OutcomeTag :outcome="{ type: 'matter', verdict: 'annulled' }" />
+      </header>
+    </section>
     <div class="side-by-side">
       <CommitteeResult
         v-for="{ item, number } in elections"
@@ -73,7 +91,7 @@ const channels = computed(() =>
         :item="item"
         :number="number"
         :poll="poll"
-        :lot="lotOf(item)"
+        :lot="checkedLot"
       />
       <ChoiceResult v-for="{ item, number } in choices" :key="number" :item="item" :number="number" />
       <section v-if="matters.length > 0" class="card matters">
@@ -84,17 +102,22 @@ const channels = computed(() =>
         <MatterResult v-for="{ item, number } in matters" :key="number" :item="item" :number="number" />
       </section>
     </div>
+    <DisclosureNote v-if="!result.disclosure.could_change" :disclosure="result.disclosure" />
+    <section v-if="result.rulings.length > 0" class="card rulings">
+      <h2>{{ say(T.rulings) }}</h2>
+      <RulingDetails v-for="ruling in result.rulings" :key="ruling.number" :ruling="ruling" :agenda="result.certified.items" />
+    </section>
     <slot />
     <ProblemNote v-if="signed.problem" :problem="signed.problem" @again="signed.again()" />
     <div class="side-by-side">
-      <FoldPart :icon="Scale" :title="say(W.law)" :hint="say(W.article)">
+      <FoldPart v-if="items.length > 0" :icon="Scale" :title="say(W.law)" :hint="say(W.article)">
         <template v-for="{ item, number } in items" :key="number">
           <h3>{{ number }}. <span lang="zh-CN">{{ item.title }}</span></h3>
           <SentenceList :item="item" :has-extent="result.certified.extent !== undefined" />
         </template>
       </FoldPart>
       <FoldPart :icon="Table2" :title="say(W.figures)" :hint="say(W.figuresHint)">
-        <template v-for="{ item, number } in items" :key="number">
+        <template v-for="{ item, number } in agenda" :key="number">
           <h3>{{ number }}. <span lang="zh-CN">{{ item.title }}</span></h3>
           <FiguresTable :item="item" />
         </template>
@@ -112,6 +135,7 @@ const channels = computed(() =>
           say(W.certificate)
         }}</a>
       </FoldPart>
+      <OriginalResult v-if="result.supersedes" :poll="poll.id" />
     </div>
   </div>
 </template>

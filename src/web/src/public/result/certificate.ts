@@ -18,7 +18,8 @@ function standsIn(shown: unknown, signed: unknown): boolean {
 /** Throws where the certificate is not signed with the key of the opening. */
 export async function certificateSays(poll: string, result: Result): Promise<boolean> {
   const path = (rest: string): string => `polls/${encodeURIComponent(poll)}/${rest}`;
-  const [opening, certificate] = await Promise.all([bytes(path('opening/opening.json')), bytes(path('certificate.jws'))]);
+  const [opening, certificate] = await Promise.all([bytes(path('opening/opening.json')), bytes(path('certificate.jws'), { fresh: true })]);
   const payload = textOf(jwsPayload('certificate', readOpening(opening).keys.certificate, certificate)) ?? '';
-  return hex(digest(certificate)) === result.certificate_digest && standsIn(result.certified, JSON.parse(payload));
+  const signed = JSON.parse(payload) as { annulled?: number[] };
+  return hex(digest(certificate)) === result.certificate_digest && standsIn(result.certified, signed) && standsIn(result.annulled, signed.annulled ?? []);
 }

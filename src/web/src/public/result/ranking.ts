@@ -8,6 +8,7 @@ export type Standing =
   | 'drawn'
   | 'alternate'
   | 'tied'
+  | 'tiedAlternate'
   | 'struck'
   | 'outranked'
   | 'notElected'
@@ -42,7 +43,10 @@ function getCandidateStatus(
   if (settled.some(({ seats }) => seats.includes(name))) return 'drawn';
   if (reading.alternates.includes(position) || settled.some(({ alternates }) => alternates.includes(name)))
     return 'alternate';
-  if (reading.ties.some(({ candidates }) => candidates.includes(position))) return lot?.settled ? 'notElected' : 'tied';
+  if (settled.some(({ nothing }) => nothing.includes(name))) return 'notElected';
+
+  const tie = reading.ties.find(({ candidates }) => candidates.includes(position));
+  if (tie) return tie.seats > 0 ? 'tied' : 'tiedAlternate';
 
   const { people, area } = reading.approvals[position]?.standing ?? {};
   if (people === 'above') return area === 'above' ? 'outranked' : 'littleArea';

@@ -58,6 +58,7 @@ export const STANDINGS: Readonly<Record<Standing, Said>> = {
   drawn: said('抽签当选', 'elected by lot'),
   alternate: said('候补', 'alternate'),
   tied: said('得票相同', 'tied'),
+  tiedAlternate: said('候补待定', 'alternate tie'),
   struck: said('不能当选', 'struck off'),
   outranked: said('名次在后', 'outranked'),
   notElected: said('未当选', 'not elected'),

@@ -33,7 +33,7 @@ const minutes = computed(() => (trouble.value.retry ? Math.ceil((trouble.value.r
 /** A voter with a ballot in the log may deny it, also when no other is taken any more. */
 const denial = computed(() => words.value.denial === true || (trouble.value.code === 'voting_ended' && state.session?.counts !== undefined));
 /** The service said at once that it is too late, so it also said whether a ballot has come. */
-const hasNoBallot = computed(() => trouble.value.code === 'voting_ended' && state.session?.hindrance === 'voting_ended' && !state.session.counts);
+const hasNoBallot = computed(() => trouble.value.code === 'voting_ended' && state.session?.hindrance === 'voting_ended' && !state.session.counts && !state.session.ballot_notes);
 const bad = computed(() => ['differs', 'receipt_false'].includes(trouble.value.code));
 /** Otherwise the foot leads to the public page. */
 const hasOwnWay = computed(() => Boolean(trouble.value.retry ?? trouble.value.evidence));
@@ -56,6 +56,7 @@ async function retry(): Promise<void> {
     <p>{{ say(W.oldSlip) }}</p>
     <a class="button" :href="`/p/${laterPoll}`">{{ say(W.toNewVote) }}</a>
   </div>
+  <p v-for="note in state.session?.ballot_notes" :key="note.en" class="panel warn">{{ say(note) }}</p>
   <div class="panel" :class="{ bad }">
     <div role="alert">
       <p v-if="more">{{ more }}</p>

@@ -57,6 +57,7 @@ const isWeChat = /MicroMessenger/.test(navigator.userAgent);
     <HelperPart :poll="state.poll" />
   </template>
   <p v-if="state.session?.paper_requested" class="panel good small">{{ say(W.paperRequested) }}</p>
+  <p v-for="note in state.session?.ballot_notes" :key="note.en" class="panel warn">{{ say(note) }}</p>
   <LossNote v-if="state.poll && !counts" :poll="state.poll" />
   <div v-if="counts" class="panel warn">
     <p id="counts">{{ say(counts.on_paper ? W.countsOnPaper : W.countsAlready) }}<span class="time">{{ timeSaid(Date.parse(counts.at)) }}</span></p>

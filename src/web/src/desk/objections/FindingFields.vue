@@ -1,0 +1,55 @@
+<script setup lang="ts">
+/** Asks how an upheld objection affects the votes, which decides whether the result needs a ruling. */
+import { computed } from 'vue';
+import type { Form } from '../../base/form.ts';
+import { room } from '../../base/figures.ts';
+import { say } from '../../base/lang.ts';
+import ChoiceField from '../../base/parts/ChoiceField.vue';
+import { api, read } from '../client.ts';
+import type { ListedVoter } from '../parts/listed-voter.ts';
+import VotersField from '../parts/VotersField.vue';
+import { isCounted } from '../road/progress.ts';
+import { usePlace } from '../work.ts';
+import { upholds, type Finding, type Objection } from './answer.ts';
+import { FINDINGS, T } from './words.ts';
+
+const { community, poll, objection } = defineProps<{
+  community: string;
+  poll: string;
+  objection: Objection;
+  /** The flat that the objection concerns. */
+  flat: string | undefined;
+  wrong: Form['wrong'];
+}>();
+const finding = defineModel<Finding | ''>('finding', { required: true });
+const voters = defineModel<readonly ListedVoter[]>('voters', { required: true });
+
+const context = usePlace();
+const state = computed(() => context.poll.value?.state ?? '');
+const choices = computed(() => {
+  const findings: Finding[] = ['voters', 'none'];
+  if (isCounted(state.value)) findings.unshift('miscount');
+  if (upholds(objection.answer?.decision)) findings.unshift('unchanged');
+  return findings.map((value) => ({ value, name: say(FINDINGS[value]) }));
+});
+
+/** Searches the poll's locked voter list, because the community's roll may number its voters differently. */
+async function search(q: string): Promise<ListedVoter[]> {
+  const { items } = await read(
+    api.GET('/api/v1/communities/{community}/polls/{poll}/slips/deliveries/list', {
+      params: { path: { community, poll }, query: { q, limit: 2 } },
+    }),
+  );
+  return items.map(({ number, address, name }) => ({ number, words: `${say(room(address))} ${name}` }));
+}
+</script>
+
+<template>
+  <ChoiceField v-model="finding" :label="say(T.finding)" :choices="choices" :wrong="wrong['miscount']" />
+  <p v-if="finding === 'miscount'" class="panel warn">{{ say(T.miscountEffect) }}</p>
+  <template v-if="finding === 'voters'">
+    <VotersField v-model="voters" :label="say(T.voters)" :wrong="wrong['voters']" :search="search" :first-flat="objection.about === 'ballot' ? flat : undefined" />
+    <p class="panel warn">{{ say(T.votersEffect) }}</p>
+    <p v-if="objection.about === 'ballot' && state === 'open'" class="panel">{{ say(T.replacePaper) }}</p>
+  </template>
+</template>

@@ -1,0 +1,25 @@
+<script setup lang="ts">
+/** Downloads the scan of a court's or authority's order. */
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { saveBytes } from '../../base/save.ts';
+import type { Ruling } from '../../public/result/shape.ts';
+import { download } from '../client.ts';
+import { labelled } from '../words.ts';
+import { T } from './words.ts';
+
+const { community, poll, ruling } = defineProps<{ community: string; poll: string; ruling: Ruling }>();
+const { sending, problem, send } = useForm();
+
+const save = (): Promise<void> =>
+  send(async () => {
+    const file = await download(`/api/v1/communities/${community}/polls/${poll}/rulings/${ruling.number}/scan`);
+    saveBytes(file, `order-${ruling.number}.${file.type.split('/')[1]}`);
+  });
+</script>
+
+<template>
+  <button type="button" class="button" :disabled="sending" @click="save">{{ say(labelled(T.viewOrder, ruling.order?.number ?? '')) }}</button>
+  <FormProblem :problem="problem" />
+</template>

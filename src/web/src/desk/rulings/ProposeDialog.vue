@@ -1,0 +1,85 @@
+<script setup lang="ts">
+/** The form for proposing one of the rulings that the service currently offers to this user. */
+import { computed, reactive, ref, watch } from 'vue';
+import type { Schema } from '../../base/asked.ts';
+import type { Form } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import ChoiceField from '../../base/parts/ChoiceField.vue';
+import TextField from '../../base/parts/TextField.vue';
+import TickField from '../../base/parts/TickField.vue';
+import { nameRuling, RULING_NAMES } from '../../public/result/ruling-words.ts';
+import type { Ruling } from '../../public/result/shape.ts';
+import { api } from '../client.ts';
+import { splitNames } from '../papers/witnesses.ts';
+import FormDialog from '../parts/FormDialog.vue';
+import { W } from '../words.ts';
+import type { Agenda, Rulings } from './rulings.ts';
+import { EFFECTS, T } from './words.ts';
+
+const { community, poll, rulings } = defineProps<{ community: string; poll: string; rulings: Rulings; agenda: Agenda }>();
+
+const kind = ref<Ruling['kind'] | ''>('');
+const items = ref<number[]>([]);
+const fields = reactive({ reason: '', witnesses: '', areSealsBroken: false, issuer: '', number: '', revokes: '' });
+// Each kind offers its own items, so an earlier selection could include one that is no longer shown.
+watch(kind, () => (items.value = []));
+
+const option = computed(() => rulings.options.find((offered) => offered.kind === kind.value));
+// A recount comes first, because it is the only remedy that corrects the figures.
+const kinds = computed(() =>
+  rulings.options
+    .map(({ kind: value }) => ({ value, name: say(RULING_NAMES[value]) }))
+    .sort((one, other) => Number(other.value === 'recount') - Number(one.value === 'recount')),
+);
+const revocable = computed(() =>
+  rulings.rulings
+    .filter(({ number }) => option.value?.rulings.includes(number))
+    .map((ruling) => ({ value: String(ruling.number), name: say(nameRuling(ruling)) })),
+);
+
+function buildRequest(chosen: Ruling['kind']): Schema<'NewRuling'> {
+  const common = { kind: chosen, reason: fields.reason.trim() };
+  switch (chosen) {
+    case 'recount':
+      return { ...common, witnesses: splitNames(fields.witnesses) };
+    case 'annul':
+      return { ...common, items: items.value, seals_broken: fields.areSealsBroken };
+    case 'order':
+      return { ...common, items: items.value, order: { issuer: fields.issuer, number: fields.number } };
+    case 'revoke':
+      return { ...common, revokes: Number(fields.revokes) };
+    default:
+      return common;
+  }
+}
+
+async function submit(key: Form['key']): Promise<void> {
+  if (!kind.value) return;
+
+  const body = buildRequest(kind.value);
+  await api.POST('/api/v1/communities/{community}/polls/{poll}/rulings', { params: { path: { community, poll } }, headers: key(body), body });
+}
+</script>
+
+<template>
+  <FormDialog v-slot="{ wrong }" :heading="say(T.propose)" :hint="say(T.how)" :button="say(T.submit)" :close-label="say(W.back)" :submit="submit">
+    <ChoiceField v-model="kind" :label="say(T.kind)" :choices="kinds" :wrong="wrong['kind']" />
+    <template v-if="option">
+      <p class="panel warn">{{ say(EFFECTS[option.kind]) }}</p>
+      <p v-if="kind === 'stands' && rulings.miscount" class="panel bad">{{ say(T.miscountRemains) }}</p>
+      <fieldset v-if="option.items.length > 0" class="field" :class="{ wrong: wrong['items'] }">
+        <legend>{{ say(T.items) }}</legend>
+        <label v-for="index in option.items" :key="index" class="tick" lang="zh-CN"><input v-model="items" type="checkbox" :value="index" />{{ agenda[index]?.title }}</label>
+        <p v-if="wrong['items']" class="complaint">✗ {{ wrong['items'] }}</p>
+      </fieldset>
+      <TickField v-if="option.needs_broken_seals" v-model="fields.areSealsBroken" :wrong="wrong['seals_broken']">{{ say(T.sealsBroken) }}</TickField>
+      <TextField v-if="kind === 'recount'" v-model="fields.witnesses" :label="say(T.witnesses)" :lines="2" :wrong="wrong['witnesses']" />
+      <div v-if="kind === 'order'" class="fields-row">
+        <TextField v-model="fields.issuer" :label="say(T.issuer)" :most="100" :wrong="wrong['order/issuer']" />
+        <TextField v-model="fields.number" :label="say(T.orderNumber)" :most="100" :wrong="wrong['order/number']" />
+      </div>
+      <ChoiceField v-if="kind === 'revoke'" v-model="fields.revokes" :label="say(T.revokes)" :choices="revocable" :wrong="wrong['revokes']" />
+      <TextField v-model="fields.reason" :label="say(T.reason)" :hint="say(T.reasonHint)" :most="400" :wrong="wrong['reason']" />
+    </template>
+  </FormDialog>
+</template>

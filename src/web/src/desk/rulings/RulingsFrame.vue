@@ -1,0 +1,79 @@
+<script setup lang="ts">
+/** Wraps the Result screen. Rulings appear above it while one is needed, and are otherwise folded away below it. */
+import { Gavel } from 'lucide';
+import { computed, ref, watch } from 'vue';
+import type { Phase } from '../../api/enums.ts';
+import type { Said } from '../../audit/said.ts';
+import { ask } from '../../base/asked.ts';
+import { say } from '../../base/lang.ts';
+import FoldPart from '../../base/parts/FoldPart.vue';
+import ProblemNote from '../../base/parts/ProblemNote.vue';
+import { api, read } from '../client.ts';
+import { linkTo } from '../link.ts';
+import { useRepeat } from '../repeat.ts';
+import OrderScanButton from './OrderScanButton.vue';
+import ProposalCard from './ProposalCard.vue';
+import ProposeDialog from './ProposeDialog.vue';
+import { readRulings } from './rulings.ts';
+import { T } from './words.ts';
+
+const { community, poll, state } = defineProps<{ community: string; poll: string; state: Phase | undefined }>();
+const emit = defineEmits<{ changed: [] }>();
+
+const query = ask(async () => {
+  const [rulings, { items }] = await Promise.all([
+    readRulings(community, poll),
+    read(api.GET('/api/v1/public/polls/{poll}', { params: { path: { poll } } })),
+  ]);
+  return { ...rulings, agenda: items };
+});
+const rulings = computed(() => query.value);
+/** Auditors cannot read rulings, and a draft has no public agenda. Neither is worth an error message. */
+const problem = computed(() => (query.problem && ![403, 404].includes(query.problem.status) ? query.problem : undefined));
+
+const hasProposals = computed(() => Boolean(rulings.value?.proposals.length));
+const orders = computed(() => rulings.value?.rulings.filter(({ kind }) => kind === 'order') ?? []);
+const heading = computed((): Said | undefined => {
+  if (hasProposals.value) return T.needsConfirmation;
+  if (rulings.value?.awaiting === 'recount') return T.needsRecount;
+  return rulings.value?.awaiting ? T.needsRuling : undefined;
+});
+
+async function refresh(): Promise<void> {
+  await query.again();
+  emit('changed');
+}
+
+const isProposing = ref(false);
+async function showProposal(): Promise<void> {
+  await refresh();
+  isProposing.value = false;
+  window.scrollTo(0, 0);
+}
+
+useRepeat(() => hasProposals.value, refresh);
+watch(
+  () => state,
+  (_, previous) => previous && query.again(),
+);
+</script>
+
+<template>
+  <ProblemNote v-if="problem" :problem="problem" @again="query.again()" />
+  <section v-if="rulings && heading" class="card">
+    <h2>{{ say(heading) }}</h2>
+    <ProposalCard v-for="proposal in rulings.proposals" :key="proposal.number" :community="community" :poll="poll" :proposal="proposal" :agenda="rulings.agenda" @changed="refresh" />
+    <p v-if="heading === T.needsRuling">{{ say(T.how) }}</p>
+    <RouterLink v-if="rulings.can_count" class="button main" :to="linkTo('count', community, poll)">{{ say(T.toRecount) }}</RouterLink>
+    <button v-if="rulings.options.length > 0" type="button" class="button" :class="{ main: heading === T.needsRuling }" @click="isProposing = true">{{ say(heading === T.needsRuling ? T.propose : T.proposeOther) }}</button>
+    <p v-else-if="heading === T.needsRuling" class="soft">{{ say(T.nothingToPropose) }}</p>
+  </section>
+  <slot />
+  <FoldPart v-if="rulings && !heading && rulings.options.length > 0" :icon="Gavel" :title="say(T.folded)">
+    <p v-if="state === 'counted' || state === 'published'">{{ say(T.objectFirst) }}</p>
+    <p>{{ say(T.how) }}</p>
+    <button type="button" class="button" @click="isProposing = true">{{ say(T.propose) }}</button>
+    <OrderScanButton v-for="order in orders" :key="order.number" :community="community" :poll="poll" :ruling="order" />
+  </FoldPart>
+  <ProposeDialog v-if="rulings && isProposing" :community="community" :poll="poll" :rulings="rulings" :agenda="rulings.agenda" @close="isProposing = false" @done="showProposal" />
+</template>
