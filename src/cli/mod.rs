@@ -2,9 +2,9 @@
 //! environment.
 //!
 //! Commands exit with 0 on success, 1 if the input is invalid, and 2 if they cannot run because of
-//! bad arguments or unusable files. `verify` exits with 3 if an evidence file is valid but cannot
-//! confirm a saved receipt or checkpoint. Errors are one line on standard error: `file: place: what
-//! is wrong; what to do`.
+//! bad arguments or unusable files. `verify` exits with 3 if an evidence file omits a part or
+//! cannot confirm a saved receipt or checkpoint. Errors are one line on standard error: `file:
+//! place: what is wrong; what to do`.
 
 #[cfg(any(test, not(feature = "service")))]
 mod absent;
@@ -55,7 +55,7 @@ pub(crate) enum Exit {
     Good,
     /// The input failed verification.
     Invalid,
-    /// The evidence is valid, but it cannot confirm a saved receipt or checkpoint.
+    /// The evidence omits a part, or cannot confirm a saved receipt or checkpoint.
     Incomplete,
 }
 

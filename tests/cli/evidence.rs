@@ -130,6 +130,10 @@ fn valid_files_pass_and_saved_notes_get_the_expected_outcome() {
             "{name}"
         );
 
+        let warnings = answer["warnings"].as_array().unwrap().iter();
+        let omitted: Vec<&str> = warnings.filter_map(|warning| warning["code"].as_str()?.strip_suffix("_omitted")).collect();
+        assert_eq!(&json!(omitted), case.get("omitted").unwrap_or(&json!([])), "{name}");
+
         let mut verdicts = vec![answer["verdict"].clone()];
         for kept in case["kept"].as_array().unwrap() {
             folder.put("kept", kept["text"].as_str().unwrap().as_bytes());
@@ -149,6 +153,38 @@ fn valid_files_pass_and_saved_notes_get_the_expected_outcome() {
             .find(|verdict| verdicts.contains(&json!(verdict)));
         assert_eq!(worst, case["verdict"].as_str(), "{name}");
     }
+}
+
+#[test]
+fn json_has_the_warnings_of_the_report_with_documented_codes() {
+    let specification = include_str!("../../docs/spec/evidence.md");
+    for case in list_cases().iter().filter(|case| case["fault"].is_null()) {
+        let folder = Folder::new(&decode_zip(case));
+        let answer = folder.verify_as_json(&["--lang", "zh", "--report", "report.html"]);
+        let page = fs::read_to_string(folder.0.path().join("report.html")).unwrap();
+        let (verdict, _) = page.split_once("<h2>").unwrap();
+
+        let warnings = answer["warnings"].as_array().unwrap();
+        assert_eq!(warnings.len(), verdict.matches("<li>").count(), "{}", case["name"]);
+        for warning in warnings {
+            assert_has(verdict, &[warning["zh"].as_str().unwrap()]);
+            let code = warning["code"].as_str().unwrap();
+            assert!(specification.contains(&format!("`{code}`")), "{code}");
+        }
+    }
+}
+
+#[test]
+fn json_counts_roll_corrections_and_voters_without_a_response() {
+    let zip = decode_zip(find_case("more voters than lines after a roll correction"));
+    let answer = Folder::new(&zip).verify_as_json(&[]);
+
+    let warnings = answer["warnings"].as_array().unwrap().iter();
+    let counts: Vec<Value> = warnings
+        .filter(|warning| !warning["count"].is_null())
+        .map(|warning| json!([warning["code"], warning["count"]]))
+        .collect();
+    assert_eq!(counts, [json!(["roll_corrected", 2]), json!(["voters_without_response", 6])]);
 }
 
 #[test]

@@ -18,6 +18,8 @@ struct Case {
     source: Source,
     name: String,
     tone: String,
+    #[serde(default)]
+    exit_code: i32,
     warnings: Vec<String>,
     shares: Vec<String>,
     phrases: Vec<String>,
@@ -35,14 +37,14 @@ fn read_vector(name: &str) -> Vec<u8> {
     fs::read(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/vectors").join(name)).unwrap()
 }
 
-fn print_report(zip: &[u8]) -> String {
+fn print_report(zip: &[u8], exit_code: i32) -> String {
     let folder = TempDir::new().unwrap();
     fs::write(folder.path().join("file.zip"), zip).unwrap();
 
     let mut command = Command::new(env!("CARGO_BIN_EXE_yepiao"));
     command.args(["verify", "file.zip", "--lang", "zh", "--report", "report.html"]);
     let output = command.current_dir(&folder).output().unwrap();
-    assert!(output.status.success(), "{output:?}");
+    assert_eq!(output.status.code(), Some(exit_code), "{output:?}");
 
     fs::read_to_string(folder.path().join("report.html")).unwrap()
 }
@@ -57,7 +59,7 @@ fn printed_report_matches_the_shared_vectors() {
     let evidence: Value = serde_json::from_slice(&read_vector("evidence-v1.json")).unwrap();
     let forged = pack::files(&read_vector("forged.tar.zst"));
 
-    for Case { source, name, tone, warnings, shares, phrases } in cases {
+    for Case { source, name, tone, exit_code, warnings, shares, phrases } in cases {
         let zip = match source {
             Source::Evidence => {
                 let mut files = evidence["cases"].as_array().unwrap().iter();
@@ -67,7 +69,7 @@ fn printed_report_matches_the_shared_vectors() {
             Source::Forged => forged[&name].clone(),
             Source::File => read_vector(&name),
         };
-        let page = print_report(&zip);
+        let page = print_report(&zip, exit_code);
 
         let (verdict, rest) = page.split_once("<h2>").unwrap();
         assert_eq!(extract_between(verdict, "<i class=\"", "\""), [tone], "{name}");

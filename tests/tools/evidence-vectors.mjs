@@ -13,6 +13,7 @@ const VOTE_STATUSES = "replaced counts counts replaced replaced counts counts re
 
 const set = (members) => (world) => Object.assign(world, structuredClone(members));
 const packing = (beforePacking) => (world) => Object.assign(world, { beforePacking });
+const without = (...names) => packing((files) => names.forEach((name) => delete files[name]));
 const asPublic = set({ form: "public" });
 const withoutBoard = set({ entry: null });
 const cases = [];
@@ -21,6 +22,12 @@ const add = (name, bytes, expected) => cases.push({ name, fault: null, kept: [],
 /** A file that passes. Each of `kept` is `[text, outcome, status]`. */
 function pass(name, built, kept = []) {
   add(name, pack(built), { kept: kept.map(([text, outcome, status = null]) => ({ text, outcome, status })) });
+}
+
+/** A file that has no fault, but leaves out the `omitted` parts. */
+function omit(name, built, omitted, kept) {
+  pass(name, built, kept);
+  cases.at(-1).omitted = omitted;
 }
 
 /** A file that the service itself signed wrongly. */
@@ -132,7 +139,7 @@ const joinLater = (world) => {
   Object.assign(world.end, { proved_from: hour(3.5), joined: 3 });
 };
 pass("board and list that joined", build(asPublic, joinLater));
-pass("texts taken down", build(asPublic, packing((files) => ["entry.json", "list/text.json"].forEach((file) => delete files[file]))));
+omit("texts taken down", build(asPublic, without("entry.json", "list/text.json")), ["entry", "wording"]);
 const stamp = packing((files, { endText, leaves }) => {
   Object.assign(files, { "stamps/end.tsr": makeStamp(endText), "stamps/board-4.tsr": makeStamp(writeCheckpoint(leaves)) });
 });
@@ -155,7 +162,8 @@ const withoutRoll = (world) => {
 };
 const declared = build(withoutBoard, makeList("petition", [A], [A], [[A, []], [{ ...A, key: "twin" }, []]]), withoutRoll);
 pass("petition without a roll", declared, [[declared.receipt(2), "included", "lapsed"]]);
-const minutes = build(set({ opening: null, attachments: { "named/minutes.json": '{"salt":"77"}', "named/scan-1.pdf": "%PDF" } }));
+const withMinutes = set({ opening: null, attachments: { "named/minutes.json": '{"salt":"77"}', "named/scan-1.pdf": "%PDF" } });
+const minutes = build(withMinutes);
 pass("resolution with minutes", minutes, [[open.receipt(1), "unrelated"]]);
 const accounts = build(asPublic, set({ opening: null }), (world) => (world.entry.accounts = { opening: 5, income: 2, spent: 8, closing: -1 }));
 pass("entry with a deficit", accounts);
@@ -236,7 +244,7 @@ const inEntry = (members) => edit((world) => world.entry, members);
 const inTable = (editTable) => (world) => Object.assign(world, { editTable });
 const inResult = (old, text) => (world) => (world.editResult = (result) => result.replace(old, text));
 const dated = (time) => ({ signed_at: time, recorded_at: time });
-const withoutWording = packing((files) => delete files["list/text.json"]);
+const withoutWording = without("list/text.json");
 const smallVote = decide("use_of_fund", [2, 1, 0, 1], "carried");
 
 const replaced = build(replacedVotes);
@@ -276,7 +284,7 @@ pass("long extent", build(survey, inOpening({ extent: ["东楼", "A", "2", "3"].
 const oddOptions = (world) => (world.questions[0].options = ['="甲","乙"', "” 有 3 户是截止以后补录的。"]);
 pass("options that look like syntax", build(survey, oddOptions));
 const takenDown = inResult(/$/, "\n正文在公布以后由小区工作人员（成员）撤下，街道和社区可以查看原文。");
-pass("wording taken down before the end", build(survey, oddOptions, takenDown, withoutWording));
+omit("wording taken down before the end", build(survey, oddOptions, takenDown, withoutWording), ["wording"]);
 const quotePlaceholders = (world) => {
   const questions = world.questions.map((question, index) => ({ ...question, text: `问题 ${index + 1}`, options: ["选项 1", "选项 2"] }));
   world.quoted = { title: "（标题已撤下）", questions };
@@ -411,10 +419,29 @@ refuseAll("entry_contradicts", [
   ["accounts that do not add up", asPublic, set({ opening: null }), inEntry({ accounts: { opening: 5, income: 2, spent: 8, closing: 1 } })],
 ]);
 
-function findVerdict({ fault, kept }) {
+// Files that avoid a check by leaving out the part that would fail it.
+
+const defeated = build(decide("use_of_fund", [1, 2, 0, 1], "rejected"));
+const keepPost = set({ leaf: { digest: digest(defeated.files["entry.json"]) } });
+omit("vote reversed without its post", build(smallVote, keepPost, without("entry.json")), ["entry"], [
+  [defeated.receipt(1), "included", "counts"],
+  [defeated.checkpoint(4), "included"],
+]);
+omit("fork without the post", build(smallVote, keepPost, without("entry.json")), ["entry"], [[defeated.receipt(2), "receipt_fork"]]);
+omit("notice without its text", build(asPublic, set({ opening: null }), without("entry.json")), ["entry"]);
+omit("option renamed without the wording", build(asPublic, survey, inResult("绿化", "车位"), withoutWording), ["wording"]);
+const withoutList = without("list/opening.json", "list/text.json", "list/hashes.txt", "list/end.txt");
+omit("false result without its list", build(asPublic, inResult("表决通过", "表决未通过"), withoutList), ["list"]);
+pass("result from before the log", build(asPublic, withoutList, (world) => Object.assign(world.leaves[0], { at: hour(500), next: 4 })));
+omit("scan without its minutes", build(withMinutes, without("named/minutes.json")), ["attachments"]);
+const copyScan = packing((files) => (files["named/minutes.json"] = files["named/scan-1.pdf"]));
+omit("scan in place of the minutes", build(withMinutes, copyScan), ["attachments"]);
+pass("more voters than lines after a roll correction", build(asPublic, listFlatsTwice, inResult(SAME_ROLL, renamedOwner[0])));
+
+function findVerdict({ fault, kept, omitted }) {
   const outcomes = kept.map(({ outcome }) => outcome);
   if (fault || outcomes.some((outcome) => /_fork|other_key|false_note/.test(outcome))) return "invalid";
-  return outcomes.every((outcome) => outcome === "included") ? "valid" : "incomplete";
+  return !omitted && outcomes.every((outcome) => outcome === "included") ? "valid" : "incomplete";
 }
 
 const fingerprint = digest(KEY.text).toUpperCase().match(/.{4}/g).slice(0, 5).join(" ");

@@ -79,13 +79,13 @@ pub(super) fn command(lang: Language) -> Command {
         "verify a record.zip, an evidence.zip or a .bel archive",
     );
     let exits = lang.pick(
-        "退出码：\n  0  通过：各项检查都通过\n  1  不通过：是选举文件，但有任何一处不对；或与旧文件、防改码、回执对不上\n  2  无法检查：不是选举文件，读不出来，或参数有误\n  3  只用于证据文件：里面找不到回执或防改码，原因无法证实\n选举文件：含有 manifest.json 的 zip（record.zip），或开头是 BELENIOS 的 .bel。\n含有 evidence.json 的 zip 是证据文件，退出码相同。\n旧文件自己不是选举文件，或读不出来，也是 2；在一条记录中间断了，是 1。\n也接受重新压缩的文件和解压后的文件夹，不接受管道和设备。",
+        "退出码：\n  0  通过：各项检查都通过\n  1  不通过：是选举文件，但有任何一处不对；或与旧文件、防改码、回执对不上\n  2  无法检查：不是选举文件，读不出来，或参数有误\n  3  只用于证据文件：缺少内容，或找不到回执、防改码，原因无法证实\n选举文件：含有 manifest.json 的 zip（record.zip），或开头是 BELENIOS 的 .bel。\n含有 evidence.json 的 zip 是证据文件，退出码相同。\n旧文件自己不是选举文件，或读不出来，也是 2；在一条记录中间断了，是 1。\n也接受重新压缩的文件和解压后的文件夹，不接受管道和设备。",
         "Exit codes:\n\
          \x20 0  valid: every check passed\n\
          \x20 1  invalid: a check failed, or the file does not match the older copy,\n\
          \x20    checkpoint or receipt\n\
          \x20 2  unusable: unrecognised or unreadable file, or invalid arguments\n\
-         \x20 3  evidence files only: the receipt or checkpoint is missing from the file,\n\
+         \x20 3  evidence files only: the file lacks a part, the receipt or the checkpoint,\n\
          \x20    and the reason cannot be confirmed\n\
          A record is a zip that contains manifest.json, and an evidence file is a zip\n\
          that contains evidence.json. An archive begins with BELENIOS.\n\

@@ -6,6 +6,7 @@ export interface EvidenceCase {
   readonly verdict: string;
   readonly fault: { readonly check: string; readonly number: number | null } | null;
   readonly kept: readonly { readonly text: string; readonly outcome: string; readonly status: string | null }[];
+  readonly omitted?: readonly string[];
   /** In base64. */
   readonly zip: string;
 }

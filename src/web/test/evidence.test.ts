@@ -1,8 +1,9 @@
 /** Checks the evidence verifier against the test vectors, and the page's message for each result. */
 import { expect, it } from 'vitest';
 import { auditEvidence } from '../src/audit/evidence/audit.ts';
-import { judgeKeptNote, readKeptNote, combineOutcomes, type Judged } from '../src/audit/evidence/kept.ts';
+import { judgeKeptNote, readKeptNote, decideVerdict, type Judged } from '../src/audit/evidence/kept.ts';
 import { findLinkedNote, formatFingerprint, toLinkParameter } from '../src/audit/evidence/notes.ts';
+import { listOmissions } from '../src/audit/evidence/omissions.ts';
 import { sourceOf } from '../src/audit/input.ts';
 import { describeEvidence } from '../src/verify/evidence/describe.ts';
 import { decodeZip, EVIDENCE, type EvidenceCase } from './evidence-vectors.ts';
@@ -26,7 +27,8 @@ it.each(EVIDENCE.cases)('$name', (vector) => {
   expect(kept.map(({ outcome, status }) => [outcome, status ?? null])).toEqual(
     vector.kept.map(({ outcome, status }) => [outcome, status]),
   );
-  expect(report.fault ? 'invalid' : combineOutcomes(kept)).toBe(vector.verdict);
+  expect(report.fault ? 'invalid' : decideVerdict(report.evidence, kept)).toBe(vector.verdict);
+  expect(report.evidence ? listOmissions(report.evidence) : []).toEqual(vector.omitted ?? []);
   // A valid file gets no green tick if the staff's changes decided the vote.
   const list = report.evidence?.list;
   const otherVerdict = (list?.conduct ?? list?.disclosure)?.verdictByOwnLines ?? list?.disclosure?.verdictAsPublished;

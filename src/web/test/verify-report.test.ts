@@ -52,7 +52,7 @@ it.each(vectors<Case[]>('report-v1.json'))('the report on $name has the shared f
 
   expect(sheet.tone).toBe(vector.tone);
   expect(sheet.warnings.map(({ zh }) => zh)).toEqual(vector.warnings);
-  expect(sheet.result?.figures.flatMap(listShares)).toEqual(vector.shares);
+  expect(sheet.result?.figures.flatMap(listShares) ?? []).toEqual(vector.shares);
 
   const text = JSON.stringify(sheet, (_, value: unknown) => (typeof value === 'bigint' ? undefined : value));
   for (const phrase of vector.phrases) expect(text).toContain(phrase);

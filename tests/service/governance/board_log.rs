@@ -112,7 +112,8 @@ fn a_printed_notice_reveals_a_tampered_entry(server: &Server) {
     stage.chair.post(&take_down, &json!({ "only_files": false })).ok(200);
     let taken_down = download_evidence(server, &first);
     assert!(!list_names(&taken_down).contains(&"entry.json".to_owned()));
-    assert_eq!(verify(&taken_down, Some(&fourth))["verdict"], "valid");
+    let report = verify(&taken_down, Some(&fourth));
+    assert_eq!([&report["verdict"], &report["kept"][0]["outcome"]], ["incomplete", "included"]);
 
     execute(server, &format!("DELETE FROM board_entries WHERE id = '{}';", fourth.id));
     server.wait(120);

@@ -50,7 +50,7 @@ pub enum Outcome {
 #[serde(rename_all = "snake_case")]
 pub enum Verdict {
     Valid,
-    /// No fault was found, but a saved note could not be confirmed.
+    /// No fault was found, but the file omits a part or a saved note could not be confirmed.
     Incomplete,
     Invalid,
 }

@@ -6,6 +6,7 @@ use yepiao_election::evidence::fingerprint;
 use yepiao_election::evidence::kept::{Claim, Kept, Outcome};
 
 use super::Checked;
+use super::warnings::{Warning, list_warnings};
 use crate::cli::terminal::json_line;
 
 /// The format, for `yepiao verify --help`.
@@ -14,18 +15,25 @@ pub(in crate::cli::verify) const DESCRIPTION: &str = r#"JSON (--json) for eviden
   verdict       "valid" (exit 0), "invalid" (1) or "incomplete" (3)
   fault         null, or the first failed check: {check, file, number}
   evidence      null, or {form, key, fingerprint, made_at, board, list, stamps}
+  warnings      [{code, count, zh, en}], the same as in the text report
   kept          [{kind, number, time, outcome, status, line}]"#;
 
 pub(super) fn write_object(checked: &Checked) -> String {
+    let warnings = checked.audited.iter().flat_map(list_warnings).map(describe_warning);
     json_line(&json!({
         "format": "yepiao/verify-evidence/v1",
         "verdict": checked.verdict(),
         "fault": checked.audited.as_ref().err(),
         "evidence": checked.audited.as_ref().ok().map(describe_evidence),
+        "warnings": warnings.collect::<Vec<_>>(),
         "kept": checked.kept.iter().map(
             |(kept, outcome)| describe_saved_proof(checked, kept, *outcome)
         ).collect::<Vec<_>>(),
     }))
+}
+
+fn describe_warning(Warning { code, count, text: [zh, en] }: Warning) -> Value {
+    json!({ "code": code, "count": count, "zh": zh, "en": en })
 }
 
 fn describe_evidence(Evidence { form, key, made_at, board, list, stamps }: &Evidence) -> Value {

@@ -63,7 +63,11 @@ impl Checked {
     }
 
     fn verdict(&self) -> Verdict {
-        let of_file = if self.audited.is_ok() { Verdict::Valid } else { Verdict::Invalid };
+        let of_file = match &self.audited {
+            Ok(evidence) if evidence.list_omissions().is_empty() => Verdict::Valid,
+            Ok(_) => Verdict::Incomplete,
+            Err(_) => Verdict::Invalid,
+        };
         self.kept.iter().map(|(_, outcome)| outcome.verdict()).fold(of_file, Verdict::max)
     }
 

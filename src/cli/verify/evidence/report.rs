@@ -89,7 +89,7 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
     let [form_zh, form_en] =
         if evidence.form == Form::Full { ["完整版", "Full"] } else { ["公开版", "Public"] };
     let text = [
-        format!("{form_zh}，{time} 生成。文件齐全，都与签过名的清单相符。"),
+        format!("{form_zh}，{time} 生成。每个文件都与签过名的清单相符。"),
         format!("{form_en} version, created on {time}. Every file matches the signed manifest."),
     ];
     add_finding(sheet, Status::Passed, ["文件", "Files"], text);
@@ -120,6 +120,7 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
         None => sheet.limits.push(words::TRUTH),
     }
     add_restores(sheet, evidence);
+    sheet.warnings = list_warnings(evidence).into_iter().map(|warning| lang.select(warning.text)).collect();
 
     let has_checkpoint = checked.kept.iter().any(|(kept, outcome)| {
         matches!((&kept.claim, outcome), (Claim::Checkpoint(_), Outcome::Included))
@@ -161,7 +162,7 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
 
     // The file is valid, so the exit code stays 0, but a green tick would endorse the result too.
     let has_other_verdict =
-        evidence.list.as_ref().is_some_and(|list| !list_other_verdicts(list, lang).is_empty());
+        evidence.list.as_ref().is_some_and(|list| !list_other_verdicts(list).is_empty());
     if sheet.verdict == Verdict::Valid && has_other_verdict {
         sheet.verdict = Verdict::Incomplete;
         let headline = lang.pick(
@@ -211,6 +212,16 @@ fn conclude(verdict: Verdict, checked: &Checked, evidence: &Evidence) -> Text<[&
                 "The service says that the entry was lost when a backup was restored. That cannot be confirmed, and the entry may have been changed or deleted instead. Keep your copy, and ask the subdistrict office to investigate.",
             ],
         ],
+        (Verdict::Incomplete, _) if !has(Outcome::Newer) && !has(Outcome::Unrelated) => [
+            [
+                "文件缺少内容，核验不完整",
+                "缺的内容可能是撤下了，也可能是被人故意拿掉了。请对照张贴的公告，或请街道、社区查看原文。",
+            ],
+            [
+                "The check is incomplete, because part of the file is missing",
+                "The missing part may have been taken down, or left out to hide a change. Compare the printed notice, or ask the subdistrict office to check the original.",
+            ],
+        ],
         (Verdict::Incomplete, _) => [
             [
                 "这个文件里找不到您留存的内容",
@@ -220,6 +231,11 @@ fn conclude(verdict: Verdict, checked: &Checked, evidence: &Evidence) -> Text<[&
                 "This file does not contain what you saved",
                 "Download the latest file for this matter. If you get the same answer, the records may have been altered, so tell the subdistrict office.",
             ],
+        ],
+        // A petition has no posted result to agree with.
+        (Verdict::Valid, Some(list)) if list.statuses.is_some() && list.disclosure.is_none() => [
+            ["检查全部通过，重算结果一致", zh],
+            ["Every check passed, and the recount agrees", en],
         ],
         (Verdict::Valid, Some(list)) if list.statuses.is_some() => [
             ["检查全部通过，重算结果与公布的一致", zh],
@@ -249,15 +265,16 @@ fn add_board(sheet: &mut Sheet, board: &CheckedBoard) {
             ["内容与签过名的公告栏相符", "matches the signed board"]
         }
         None => [
-            "已经撤下，只核对了它在公告栏上的记录",
-            "was taken down; only its position on the board was checked",
+            "文件里没有正文，只核对了它在公告栏上的记录",
+            "is not in the file, so only its position on the board was checked",
         ],
     };
     let text = [
         format!("第 {number} 号公告，{time} 发布，{state_zh}。"),
         format!("Post {number}, published on {time}, {state_en}."),
     ];
-    add_finding(sheet, Status::Passed, ["公告", "Post"], text);
+    let status = if board.entry.is_some() { Status::Passed } else { Status::Impossible };
+    add_finding(sheet, status, ["公告", "Post"], text);
 
     let advice = lang.pick("开头应与公告上印的相同", "compare with the printed notice");
     sheet.codes.push(Code::from_digest(lang.pick("公告校验码", "Post"), board.digest, advice));
@@ -281,18 +298,8 @@ fn add_board(sheet: &mut Sheet, board: &CheckedBoard) {
     }
 }
 
-/// Reports each restore as a warning if responses may have been lost, or as a note otherwise.
 fn add_restores(sheet: &mut Sheet, evidence: &Evidence) {
     let lang = sheet.lang;
-    let list_restores = evidence.list.as_ref().map_or(0, |list| list.end.restores.len());
-    if list_restores > 0 {
-        sheet.warnings.push(lang.select([
-            format!("系统自称进行期间从备份恢复过 {list_restores} 次，可能少了答复。这个说法无法证实。"),
-            format!("Backup restores that the service reported during the response period: {list_restores}. That cannot be confirmed, and responses may be \
-                     missing."),
-        ]));
-    }
-
     let times: Vec<i64> = match (&evidence.board, &evidence.list) {
         (Some(board), _) => board.list_restores(),
         (None, Some(list)) => list.end.restores.iter().map(|restore| restore.at).collect(),
@@ -314,7 +321,7 @@ fn add_consultation(sheet: &mut Sheet, list: &CheckedList) {
     let title = list
         .wording
         .as_ref()
-        .map_or(lang.pick("（内容已撤下）", "(text taken down)"), |wording| {
+        .map_or(lang.pick("（文件里没有标题）", "(title not in the file)"), |wording| {
             wording.title.as_str()
         });
     sheet.subject = format!("{} {}", shorten(&end.estate), shorten(title));
@@ -347,7 +354,6 @@ fn add_consultation(sheet: &mut Sheet, list: &CheckedList) {
         ]));
     }
 
-    sheet.warnings = list_warnings(list, lang);
     sheet.codes.push(Code::from_digest(lang.pick("结果校验码", "Signed tally"), list.digest, ""));
     sheet.limits.extend([words::OWN_WORD, words::OTHER_LINES]);
     if let Some(table) = end.table {

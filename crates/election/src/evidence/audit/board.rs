@@ -30,7 +30,7 @@ pub(super) fn check_board<R: Read + Seek>(
         return Err(Check::EntryDropped.in_file(LEAVES));
     };
 
-    let entry = match files.digest(ENTRY) {
+    let mut entry = match files.digest(ENTRY) {
         None => None,
         Some(found) if found != digest => {
             return Err(Check::EntryRewritten.at_number(ENTRY, number));
@@ -48,9 +48,12 @@ pub(super) fn check_board<R: Read + Seek>(
         Check::OtherAttachment.require(is_named, name)?;
     }
 
-    if let Some(entry) = &entry {
+    if let Some(entry) = &mut entry {
         let is_consistent = has_matching_date(entry, posted_at) && is_balanced(&entry.accounts);
         Check::EntryContradicts.require(is_consistent, ENTRY)?;
+
+        let attached: Vec<_> = attachments.iter().filter_map(|name| files.digest(name)).collect();
+        entry.has_every_attachment = entry.names.iter().all(|digest| attached.contains(digest));
     }
 
     Ok(CheckedBoard {

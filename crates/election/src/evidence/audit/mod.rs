@@ -6,6 +6,7 @@ mod electorate;
 mod files;
 mod lines;
 mod list;
+mod omissions;
 mod opening;
 mod posted;
 mod posted_figures;
@@ -17,6 +18,8 @@ use std::collections::BTreeMap;
 use std::io::{Read, Seek};
 
 use files::Files;
+#[doc(hidden)]
+pub use omissions::Omission;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use yepiao_crypto::hash::Digest;
@@ -111,7 +114,7 @@ pub struct CheckedBoard {
     pub digest: Digest,
     /// Whether the entry was posted before `proved_from`.
     pub is_joined: bool,
-    /// The entry, or `None` if it was taken down.
+    /// The entry, or `None` if the file omits it. Nothing then ties a list's result to the board.
     pub entry: Option<Entry>,
     pub attachments: Vec<String>,
 }
@@ -139,6 +142,9 @@ pub struct Entry {
     link: Value,
     #[serde(default)]
     accounts: Value,
+    /// Whether the file has an attachment for each digest in `names`.
+    #[serde(skip)]
+    has_every_attachment: bool,
     pub title: String,
     pub text: String,
     pub signature: String,
@@ -147,7 +153,7 @@ pub struct Entry {
 
 pub struct CheckedList {
     pub opening: Opening,
-    /// The published wording, or `None` if it was taken down.
+    /// The published wording, or `None` if the file omits it, as it does after a take-down.
     pub wording: Option<Wording>,
     pub end: End,
     /// The digest of the signed tally.

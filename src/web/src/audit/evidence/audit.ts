@@ -50,6 +50,8 @@ export interface BoardEvidence extends Board {
   /** Undefined if the post was taken down. */
   readonly entry: Entry | undefined;
   readonly attachments: readonly string[];
+  /** Whether the file has an attachment for each digest that the post names. */
+  readonly hasEveryAttachment: boolean;
 }
 
 export interface ConsultationEvidence {
@@ -153,7 +155,7 @@ function checkBoard(files: F.Files, key: NoteKey, number: number): BoardEvidence
 
   const leaf = board.leaves.find((item): item is EntryLeaf => item.type === 'entry' && item.number === number);
   if (!leaf || !areNumbersConsecutive(board.leaves)) throw new Refusal('entry_dropped', F.LEAVES);
-  if (!files.has(F.ENTRY)) return { ...board, leaf, entry: undefined, attachments: [] };
+  if (!files.has(F.ENTRY)) return { ...board, leaf, entry: undefined, attachments: [], hasEveryAttachment: false };
 
   const entry = files.digests.get(F.ENTRY) === leaf.digest ? files.read(F.ENTRY, readEntry) : undefined;
   if (entry?.number !== number || entry.kind !== leaf.kind || !key.name.endsWith(`/${entry.community}`)) {
@@ -164,7 +166,10 @@ function checkBoard(files: F.Files, key: NoteKey, number: number): BoardEvidence
   const foreign = attachments.find((name) => !entry.names.includes(files.digests.get(name) ?? ''));
   if (foreign !== undefined) throw new Refusal('other_attachment', foreign);
   if (!isConsistentEntry(entry, leaf.at)) throw new Refusal('entry_contradicts', F.ENTRY);
-  return { ...board, leaf, entry, attachments };
+
+  const attached = new Set(attachments.map((name) => files.digests.get(name)));
+  const hasEveryAttachment = entry.names.every((digest) => attached.has(digest));
+  return { ...board, leaf, entry, attachments, hasEveryAttachment };
 }
 
 /** Reads the consultation's files and checks their hashes against the signed tally (steps 4 to 6). */

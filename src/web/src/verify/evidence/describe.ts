@@ -1,7 +1,7 @@
 /** Builds the description of an evidence file for the screen and the printed report. */
 import type { BoardEvidence, Evidence, ConsultationEvidence } from '../../audit/evidence/audit.ts';
 import type { EvidenceFault } from '../../audit/evidence/fault.ts';
-import { combineOutcomes, type Judged } from '../../audit/evidence/kept.ts';
+import { decideVerdict, type Judged } from '../../audit/evidence/kept.ts';
 import type { Opening } from '../../audit/evidence/list.ts';
 import { formatFingerprint } from '../../audit/evidence/notes.ts';
 import { majorityOf } from '../../audit/outcome/law.ts';
@@ -56,6 +56,15 @@ const DEPENDS_ON_STAFF = said(
   'The file is valid, but the result depends on changes by staff',
 );
 
+const INCOMPLETE = {
+  headline: said('文件缺少内容，核验不完整', 'The check is incomplete, because part of the file is missing'),
+  caveat: said(
+    '缺的内容可能是撤下了，也可能是被人故意拿掉了。请对照张贴的公告，或请街道、社区查看原文。',
+    'The missing part may have been taken down, or left out to hide a change. Compare the printed notice, or ask the subdistrict office to check the original.',
+  ),
+  summary: undefined,
+};
+
 const toPassedRow = (label: Said, text: Said): Row => ({ label, text, tone: 'passed' });
 
 function listBoardChecks({ leaf, entry, attachments }: BoardEvidence): Row[] {
@@ -68,10 +77,10 @@ function listBoardChecks({ leaf, entry, attachments }: BoardEvidence): Row[] {
     ),
     entry
       ? said('内容相符。', 'Its text matches.')
-      : said('它已撤下，文件里没有内容。', 'It was taken down, so the file has no text.'),
+      : said('文件里没有正文。', 'Its text is not in the file.'),
     files > 0 && said(`${files} 份附件是公告写明的。`, `Attachments that match the post: ${files}.`),
   ]);
-  return [toPassedRow(said('公告', 'Post'), text)];
+  return [{ label: said('公告', 'Post'), text, tone: entry ? 'passed' : 'open' }];
 }
 
 function listConsultationChecks({ hashes, lines, statuses, disclosure, end: { totals } }: ConsultationEvidence): Row[] {
@@ -117,8 +126,8 @@ function listChecks({ board, list, stamps }: Evidence): Row[] {
     toPassedRow(
       said('文件', 'Files'),
       said(
-        '证据文件齐全，每个文件都与小区的签名相符。',
-        'The file is complete, and each part matches the community’s signature.',
+        '每个文件都与小区的签名相符。',
+        'Each part of the file matches the community’s signature.',
       ),
     ),
     ...(board ? listBoardChecks(board) : []),
@@ -168,11 +177,10 @@ function listFigures({ opening: { subject }, wording, hasRoll, end: { totals } }
   return [{ name: said('参加', 'Took part'), part: answered, whole: hasRoll ? entitled : undefined }, ...options];
 }
 
-function listConsultationNotes({ opening, wording, end }: ConsultationEvidence): (Said | false)[] {
+function listConsultationNotes({ opening, end }: ConsultationEvidence): (Said | false)[] {
   const proved = moment(end.provedFrom);
   return [
     end.totals !== undefined && SHARE_NOTES[opening.purpose],
-    !wording && said('正文已撤下，文件里没有。', 'The text was taken down, and is not in the file.'),
     end.joined > 0 &&
       said(
         `前 ${end.joined} 条是系统升级以前记的，只能证明 ${proved.zh} 以后没有改过。`,
@@ -368,13 +376,14 @@ export function describeEvidence({ report, digest }: AuditedEvidence, kept: read
 
   const { evidence } = report;
   const { board, list } = evidence;
-  const tone = ({ valid: 'passed', invalid: 'failed', incomplete: 'open' } as const)[combineOutcomes(kept)];
+  const tone = ({ valid: 'passed', invalid: 'failed', incomplete: 'open' } as const)[decideVerdict(evidence, kept)];
   const worst = kept.find(({ outcome }) => findTone(outcome) === tone && outcome !== 'included');
   const passed = list?.statuses
     ? said('全部检查通过，重算结果一致', 'Every check passed, and the recount agrees')
     : W.good;
   // Avoid a green tick if staff changes decided the result, even though the file is valid.
   const dependsOnStaff = tone === 'passed' && list !== undefined && listOtherVerdicts(list).length > 0;
+  const isPartMissing = tone === 'open' && !worst;
 
   const ended = list && moment(list.end.endedAt);
   // A consultation's post only repeats its figures, so it is not quoted.
@@ -397,8 +406,9 @@ export function describeEvidence({ report, digest }: AuditedEvidence, kept: read
     tone: dependsOnStaff ? 'open' : tone,
     headline: worst ? OUTCOMES[worst.outcome][0] : dependsOnStaff ? DEPENDS_ON_STAFF : passed,
     summary: worst ? undefined : summarizeEvidence(evidence),
-    warnings: list ? listWarnings(list) : [],
+    warnings: listWarnings(evidence),
     caveat: list ? E.notOwnersWord : said('这不证明公告写的属实。', 'This does not prove that the content is true.'),
+    ...(isPartMissing && INCOMPLETE),
     checked: listChecks(evidence),
     kept: kept.map((note) => describeSavedCopy(note, list?.wording, evidence.form === 'public')),
     result: list?.end.totals && {

@@ -1,8 +1,9 @@
 /** Warnings about a valid evidence file that could change how its result is interpreted. */
-import type { ConsultationEvidence } from '../../audit/evidence/audit.ts';
+import type { ConsultationEvidence, Evidence } from '../../audit/evidence/audit.ts';
 import type { Line } from '../../audit/evidence/list.ts';
+import { listOmissions, type Omission } from '../../audit/evidence/omissions.ts';
 import type { MatterVerdict } from '../../audit/outcome/matter.ts';
-import { squareMetres } from '../../audit/outcome/weight.ts';
+import { equals, squareMetres, ZERO } from '../../audit/outcome/weight.ts';
 import { said, type Said } from '../../audit/said.ts';
 import { describeCount } from '../sheet/sheet.ts';
 
@@ -11,6 +12,13 @@ const VERDICT_NAMES: Readonly<Record<MatterVerdict, Said>> = {
   rejected: said('表决未通过', 'failed'),
   no_decision: said('未形成有效决定', 'no decision'),
   too_few_took_part: said('未达参与比例', 'too few took part'),
+};
+
+const OMISSIONS: Readonly<Record<Omission, Said>> = {
+  entry: said('文件里没有公告的正文，无法核对当时公布的内容。', "The file omits the post's text, so what was published cannot be checked."),
+  wording: said('文件里没有题目和选项的原文，无法核对当时问的是什么。', 'The file omits the questions and options, so what was asked cannot be checked.'),
+  list: said('文件里只有结果公告，没有答复的记录，无法核对公告里的数字。', 'The file has the posted result but no responses, so its figures cannot be checked.'),
+  attachments: said('公告写明的附件没有全在文件里，缺的无法核对。', 'The file omits attachments that the post names, so they cannot be checked.'),
 };
 
 /** The verdicts that the vote would have had without the staff's changes. */
@@ -103,11 +111,13 @@ function describeSignatures({ lines = [], statuses, hasRoll }: ConsultationEvide
 
 function describeDisclosure({ disclosure }: ConsultationEvidence): Said[] {
   if (!disclosure) return [];
-  const { removed, added } = disclosure.electorate;
+  const { removed, added, rollVersions, renamed, numbersChanged } = disclosure.electorate;
   const { earlier } = disclosure;
   const warnings: Said[] = [];
 
-  if (removed.people > 0 || added.people > 0) {
+  if (equals(removed, ZERO) && equals(added, ZERO)) {
+    warnings.push(...describeCount(rollVersions, said('次名册更正是发布以后作的，最后的人数和面积没有变。', 'Roll corrections after publication that left the totals unchanged')));
+  } else {
     warnings.push(
       said(
         `发布以后，名册减少 ${removed.people} 人（${squareMetres(removed.area)} ㎡），增加 ${added.people} 人（${squareMetres(added.area)} ㎡）。`,
@@ -115,7 +125,14 @@ function describeDisclosure({ disclosure }: ConsultationEvidence): Said[] {
       ),
     );
   }
-  if (earlier.removed > 0 || earlier.added > 0 || earlier.numbers > 0) {
+  warnings.push(
+    ...describeCount(renamed, said('户在发布以后改了姓名或共有人。', 'Voters whose names or co-owners changed after publication')),
+    ...describeCount(numbersChanged, said('户的手机号在发布以后被更改或补登。', 'Voters whose phone number staff changed or added')),
+  );
+
+  if (earlier.isRollErased) {
+    warnings.push(said(`发布前不久的名册已删除，无法核对增减；${earlier.numbers} 户改了手机号。`, `The roll from shortly before publication was erased, so its changes are unknown. Phone numbers changed: ${earlier.numbers}.`));
+  } else if (earlier.removed > 0 || earlier.added > 0 || earlier.numbers > 0) {
     warnings.push(
       said(
         `发布前不久，名册减少 ${earlier.removed} 人，增加 ${earlier.added} 人，${earlier.numbers} 户改了手机号。`,
@@ -136,12 +153,18 @@ function describeRestores({ end: { restores } }: ConsultationEvidence): Said[] {
   ];
 }
 
-export function listWarnings(list: ConsultationEvidence): Said[] {
+function describeEnding({ opening, end, disclosure }: ConsultationEvidence): Said[] {
+  if (opening.purpose !== 'petition' && end.endedAt < opening.closesAt) {
+    return [said('工作人员在截止时间以前就结束了。', 'Staff closed the consultation before the deadline.')];
+  }
+  return disclosure?.ending === 'during_late_entry' ? [said('工作人员没有等满两天的补录期就结束了。', 'Staff did not wait the two days allowed for late entries.')] : [];
+}
+
+function describeConsultation(list: ConsultationEvidence): Said[] {
   const { opening, end, conduct, hashes } = list;
   if (!end.totals) return describeRestores(list);
 
   const isPetition = opening.purpose === 'petition';
-  const isCutShort = !isPetition && end.endedAt < opening.closesAt;
   const withoutOwnResponse = Number(end.totals.answered.people) - hashes.length;
   return [
     ...listOtherVerdicts(list),
@@ -162,9 +185,12 @@ export function listWarnings(list: ConsultationEvidence): Said[] {
       end.totals.lapsed,
       said('人答复以后不在名册上了，没有计入。', 'Responses not counted because the owner left the roll'),
     ),
-    ...(isCutShort
-      ? [said('工作人员在截止时间以前就结束了。', 'Staff closed the consultation before the deadline.')]
-      : []),
+    ...describeEnding(list),
     ...describeRestores(list),
   ];
+}
+
+export function listWarnings(evidence: Evidence): Said[] {
+  const omissions = listOmissions(evidence).map((omission) => OMISSIONS[omission]);
+  return [...omissions, ...(evidence.list ? describeConsultation(evidence.list) : [])];
 }
