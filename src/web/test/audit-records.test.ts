@@ -1,6 +1,6 @@
 /**
- * Checks that reports match `yepiao verify --json` exactly for records with disqualified candidates, choices or a
- * limited scope.
+ * Checks that reports match `yepiao verify --json` exactly for records with disqualified candidates, choices, a
+ * limited scope, a disclosure or rulings.
  */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
@@ -13,6 +13,9 @@ import { vectorPath } from './support.ts';
 it.each([
   ['record-struck', '本人已退出，不能当选'],
   ['record-choice', '可以就“平改坡”、“光伏屋面”再次表决'],
+  ['record-disclosed', '"verdict":"carried"'],
+  ['record-corrected', '未形成有效决定'],
+  ['record-annulled', '未形成有效决定'],
 ])('%s gets the same report from both verifiers', async (name, sentence) => {
   const report = await auditRecord(
     sourceOf(new Uint8Array(readFileSync(vectorPath(`${name}.zip`)))),

@@ -2,7 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { sourceOf } from '../src/audit/input.ts';
 import { auditRecord } from '../src/audit/record/audit.ts';
-import { decisionsOf, exposureOf, remarksOf, secondIntro, warningsOf } from '../src/verify/remarks.ts';
+import { warningsOf } from '../src/audit/record/warnings.ts';
+import { decisionsOf, exposureOf, remarksOf, secondIntro } from '../src/verify/remarks.ts';
 import type { RecordView } from '../src/verify/work/messages.ts';
 import { Remembering, unpack } from './archives.ts';
 

@@ -19,7 +19,7 @@ it('parses OpenSSL timestamp responses, or refuses them with a specific error', 
 
 it('accepts a timestamp only for a record’s opening document or certificate', () => {
   const checkStampFor = (file: string) =>
-    holdStamp(decode(reply), 'opening.tsr', { digests: new Map([[file, digest]]) });
+    holdStamp(decode(reply), 'opening.tsr', { digests: new Map([[file, digest]]), rulings: [] });
   expect(checkStampFor('opening.json')).toMatchObject({
     holds: true,
     command: `openssl ts -verify -in opening.tsr -digest ${digest} -attime ${time / 1000} -CAfile ROOT.pem`,

@@ -70,6 +70,12 @@ it('elected candidates come first, and the others show why they were not elected
   expect(outcomeOf(item)).toMatchObject({ verdict: 'complete', elected: 2 });
 });
 
+it('an annulled election has no winners or alternates', () => {
+  const item = { ...elect({ A: weigh(80, 80), B: weigh(70, 70), C: weigh(60, 60) }), isAnnulled: true };
+  expect(list(item)).toBe('A 已撤销, B 已撤销, C 已撤销');
+  expect(outcomeOf(item)).toMatchObject({ verdict: 'annulled', elected: 0 });
+});
+
 it('a tied seat stays unfilled', () => {
   expect(list(elect({ A: weigh(60, 60), B: weigh(60, 60), C: weigh(70, 70) }))).toBe('C 当选, A 得票相同, B 得票相同');
 });

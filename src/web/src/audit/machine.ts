@@ -5,11 +5,14 @@
 import type { ArchiveReport } from './archive/report.ts';
 import { isValid } from './archive/report.ts';
 import { ciphertextsOf } from '../crypto/election.ts';
+import { writeDisclosure } from './disclosure/json.ts';
 import { writeWeight } from './outcome/weight.ts';
 import { writeParticipation } from './record/annex.ts';
 import { itemJson } from './record/certificate.ts';
 import { writeRollTotals } from './record/roll.ts';
 import { isRecordValid, type RecordReport } from './record/report.ts';
+import { listAnnulled } from './record/rulings.ts';
+import { warningsOf } from './record/warnings.ts';
 import type { ArchiveFinding, Ran } from './report.ts';
 
 /** Numbers above 2^53 − 1 are texts of decimal digits: many readers would round them. */
@@ -80,6 +83,8 @@ function totals({ election, totals: own }: ArchiveReport): object | null {
 export function recordObject(file: string, report: RecordReport): object {
   const [people, area] = report.archives;
   const { election } = people;
+  const annulled = listAnnulled(report.rulings);
+  const rulings = report.rulings.map(({ remedy, by, reason, time, supersededDigest }) => ({ remedy, by, reason, time, supersedes: supersededDigest }));
   return {
     format: 'yepiao/verify-record/v1',
     file,
@@ -97,6 +102,10 @@ export function recordObject(file: string, report: RecordReport): object {
     },
     participation: report.participation ? writeParticipation(report.participation) : null,
     items: report.items ? report.items.map(itemJson) : null,
+    ...(annulled.length > 0 && { annulled }),
+    ...(rulings.length > 0 && { rulings }),
+    disclosure: report.disclosure ? writeDisclosure(report.disclosure) : null,
+    warnings: warningsOf(report),
     remarks: remarksObject(report),
     statement: report.statement ?? null,
     checks: report.checks.map(({ check, status, examined, failures, findings }) => ({

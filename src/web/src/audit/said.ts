@@ -27,8 +27,14 @@ const STEERING = /[\u0000-\u001f\u007f-\u009f\u200e\u200f\u2028-\u202e\u2066-\u2
 const SHOWN = 200;
 
 /** A stranger's text as it may stand in a report: harmless, and cut off. */
-export function shown(text: string): string {
+export function shownUpTo(text: string, most: number): string {
   const characters = [...text];
-  const safe = characters.slice(0, SHOWN).join('').replace(STEERING, (c) => `\\u{${c.charCodeAt(0).toString(16)}}`);
-  return characters.length > SHOWN ? `${safe}…` : safe;
+  const safe = characters.slice(0, most).join('').replace(STEERING, (c) => `\\u{${c.charCodeAt(0).toString(16)}}`);
+  return characters.length > most ? `${safe}…` : safe;
 }
+
+export const shown = (text: string): string => shownUpTo(text, SHOWN);
+
+/** Returns a sentence that reports a count, or an empty array if the count is zero. */
+export const describeCount = (times: number, { zh, en }: Said): Said[] =>
+  times > 0 ? [said(`有 ${times} ${zh}`, `${en}: ${times}.`)] : [];

@@ -2,7 +2,7 @@
 /** The auditor's page: a file is opened and checked from its first byte. The verdict comes first, and what nobody needs at once is folded. */
 import { CircleX, Download, ReceiptText, ShieldCheck } from 'lucide';
 import { computed, onMounted, watch } from 'vue';
-import { isDamaged } from '../audit/record/report.ts';
+import { findReservation, isDamaged } from '../audit/record/report.ts';
 import { said, type Said } from '../audit/said.ts';
 import { toCheckPath } from '../audit/saved-ballot.ts';
 import { wordsOf } from '../base/aloud.ts';
@@ -58,7 +58,8 @@ const conclusion = computed((): Said => {
 
 /** Whether the file itself is damaged. The other checks then fail because of that, and their findings would blame somebody. */
 const damaged = computed(() => opened.value?.kind === 'record' && isDamaged(opened.value.report.checks));
-const verdict = computed(() => (holds.value ? W.good : isOnlyOtherPoll.value ? W.otherPollVerdict : damaged.value ? W.damaged : W.bad));
+const reservation = computed(() => (holds.value && opened.value?.kind === 'record' ? findReservation(opened.value.report) : undefined));
+const verdict = computed(() => (holds.value ? (reservation.value ?? W.good) : isOnlyOtherPoll.value ? W.otherPollVerdict : damaged.value ? W.damaged : W.bad));
 const percent = computed(() => Math.floor(state.progress.part * 100));
 
 watch([lang, title], () => (document.title = `${say(title.value)} · ${say(said('业票', 'Yepiao'))}`), { immediate: true });
@@ -125,7 +126,7 @@ function aloud(): string {
       </section>
 
       <template v-else-if="opened">
-        <ReportScreen :opened="opened" :file="state.file" :fetched="fetchedRecord" :held="held" :tracker="ownTracker" :is-undecided="isOnlyOtherPoll" :holds="holds" :damaged="damaged" :verdict="verdict" :conclusion="conclusion" @kept="keep" />
+        <ReportScreen :opened="opened" :file="state.file" :fetched="fetchedRecord" :held="held" :tracker="ownTracker" :is-undecided="isOnlyOtherPoll || reservation !== undefined" :holds="holds" :damaged="damaged" :verdict="verdict" :conclusion="conclusion" @kept="keep" />
         <p><button type="button" class="button" @click="again">{{ say(W.again) }}</button></p>
       </template>
       <template v-else-if="evidenceSheet || receiptStatus">

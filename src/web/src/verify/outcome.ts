@@ -3,18 +3,18 @@ import { STAGE_WORDS } from '../audit/archive/report.ts';
 import { compare } from '../audit/outcome/committee.ts';
 import type { Weight } from '../audit/outcome/weight.ts';
 import type { ChoiceResult, CommitteeResult, ItemResult } from '../audit/record/decide.ts';
-import { RECORD_STAGE_WORDS } from '../audit/record/report.ts';
+import { findReservation, RECORD_STAGE_WORDS } from '../audit/record/report.ts';
 import { said, type Said } from '../audit/said.ts';
 import { CAUSES } from '../base/struck.ts';
 import { verdictOf, type Outcome } from '../public/result/verdict.ts';
 import type { Audited } from './work/messages.ts';
 
-/** Returns the candidates who won seats, or none if too few were elected to form a committee. */
-const seated = ({ readings: { byRule } }: CommitteeResult): readonly number[] =>
-  byRule.verdict === 'too_few_elected' ? [] : byRule.elected;
+/** Returns the candidates who won seats, or none if the item was annulled or no committee was formed. */
+const seated = ({ isAnnulled, readings: { byRule } }: CommitteeResult): readonly number[] =>
+  isAnnulled || byRule.verdict === 'too_few_elected' ? [] : byRule.elected;
 
 export function outcomeOf(item: ItemResult): Outcome {
-  const { verdict } = item.readings.byRule;
+  const verdict = item.isAnnulled ? 'annulled' : item.readings.byRule.verdict;
   if (item.type === 'choice') {
     const chosen = item.options[item.readings.byRule.winner ?? -1]?.name;
     return { type: 'choice', verdict, ...(chosen !== undefined && { chosen }) };
@@ -30,7 +30,11 @@ export const stageOf = (opened: Audited): Said =>
 /** Returns the result's headline and details, or the poll's stage if it has no result yet. */
 export function summarize(opened: Audited): [headline: Said, ...detail: Said[]] {
   if (opened.kind !== 'record' || !opened.report.items) return [stageOf(opened)];
-  const { headline, detail } = verdictOf(opened.report.items.map(outcomeOf));
+
+  const { items, disclosure } = opened.report;
+  const couldChange = disclosure?.items.some((item) => item.couldChange || item.nonVotersCouldChange || item.dependsOnInvalid);
+  const isUncertain = findReservation(opened.report) !== undefined || couldChange;
+  const { headline, detail } = verdictOf(items.map(outcomeOf), isUncertain);
   return [headline, detail];
 }
 
@@ -50,10 +54,13 @@ const STATUS_LABELS = {
   area: said('面积未过半', 'Too little area'),
   chosen: said('选定', 'Chosen'),
   runOff: said('可进入第二轮', 'Eligible for run-off'),
+  annulled: said('已撤销', 'Annulled'),
   noSeat: said('未当选', 'Not elected'),
 };
 
 function getOptionStatus(item: CommitteeResult, position: number): Said {
+  if (item.isAnnulled) return STATUS_LABELS.annulled;
+
   const { approvals, alternates, ties, verdict } = item.readings.byRule;
   const struck = item.struck.find(({ candidate }) => candidate === position);
   if (struck) return CAUSES[struck.cause] ?? STATUS_LABELS.noSeat;
@@ -71,16 +78,16 @@ function getOptionStatus(item: CommitteeResult, position: number): Said {
 }
 
 /** Lists a multiple-choice item's options in ballot order. */
-export function listOffers({ options, readings: { byRule } }: ChoiceResult): RankedCandidate[] {
+export function listOffers({ options, isAnnulled, readings: { byRule } }: ChoiceResult): RankedCandidate[] {
   return options.map(({ name, both }, position) => {
-    const isElected = position === byRule.winner;
+    const isElected = !isAnnulled && position === byRule.winner;
     return {
       name,
       votes: both,
       isElected,
       standing: isElected
         ? STATUS_LABELS.chosen
-        : byRule.runOff.includes(position)
+        : !isAnnulled && byRule.runOff.includes(position)
           ? STATUS_LABELS.runOff
           : said('', ''),
     };

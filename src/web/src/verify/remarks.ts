@@ -1,60 +1,17 @@
 /** What has to be said beside a result, in the words of `yepiao verify`: a paragraph each. */
 import type { ItemResult, OptionTotals } from '../audit/record/decide.ts';
-import type { Loss } from '../audit/record/losses.ts';
-import type { LostVotes } from '../audit/record/lost.ts';
 import type { Exposed } from '../audit/record/remarks.ts';
 import type { Identification } from '../audit/record/rules.ts';
-import { squareMetres, type Weight } from '../audit/outcome/weight.ts';
+import type { Weight } from '../audit/outcome/weight.ts';
 import { said, shown, type Said } from '../audit/said.ts';
 import { describeChannels, TOTALS_MAY_SHOW } from '../base/secrecy.ts';
 import { KEYS } from '../public/items/words.ts';
 import { area, people } from './figures.ts';
-import { describeCount } from './sheet/sheet.ts';
 import { nameOf, W } from './words.ts';
 import type { RecordView } from './work/messages.ts';
 
 /** Answers that are listed; the report for machines has all of them. */
 const LISTED = 20;
-const HOUR = 3_600_000;
-
-/** The facts that could change what a reader concludes from the result. */
-export const warningsOf = (report: RecordView): Said[] => [
-  ...(report.items ?? []).flatMap(listItemWarnings),
-  ...report.losses.map(lossSaid),
-  ...(report.lostVotes ? [lostVotesSaid(report.lostVotes)] : []),
-  ...window(report),
-  ...uncosigned(report),
-  ...describeCount(report.voids.length, said('张选票被工作人员作废。', 'Ballots that the staff declared void')),
-  ...describeCount(countStruck(report), said('名候选人在公告以后退出或被除名。', 'Candidates removed after the announcement')),
-  ...describeCount(Number(report.remarks.ballotLevels.get('digits')?.people ?? 0), said('人只核对了身份证号后四位。', 'Voters identified only by the last four digits of their ID number')),
-  ...envelopes(report),
-];
-
-const countStruck = ({ items = [] }: RecordView): number => items.flatMap((item) => (item.type === 'committee' ? item.struck : [])).length;
-
-function doReadingsDiffer(item: ItemResult): boolean {
-  if (item.readings.byRule.verdict !== item.readings.otherwise.verdict) return true;
-  if (item.type !== 'committee') return false;
-
-  const { byRule, otherwise } = item.readings;
-  return byRule.elected.length !== otherwise.elected.length || byRule.elected.some((candidate) => !otherwise.elected.includes(candidate));
-}
-
-function listItemWarnings(item: ItemResult, index: number): Said[] {
-  const { verdict } = item.readings.byRule;
-  const warnings: Said[] = [];
-  if (verdict === 'tied') warnings.push(said('有候选人得票相同，要另行决定。', 'a tie has to be decided separately.'));
-  if (verdict === 'seats_empty') warnings.push(said('有席位空缺。', 'some seats remain empty.'));
-  if (doReadingsDiffer(item)) {
-    warnings.push(
-      said(
-        '结果取决于空白票、无效票算不算参与，这里按本次的规则算。',
-        "the result depends on whether blank and invalid ballots count as turnout. This report follows the poll's rules.",
-      ),
-    );
-  }
-  return warnings.map(({ zh, en }) => said(`第 ${index + 1} 项：${zh}`, `Item ${index + 1}: ${en}`));
-}
 
 /** Everything else; empty if there is nothing. */
 export function remarksOf(report: RecordView): Said[] {
@@ -72,33 +29,6 @@ export function remarksOf(report: RecordView): Said[] {
     ...(more > 0
       ? [said(`还有 ${more} 处这样的合计，保存检查报告可看全部`, `and ${more} more such totals; the JSON report lists all of them`)]
       : []),
-  ];
-}
-
-/** That entries were lost, and what it means for the voters. */
-const lossSaid = ({ index, kept, size }: Loss): Said =>
-  said(
-    `服务器从备份恢复过，丢了 ${size - kept} 条记录（原来的第 ${kept} 条到第 ${size - 1} 条，见第 ${index} 条）。这期间投的票没有计入，除非那位业主后来又投了一次：请问清楚有没有通知到他们。`,
-    `The service was restored from a backup and lost ${size - kept} entries (originally ${kept} to ${size - 1}; see entry ${index}). The lost votes do not count, so ask whether everyone affected was told to vote again.`,
-  );
-
-const lostVotesSaid = ({ receipts, uncounted }: LostVotes): Said =>
-  said(
-    `业主交回了 ${receipts} 份丢失选票的回执。其中 ${uncounted.people} 人（${squareMetres(uncounted.area)} 平方米）没有票计入结果。`,
-    `Receipts handed in for lost ballots: ${receipts}. Of those voters, still not counted: ${uncounted.people} (${squareMetres(uncounted.area)} m²).`,
-  );
-
-/** How long people could vote, if not as long as the rules want. */
-function window({ remarks }: RecordView): Said[] {
-  const own = remarks.window;
-  if (!own || own.isKept) return [];
-  const hours = Math.floor(Math.max(own.until - own.from, 0) / HOUR);
-  const [days, rest] = [Math.floor(hours / 24), hours % 24];
-  return [
-    said(
-      `投票历时 ${days} 天 ${rest} 小时，规则是 ${own.min} 到 ${own.max} 天：应有公布过的理由，请查公告。`,
-      `Voting lasted ${days} days and ${rest} hours, but the rules require ${own.min} to ${own.max} days. Check the notices for a published reason.`,
-    ),
   ];
 }
 
@@ -123,17 +53,6 @@ function parking({ remarks }: RecordView): Said[] {
           `车位不计入面积，全体是 ${left.zh}；计入则是 ${counted.zh}。本次按规则不计入。`,
           `The rules exclude parking from the area, giving ${left.en}. With parking, there would be ${counted.en}.`,
         ),
-  ];
-}
-
-function uncosigned({ remarks }: RecordView): Said[] {
-  const names = remarks.uncosigned.map(shown);
-  if (names.length === 0) return [];
-  return [
-    said(
-      `约定的见证人没有在公开记录的防改码上签名：${names.join('、')}。请问清楚原因。`,
-      `These appointed witnesses did not cosign the checkpoint: ${names.join(', ')}. Ask why.`,
-    ),
   ];
 }
 
@@ -190,17 +109,6 @@ function unique({ participation, remarks }: RecordView): Said[] {
     said(
       `${entitled} 位业主中有 ${own} 位（${percent}%）的面积与别人都不同：从公开记录看得出他们投没投、什么时候投的。`,
       `${own} of ${entitled} owners (${percent}%) have a unique floor area, so the log shows whether and when they voted.`,
-    ),
-  ];
-}
-
-function envelopes(report: RecordView): Said[] {
-  if (!report.envelopes) return [];
-  const { proxy, guardian, help, afterwards } = report.envelopes;
-  return [
-    said(
-      `纸质选票里，委托代投 ${proxy} 张，监护人代投 ${guardian} 张，上门帮扶 ${help} 张；两人事后补录 ${afterwards} 张（含按时封箱、截止后取出的）。`,
-      `Paper ballots: ${proxy} by proxy, ${guardian} by a guardian, ${help} assisted, and ${afterwards} entered later by two tellers or taken from sealed boxes.`,
     ),
   ];
 }

@@ -59,8 +59,8 @@ export async function fetchElection(poll: string): Promise<Uint8Array | undefine
 }
 
 /** A page of a poll's log. */
-export async function fetchEntries(path: string): Promise<Uint8Array | undefined> {
-  const response = await get(path);
+export async function fetchEntries(path: string, signal?: AbortSignal): Promise<Uint8Array | undefined> {
+  const response = await get(path, signal);
   return response?.arrayBuffer().then((bytes) => new Uint8Array(bytes), () => undefined);
 }
 

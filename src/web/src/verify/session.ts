@@ -27,8 +27,14 @@ const MAX_NOTE = 1 << 20;
 const MAX_PAGE = 4 << 20;
 /** Pages of the log that are fetched for a head: 200 entries each. */
 const MAX_PAGES = 50;
+const PAGE_SIZE = 200;
 /** An `election.json`. */
 const MAX_ELECTION = 16 << 20;
+
+const LATER_UNCHECKED = said(
+  '没能核对计票以后的公开记录。后来有没有异议成立、结果有没有更正，请看结果页。',
+  'The log entries after the count could not be checked. See the result page for later objections and corrections.',
+);
 
 /** Something held against the record, with the file's name; notes with their bytes, to be held again. */
 type Kept = Held & { readonly name: string; readonly bytes: Uint8Array | undefined };
@@ -109,6 +115,8 @@ export function useSession(evidence?: EvidenceState) {
     }
     opened.value = found;
     if (found.kind === 'record') state.file = found.name;
+    // A query means that the page downloaded the file. Opening a local file must not contact the service.
+    if (query) await fetchLaterFacts();
     for (const ballot of ballots.value) await holdBallot(ballot);
     state.step = 'done';
     await checkReveal(undefined);
@@ -165,6 +173,43 @@ export function useSession(evidence?: EvidenceState) {
     for (const file of ofKind(false)) await addHeld(file);
     // Heads that waited for these entries.
     if (ofKind(true).length > 0) await holdAgain();
+    if (later.length > 0) await updateDisclosure();
+  }
+
+  /** Adds what the later entries disclose to the report, and returns the path of the entries after them. */
+  async function updateDisclosure(): Promise<string | undefined> {
+    const record = opened.value;
+    if (record?.kind !== 'record' || !record.report.disclosure) return undefined;
+
+    const update = await team.update(later, record.name);
+    if (!update) {
+      state.problem = LATER_UNCHECKED;
+      return undefined;
+    }
+
+    const { disclosure, conclusion, machine, next } = update;
+    opened.value = { ...record, report: { ...record.report, disclosure }, conclusion, machine };
+    return next;
+  }
+
+  /** A record ends with the count, so only the later entries reveal a miscount that was admitted afterwards. */
+  async function fetchLaterFacts(): Promise<void> {
+    let next = await updateDisclosure();
+    for (let page = 0; next !== undefined && page < MAX_PAGES; page += 1) {
+      const fetched = await fetchEntries(next, fetching.signal);
+      if (fetching.signal.aborted) {
+        opened.value = undefined;
+        throw new GivenUp('stopped');
+      }
+
+      const entries = fetched && entriesOf(fetched);
+      if (!entries) break;
+
+      later = [...later, ...entries];
+      next = await updateDisclosure();
+      if (entries.length < PAGE_SIZE) return;
+    }
+    if (next !== undefined) state.problem = LATER_UNCHECKED;
   }
 
   async function addHeld(file: File): Promise<void> {
@@ -269,7 +314,7 @@ export function useSession(evidence?: EvidenceState) {
   async function fetchAndAudit(poll: string): Promise<void> {
     const record = await download(toRecordPath(poll));
     if (record) {
-      await audit(record, 'record.zip');
+      await audit(record, 'record.zip', `?poll=${poll}`);
       fetchedRecord.value = record;
       return;
     }

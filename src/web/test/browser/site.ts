@@ -40,7 +40,7 @@ export async function serve(documents: ReadonlyMap<string, Uint8Array | { readon
       return undefined;
     }
     if (document) return response.writeHead(200, { ...HEADERS, 'Content-Length': document.length }).end(document);
-    if (path === '/api/v1/public/polls') return response.writeHead(200, HEADERS).end('{"items":[]}');
+    if (path === '/api/v1/public/polls' || path.endsWith('/log/entries')) return response.writeHead(200, HEADERS).end('{"items":[]}');
     const page = PAGES.find(([begin]) => path === begin || path.startsWith(`${begin}/`));
     const file = new URL(page ? page[1] : `.${path}`, dist);
     if (!file.href.startsWith(dist.href) || !existsSync(file)) return response.writeHead(404, HEADERS).end();

@@ -40,19 +40,21 @@ const pick = (tab: Page, name: string, buffer: Buffer): Promise<void> => kept(ta
 const from = (url: string): number => Number((JSON.parse(Buffer.from(new URL(url).searchParams.get('cursor') ?? '', 'base64url').toString()) as [string])[0]);
 
 /** Opens the service's record, with what the service says of its log; gives what was asked of it. */
-async function audited(answer: (start: number) => string | undefined): Promise<{ tab: Page; asked: number[]; end: () => Promise<void> }> {
+async function audited(answer: (start: number) => string | undefined, atFirst = page()): Promise<{ tab: Page; asked: number[]; end: () => Promise<void> }> {
   const asked: number[] = [];
+  let isOpening = true;
   const { page: tab, context, complaints } = await open(browser, `${site.origin}/verify?poll=${uuid}`, { width: 390 }, async (own) => {
     await own.route(`**/api/v1/public/polls/${uuid}/log/entries?*`, (route: Route) => {
       const start = from(route.request().url());
       asked.push(start);
-      const body = answer(start);
+      const body = isOpening ? atFirst : answer(start);
       return body === undefined ? route.fulfill({ status: 404 }) : route.fulfill({ contentType: 'application/json', body });
     });
   });
   await tab.locator('.conclusion').waitFor({ timeout: 120_000 });
-  // Nothing of the log is asked for before somebody has a head that needs it.
-  expect(asked).toEqual([]);
+  // The page looks once for doubts that arose after the count.
+  expect(asked.splice(0)).toEqual([leaves.length]);
+  isOpening = false;
   const end = async (): Promise<void> => {
     expect(complaints).toEqual([]);
     await context.close();
@@ -74,6 +76,27 @@ it('fetches the entries since, page by page, and finds that the log only grew', 
   await pick(tab, 'older.txt', head([...leaves, first]));
   await kept(tab).locator('li').nth(1).waitFor();
   expect([await kept(tab).locator('li.passed').count(), asked.length]).toEqual([2, 2]);
+  await end();
+});
+
+it('gives no green tick if the staff have admitted a miscount since the count', async () => {
+  const reason = 'yepiao/disclosure/v1 {"corrections":0,"doubts":{},"miscount":true,"periods":[]}';
+  const admitted = JSON.stringify({ index: leaves.length, nonce: '0'.repeat(32), reason, state: 'published', time, type: 'state' });
+  const { tab, end } = await audited(() => undefined, page(admitted));
+
+  const verdict = await tab.locator('.verdict.open').innerText();
+  expect(verdict).toContain('结果有疑问');
+  expect(verdict).not.toContain('表决有效');
+  expect(await tab.locator('main .warnings').first().innerText()).toContain('纸质选票数错了');
+  expect(await tab.locator('.band.passed').count()).toBe(0);
+  expect(await axeViolations(tab)).toEqual([]);
+  await shoot(tab, 'later-miscount-390');
+  await end();
+});
+
+it('says so if the entries since the count cannot be read', async () => {
+  const { tab, end } = await audited(() => undefined, '{}');
+  expect(await tab.getByRole('alert').innerText()).toContain('没能核对计票以后的公开记录');
   await end();
 });
 

@@ -8,7 +8,7 @@ import type { BlankRule } from './turnout.ts';
 import { squareMetres, type Weight } from './weight.ts';
 
 /** `489 人、面积 41523.45 ㎡`. */
-const figures = ({ people, area }: Weight): Said =>
+export const figures = ({ people, area }: Weight): Said =>
   said(
     `${people} 人、面积 ${squareMetres(area)} ㎡`,
     `${people} ${people === 1n ? 'owner' : 'owners'} with ${squareMetres(area)} m²`,

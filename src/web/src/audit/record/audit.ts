@@ -11,6 +11,7 @@
 import { auditPair, type Audited, type OnProgress } from '../archive/audit.ts';
 import type { Stage } from '../archive/report.ts';
 import type { Checker } from '../checker.ts';
+import { NO_FACTS } from '../disclosure/facts.ts';
 import { encodeTally } from '../election/tally.ts';
 import { attempt } from '../faults.ts';
 import { EMPTY, type Source } from '../input.ts';
@@ -22,11 +23,12 @@ import type { EntryStream } from '../zip/entry.ts';
 import { RECORD_ORDER, type RecordCheck } from './checks.ts';
 import { statementOf } from './closing.ts';
 import { checkClosing, checkOutcome, checkStrong } from './count.ts';
-import { ALWAYS, AREA, CAST, CERTIFICATE, CLOSING, isLong, LOG, MANIFEST, PAPER, PEOPLE, strongOwner } from './files.ts';
+import { discloseRecord, findProvenFacts } from './disclosure.ts';
+import { ALWAYS, AREA, CAST, CERTIFICATE, CLOSING, isLong, LOG, MANIFEST, PAPER, PEOPLE, RULINGS, strongOwner } from './files.ts';
 import { counting, isStateAtLeast, type History } from './log.ts';
 import { readManifest } from './manifest.ts';
 import type { Loss } from './losses.ts';
-import { checkLostReceipts } from './lost.ts';
+import { checkLostReceipts, type LostVotes } from './lost.ts';
 import type { Opening } from './opening.ts';
 import type { Package } from './package.ts';
 import { openContainer, type NotARecord } from './reader.ts';
@@ -37,6 +39,7 @@ import { NO_REMARKS, remarksOf } from './remarks.ts';
 import { isRecordValid, isStageAtLeast, type RecordReport, type RecordStage } from './report.ts';
 import type { MaskedRoll } from './roll.ts';
 import type { Rules } from './rules.ts';
+import { readRulings, type Ruling } from './rulings.ts';
 import { checkOpening, readSetup } from './setup.ts';
 import { checkEnvelopes } from './envelopes.ts';
 import { checkStrikes } from './strikes.ts';
@@ -72,7 +75,8 @@ export async function auditRecord(source: Source, checker: Checker, progress: On
   if (history) checkListed(work, history, sides);
   rebuild.finish(sides);
   const lostVotes = checkLostReceipts(work, setup, history, sides);
-  return { ...close(work, setup, history, sides), ...(lostVotes && { lostVotes }) };
+  const report = close(work, setup, history, sides, lostVotes);
+  return { ...report, disclosure: discloseRecord(report) };
 }
 
 /** Both archives. */
@@ -100,6 +104,7 @@ export class Work {
   readonly files = new Map<string, Uint8Array>();
   /** What the log says that it lost. */
   readonly losses: Loss[] = [];
+  rulings: readonly Ruling[] = [];
   /** Bytes read so far. */
   read = 0;
 
@@ -126,6 +131,7 @@ export class Work {
       this.files.set(name, stream.takeAll());
       this.finish(name, stream);
     }
+    this.rulings = this.take('certificate', RULINGS, readRulings) ?? [];
   }
 
   /** Reads a file to its end, and notes its digest and what is wrong with it in the container. */
@@ -185,7 +191,7 @@ function stageOf(work: Work, history: History | undefined, sides: Sides): Record
   if (history?.cancelled) return 'cancelled';
   // What the log says was counted cannot become uncounted by leaving files away.
   if (history?.states.some((state) => isStateAtLeast(state, 'counted'))) return 'counted';
-  if (furthest(sides) === rank('result') || work.container.lists(CERTIFICATE)) return 'counted';
+  if (furthest(sides) === rank('result') || work.container.lists(CERTIFICATE) || work.container.lists(RULINGS)) return 'counted';
   const strong = [...work.files.keys()].some((name) => strongOwner(name) !== undefined);
   if (furthest(sides) === rank('decrypting') || strong) return 'decrypting';
   return work.container.lists(CLOSING) ? 'signed' : 'closed';
@@ -200,6 +206,7 @@ function checkFiles(work: Work, stage: RecordStage, isCounted: boolean): void {
     if (there && !due) work.fail('files', name, said('这个阶段不该有这个文件', 'must not be present at this stage'));
   };
   for (const name of ALWAYS) check(name, isCounted || name !== PAPER);
+  if (stage !== 'counted') check(RULINGS, false);
   check(CLOSING, isStageAtLeast(stage, 'signed'));
   check(CERTIFICATE, isStageAtLeast(stage, 'counted'));
 }
@@ -219,7 +226,7 @@ function checkCancelled(work: Work, history: History | undefined, sides: Sides):
 }
 
 /** The checks that need everything, and the report. */
-function close(work: Work, setup: Setup, history: History | undefined, sides: Sides): RecordReport {
+function close(work: Work, setup: Setup, history: History | undefined, sides: Sides, lostVotes: LostVotes | undefined): RecordReport {
   const [people, area] = sides;
   const stage = stageOf(work, history, sides);
   // A poll that was cancelled before its count has no sheet of the paper ballots.
@@ -234,7 +241,8 @@ function close(work: Work, setup: Setup, history: History | undefined, sides: Si
   checkStrong(work, sides);
   const strikes = checkStrikes(work, setup, history);
   const envelopes = checkEnvelopes(work, setup, history);
-  const items = checkOutcome(work, setup, history, sides, sheet, participation, strikes);
+  const count = checkOutcome(work, setup, history, sides, sheet, participation, strikes);
+  const items = count?.items;
   const cosigned = checkCheckpoint(work, setup, history);
   const { opening, rules, roll } = setup;
   const areas = area.facts.credentials;
@@ -263,6 +271,11 @@ function close(work: Work, setup: Setup, history: History | undefined, sides: Si
     cancelled: history?.cancelled,
     participation,
     items,
+    ranking: rules?.ranking,
+    rulings: work.rulings,
+    statedFacts: work.rulings[work.rulings.length - 1]?.facts ?? history?.facts,
+    provenFacts: history ? findProvenFacts(history, sides, lostVotes?.uncounted) : NO_FACTS,
+    disclosure: undefined,
     remarks,
     statement,
     sums: {
@@ -279,11 +292,12 @@ function close(work: Work, setup: Setup, history: History | undefined, sides: Si
     end: history?.end,
     ballots: history?.ballots ?? [],
     losses: work.losses,
+    ...(lostVotes && { lostVotes }),
     envelopes,
     election: people.facts.election && people.facts.setup.election,
     exposedVoters: {},
   };
-  return history && isRecordValid(report) ? { ...report, exposedVoters: countExposedVoters(history, sides, sheet) } : report;
+  return history && isRecordValid(report) ? { ...report, exposedVoters: countExposedVoters(history, sides, count?.sheet ?? sheet) } : report;
 }
 
 /** The stage from which on a check has something to look at; the others always. */

@@ -6,15 +6,23 @@ import { attempt } from '../faults.ts';
 import type { Source } from '../input.ts';
 import { said, type Said } from '../said.ts';
 import { readClosing } from './closing.ts';
-import { CERTIFICATE, CLOSING, LOG, OPENING, strongOwner } from './files.ts';
+import { CERTIFICATE, CLOSING, LOG, OPENING, RULINGS, strongOwner } from './files.ts';
 import { openContainer, type NotARecord } from './reader.ts';
 import type { RecordReport } from './report.ts';
+import { readRulings } from './rulings.ts';
 import { Lines, MAX_LEAF, MIN_LEAF } from './streams.ts';
 
 export interface Comparison {
   /** The newer log begins with all leaves of the older one, and the trustees signed nothing else since. */
   readonly holds: boolean;
   readonly said: Said;
+}
+
+/** Anybody can cut a record back to a superseded result, which only a copy with the later rulings reveals. */
+function keepsRulings(older: Uint8Array | undefined, { rulings }: RecordReport): boolean {
+  if (!older) return true;
+  const earlier = readRulings(older);
+  return 'value' in earlier && earlier.value.every((ruling, position) => ruling.digest === rulings[position]?.digest);
 }
 
 /** Compares an older record with a newer one that was audited. */
@@ -55,7 +63,7 @@ export function compare(older: Source, newer: RecordReport): Comparison | NotARe
     );
   }
   const later = (name: string): boolean => name === CLOSING || name === CERTIFICATE || strongOwner(name) !== undefined;
-  if (container.names.some((name) => later(name) && !newer.listed.has(name))) {
+  if (container.names.some((name) => later(name) && !newer.listed.has(name)) || !keepsRulings(read(RULINGS), newer)) {
     return no('旧文件里保管人交来的内容或结果，新文件里没有了', 'the older copy has trustee data or a result that is missing here');
   }
   const count = known.length;

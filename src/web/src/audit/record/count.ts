@@ -4,14 +4,15 @@ import type { DigestText } from '../json.ts';
 import { FIRST_SENTENCES } from '../outcome/sentence.ts';
 import { equals } from '../outcome/weight.ts';
 import { said, type Said } from '../said.ts';
-import { writeParticipation, type Participation } from './annex.ts';
+import { paperVoters, writeParticipation, type Participation } from './annex.ts';
 import type { Setup, Sides, Work } from './audit.ts';
 import { certificateFaults, itemJson } from './certificate.ts';
 import { closingFaults, readClosing } from './closing.ts';
+import { checkRulings, findCertificate, type Count } from './corrections.ts';
 import { decide, DecideFault, type ItemResult } from './decide.ts';
 import { CERTIFICATE, CLOSING, isCertified, PEOPLE, RULES, strongFile, strongOwner } from './files.ts';
 import type { History } from './log.ts';
-import type { Sheet } from './paper.ts';
+import { contentFaults, type Sheet } from './paper.ts';
 import { frozenTotals, writeRollTotals } from './roll.ts';
 import type { Strike } from './strikes.ts';
 import { strongFault } from './strong.ts';
@@ -75,7 +76,7 @@ export function checkStrong(work: Work, [{ facts: people }, { facts: area }]: Si
   }
 }
 
-/** What follows from the totals, and whether the certificate says it. */
+/** What follows from the totals, and whether the certificates say it. Returns the result after any rulings. */
 export function checkOutcome(
   work: Work,
   { opening, rules, package: announced, roll }: Setup,
@@ -84,11 +85,11 @@ export function checkOutcome(
   sheet: Sheet | undefined,
   participation: Participation | undefined,
   strikes: readonly Strike[],
-): readonly ItemResult[] | undefined {
-  const bytes = work.files.get(CERTIFICATE);
+): Count | undefined {
+  const { file, bytes } = findCertificate(work, 0);
   const [{ election }, results] = [people.facts, [people, area].map(({ report }) => report.totals)];
   const [byPeople, byArea] = results.map((totals) => (totals?.source === 'published' ? totals.rows : undefined));
-  if (!bytes || !opening || !rules || !announced || !byPeople || !byArea || !election || !roll) return undefined;
+  if (!work.files.has(CERTIFICATE) || !opening || !rules || !announced || !byPeople || !byArea || !election || !roll) return undefined;
   if (!participation || !sheet || !history) return undefined;
   work.trays.examine('outcome', announced.items.length);
   const fail = (what: Said): undefined => work.fail('outcome', PEOPLE, what) as undefined;
@@ -126,8 +127,19 @@ export function checkOutcome(
     const first = (): typeof expected.value => certificateOf(decide(announced, totals, rules, strikes, FIRST_SENTENCES));
     const isFirst = faults.length > 0 && certificateFaults(bytes, opening.keys.certificate, first()).length === 0;
     for (const fault of isFirst ? [] : faults) {
-      work.fail(fault.check, CERTIFICATE, fault.said);
+      work.fail(fault.check, file, fault.said);
     }
   }
-  return items;
+
+  // Either failure has already been reported.
+  const voters = paperVoters(history, area.facts.credentials);
+  if (expected.fault || 'en' in voters) return { items, sheet };
+
+  const areas = voters.map((voter) => voter.area);
+  return checkRulings(work, { items, sheet }, {
+    keys: opening.keys,
+    decideWith: (recount) => decide(announced, { ...totals, paper: recount.questions }, rules, strikes),
+    listSheetFaults: (recount) => contentFaults(recount, election.parameters, election.phi, history, areas),
+    buildCertificate: certificateOf,
+  });
 }

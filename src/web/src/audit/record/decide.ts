@@ -38,6 +38,8 @@ interface Decided {
   readonly options: readonly OptionTotals[];
   /** Whether enough took part, what became of it, and of every candidate in the published order. */
   readonly sentences: readonly Said[];
+  /** An annulled item keeps its figures and sentences, but has no winner. */
+  readonly isAnnulled?: boolean;
 }
 
 export interface MatterResult extends Decided {

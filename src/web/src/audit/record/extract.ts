@@ -27,10 +27,14 @@ const STATEMENT = said('这一户有一张表决票计入了结果。', 'A ballo
 
 const refuse = (fault: Said): Verdict => ({ holds: false, said: fault });
 
+/** A ruling changes nobody's participation, so proofs and timestamps for a superseded certificate remain valid. */
+const hasCertificate = ({ digests, rulings }: Pick<RecordReport, 'digests' | 'rulings'>, digest: string): boolean =>
+  digests.get(CERTIFICATE) === digest || rulings.some(({ supersededDigest }) => supersededDigest === digest);
+
 /** Checks a proof of participation against an audited record. Returns undefined for any other kind of file. */
 export function holdExtract(
   bytes: Uint8Array,
-  { opening, digests }: Pick<RecordReport, 'opening' | 'digests'>,
+  { opening, ...record }: Pick<RecordReport, 'opening' | 'digests' | 'rulings'>,
 ): Verdict | undefined {
   const text = noteAsSent(textOf(bytes) ?? '');
   if (!text.startsWith(`${FIRST_LINE}\n`)) return undefined;
@@ -50,7 +54,7 @@ export function holdExtract(
   if (!opening || origin !== opening.origin) return refuse(said('这是另一次表决的参加证明', 'belongs to another poll'));
   const { fault } = attempt(() => note.value.verifyBy(receiptKey(opening)));
   if (fault) return refuse(fault);
-  if (certificate !== digests.get(CERTIFICATE)) {
+  if (!hasCertificate(record, certificate)) {
     return refuse(
       said(
         '参加证明写的结果证书不在这份档案里',
@@ -79,16 +83,17 @@ const isStringArray = (value: unknown): value is readonly string[] =>
 export function holdStamp(
   bytes: Uint8Array,
   file: string,
-  { digests }: Pick<RecordReport, 'digests'>,
+  record: Pick<RecordReport, 'digests' | 'rulings'>,
 ): Verdict | undefined {
   const stamp = readStamp(bytes);
   if (stamp === 'form') return undefined;
   if (typeof stamp === 'string') return refuse(STAMP_FAULTS[stamp]);
 
-  const stamped = [OPENING, CERTIFICATE].find((name) => digests.get(name) === stamp.digest);
-  if (!stamped) return refuse(STAMP_FAULTS.other_digest);
+  const stamped = [OPENING, CERTIFICATE].find((name) => record.digests.get(name) === stamp.digest);
+  if (!stamped && !hasCertificate(record, stamp.digest)) return refuse(STAMP_FAULTS.other_digest);
 
-  const what = stamped === OPENING ? said('投票开始时锁定的内容', 'the opening') : said('结果证书', 'the certificate');
+  const certificate = stamped ? said('结果证书', 'the certificate') : said('更正以前的结果证书', 'a superseded certificate');
+  const what = stamped === OPENING ? said('投票开始时锁定的内容', 'the opening') : certificate;
   const time = new Date(stamp.time + 8 * 3_600_000).toISOString().slice(0, 19).replace('T', ' ');
   return {
     holds: true,

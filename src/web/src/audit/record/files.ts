@@ -31,6 +31,8 @@ export const TURNOUT = 'turnout.json';
 export const CLOSING = 'closing.json';
 /** The signed tally: from `counted` on. */
 export const CERTIFICATE = 'certificate.jws';
+/** The rulings that corrected the result, if there were any, with the superseded certificates. */
+export const RULINGS = 'rulings.jsonl';
 /** Head of the log, signed by the service and cosigned. */
 export const CHECKPOINT = 'checkpoint';
 
@@ -88,6 +90,7 @@ const LIMITS = new Map([
   [ANNEX, 32 * MIB],
   [LOST_RECEIPTS, 32 * MIB],
   [ENVELOPES, 32 * MIB],
+  [RULINGS, 32 * MIB],
   [LOG, 128 * MIB],
   [CAST, 4 * GIB],
   [PEOPLE, 4 * GIB],
@@ -99,7 +102,7 @@ export const limitOf = (name: string): number | undefined =>
   LIMITS.get(name) ?? (strongOwner(name) === undefined ? undefined : 4 * KIB);
 
 /** Whether the certificate names the digest of a file: of every one but those that speak of it or explain. */
-export const isCertified = (name: string): boolean => ![MANIFEST, CERTIFICATE, README_ZH, README_EN].includes(name);
+export const isCertified = (name: string): boolean => ![MANIFEST, CERTIFICATE, RULINGS, README_ZH, README_EN].includes(name);
 
 /** Whether a file is read piece by piece. */
 export const isLong = (name: string): boolean => [LOG, CAST, PEOPLE, AREA].includes(name);

@@ -7,6 +7,7 @@ import { base64url, same, utf8 } from '../../crypto/bytes.ts';
 import type { Digest } from '../../crypto/hash.ts';
 import { readLeaf, type State } from '../../crypto/log/leaf.ts';
 import { leafHash } from '../../crypto/log/merkle.ts';
+import { readEntryFacts, type Facts } from '../disclosure/facts.ts';
 import { attempt } from '../faults.ts';
 import { said, type Said } from '../said.ts';
 import { followsEnd } from './log.ts';
@@ -20,6 +21,8 @@ export interface Grown {
   readonly later: number;
   /** The last state that the poll came to. */
   readonly state: State | undefined;
+  /** The last facts that the later entries state for the disclosure. */
+  readonly facts: Facts | undefined;
 }
 
 /** Where the service shows the entries from one on, without its host; `origin` is `<host>/<uuid>`. */
@@ -36,6 +39,7 @@ export function grown({ leafHashes, end }: RecordReport, entries: readonly Uint8
   }
   const hashes = [...leafHashes];
   let now = end;
+  let facts: Facts | undefined;
   for (const entry of entries) {
     const { value: leaf, fault } = attempt(() => readLeaf(entry));
     if (fault) return fault;
@@ -50,8 +54,11 @@ export function grown({ leafHashes, end }: RecordReport, entries: readonly Uint8
         ? followsEnd(now, leaf)
         : said(`它自称是第 ${leaf.index} 条`, `the entry claims to have index ${leaf.index}`);
     if ('zh' in next) return said(`第 ${index} 条：${next.zh}`, `entry ${index}: ${next.en}`);
+    const stated = attempt(() => readEntryFacts(leaf));
+    if (stated.fault) return stated.fault;
+    facts = stated.value ?? facts;
     hashes.push(leafHash(entry));
     now = next;
   }
-  return { leafHashes: hashes, later: hashes.length - leafHashes.length, state: now.state };
+  return { leafHashes: hashes, later: hashes.length - leafHashes.length, state: now.state, facts };
 }

@@ -12,6 +12,7 @@ import type { Digest } from '../../crypto/hash.ts';
 import { readLeaf, type Leaf, type State } from '../../crypto/log/leaf.ts';
 import { leafHash, rootOf } from '../../crypto/log/merkle.ts';
 import { MAX_TIME } from '../archive/head.ts';
+import { readEntryFacts, type Facts } from '../disclosure/facts.ts';
 import { attempt } from '../faults.ts';
 import type { DigestText } from '../json.ts';
 import { said, type Said } from '../said.ts';
@@ -100,6 +101,8 @@ export interface History {
   /** The leaf of each digest that was logged as a notice, the first if there are several. */
   readonly notices: ReadonlyMap<DigestText, number>;
   readonly end: LogEnd;
+  /** The last facts that the log states for the disclosure. */
+  readonly facts: Facts | undefined;
 }
 
 /** The ballots that count, in the order of the log. */
@@ -211,6 +214,7 @@ export class Replay {
   private sheetIndex: number | undefined;
   private readonly states: State[] = [];
   private cancelled: Cancellation | undefined;
+  private facts: Facts | undefined;
   private readonly voters = new Map<PointText, Voter>();
   /** Whose a ballot is, by its leaf, and the leaf that made it void. */
   private readonly byIndex = new Map<number, { readonly credential: PointText; voidedBy: number | undefined }>();
@@ -233,6 +237,13 @@ export class Replay {
     this.leafHashes.push(leafHash(bytes));
     if (problem) this.faults.push(said(`第 ${index} 条：${problem.zh}`, `entry ${index}: ${problem.en}`));
     else if (leaf.value) this.apply(leaf.value);
+    if (leaf.value) this.readFacts(leaf.value);
+  }
+
+  private readFacts(leaf: Leaf): void {
+    const { value, fault } = attempt(() => readEntryFacts(leaf));
+    if (fault) this.faults.push(said(`第 ${leaf.index} 条：${fault.zh}`, `entry ${leaf.index}.reason: ${fault.en}`));
+    this.facts = value ?? this.facts;
   }
 
   finish(): History {
@@ -249,6 +260,7 @@ export class Replay {
       states: this.states,
       cancelled: this.cancelled,
       notices: this.notices,
+      facts: this.facts,
       end: {
         time: this.time,
         isClosed: this.closed !== undefined,

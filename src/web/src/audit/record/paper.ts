@@ -114,6 +114,12 @@ export function paperFaults(
   else if (history.sheet.sha256 !== own) {
     faults.push(said('不是公开记录里登记的那份计票单', 'the tally sheet does not match the digest in the log'));
   }
+  return [...faults, ...contentFaults(sheet, election, phi, history, areas)];
+}
+
+/** Like {@link paperFaults}, but does not expect the sheet in the log, which ends before any recount. */
+export function contentFaults(sheet: Sheet, election: Parameters, phi: string, history: History, areas: readonly bigint[]): Said[] {
+  const faults: Said[] = [];
   if (sheet.phi !== phi) faults.push(said('是另一次表决的计票单', 'phi: belongs to another election'));
   faults.push(...serialFaults(sheet.serials, areas.length), ...tellerFaults(sheet, history.closed));
   const { questions } = election;

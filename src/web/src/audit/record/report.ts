@@ -2,8 +2,11 @@
 import type { CiphertextText } from '../../crypto/elgamal.ts';
 import type { Digest } from '../../crypto/hash.ts';
 import { isValid as isArchiveValid, type ArchiveReport } from '../archive/report.ts';
+import type { Facts } from '../disclosure/facts.ts';
+import type { Disclosure } from '../disclosure/weigh.ts';
 import type { Rows } from '../election/tally.ts';
 import type { DigestText } from '../json.ts';
+import type { Ranking } from '../outcome/committee.ts';
 import { isWrong, LOAD_AGAIN, type Ran, type RecordFinding } from '../report.ts';
 import { said, type Said } from '../said.ts';
 import type { Participation } from './annex.ts';
@@ -16,6 +19,7 @@ import type { LostVotes } from './lost.ts';
 import type { Opening } from './opening.ts';
 import type { ExposedVoters } from './exposure.ts';
 import type { Remarks } from './remarks.ts';
+import type { Ruling } from './rulings.ts';
 
 /** How far a poll had come when the record was made, in this order. */
 export const RECORD_STAGES = ['closed', 'cancelled', 'signed', 'decrypting', 'counted'] as const;
@@ -62,6 +66,15 @@ export interface RecordReport {
   readonly participation: Participation | undefined;
   /** What follows from the totals, recomputed. */
   readonly items: readonly ItemResult[] | undefined;
+  readonly ranking: Ranking | undefined;
+  /** The rulings that corrected the result. `items` is the result after them. */
+  readonly rulings: readonly Ruling[];
+  /** The last facts that the log or a ruling states. Older records state none. */
+  readonly statedFacts: Facts | undefined;
+  /** The facts that hold whatever the service states. */
+  readonly provenFacts: Facts;
+  /** Undefined unless the record is valid and has a result. */
+  readonly disclosure: Disclosure | undefined;
   /** What has to be said beside the result although nothing is wrong. */
   readonly remarks: Remarks;
   /** For how many voters a choice follows from the totals; nothing unless the record is valid. */
@@ -103,6 +116,23 @@ export const isRecordValid = ({ checks, archives }: RecordReport): boolean =>
  */
 export const isDamaged = (checks: RecordReport['checks']): boolean => checks.some((ran) => ran.check === 'container' && isWrong(ran));
 
+/** Returns the headline for a valid record whose result should not get a green tick. */
+export function findReservation({ disclosure, rulings }: Pick<RecordReport, 'disclosure' | 'rulings'>): Said | undefined {
+  if (!disclosure) return undefined;
+  const { facts, items } = disclosure;
+
+  if (facts.corrections > rulings.length) {
+    return said('档案检查通过，但不是最新的结果', 'The record is valid, but its result is out of date');
+  }
+  if (items.some(({ isAnnulled }) => isAnnulled)) {
+    return said('档案检查通过，但有结果已被撤销', 'The record is valid, but a result was annulled');
+  }
+  if (facts.miscount || items.some(({ isContested }) => isContested)) {
+    return said('档案检查通过，但结果有疑问', 'The record is valid, but its result is in doubt');
+  }
+  return undefined;
+}
+
 /** The sentence a court clerk reads. */
 export function recordConclusion(report: RecordReport): Said {
   const all = [report.checks, ...report.archives.map(({ checks }) => checks)];
@@ -121,6 +151,8 @@ export function recordConclusion(report: RecordReport): Said {
       `This record is not valid: ${bad} ${bad === 1 ? 'check' : 'checks'} failed. Do not rely on its numbers. ${mayBeNewer ? 'This verifier may also be too old, so try the latest version. ' : ''}${LOAD_AGAIN.en}`,
     );
   }
+  const reservation = findReservation(report);
+  if (reservation) return said(`${reservation.zh}。`, `${reservation.en}.`);
   switch (report.stage) {
     case 'counted':
       return said(

@@ -2,6 +2,9 @@
 /** Summarises the record that the trustee is about to sign. */
 import { ShieldCheck, TriangleAlert } from 'lucide';
 import { computed } from 'vue';
+import { NO_FACTS } from '../../audit/disclosure/facts.ts';
+import { describeFacts } from '../../audit/disclosure/sentences.ts';
+import { showLine } from '../../audit/record/warnings.ts';
 import { said, shown, type Said } from '../../audit/said.ts';
 import { area, people } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
@@ -41,6 +44,7 @@ const facts = computed((): Said[] => {
           ),
         ]
       : []),
+    ...describeFacts(report.statedFacts ?? NO_FACTS).map(showLine),
   ];
 });
 const exposure = computed(() =>

@@ -4,8 +4,7 @@ import type { Line } from '../../audit/evidence/list.ts';
 import { listOmissions, type Omission } from '../../audit/evidence/omissions.ts';
 import type { MatterVerdict } from '../../audit/outcome/matter.ts';
 import { equals, squareMetres, ZERO } from '../../audit/outcome/weight.ts';
-import { said, type Said } from '../../audit/said.ts';
-import { describeCount } from '../sheet/sheet.ts';
+import { describeCount, said, type Said } from '../../audit/said.ts';
 
 const VERDICT_NAMES: Readonly<Record<MatterVerdict, Said>> = {
   carried: said('表决通过', 'passed'),

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** Shows the formal result statements and the totals they are based on. */
 import { Scale, Table } from 'lucide';
+import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { itemNumber, W } from '../words.ts';
@@ -9,6 +10,8 @@ import ItemPart from './ItemPart.vue';
 import TurnoutPart from './TurnoutPart.vue';
 
 defineProps<{ report: RecordView; valid: boolean }>();
+
+const ANNULLED = said('结果已撤销，不再有效。', 'The result was annulled and has no effect.');
 </script>
 
 <template>
@@ -16,7 +19,8 @@ defineProps<{ report: RecordView; valid: boolean }>();
     <p v-if="!valid" class="panel bad">{{ say(W.notRelied) }}</p>
     <template v-for="(item, index) in report.items" :key="index">
       <h3>{{ say(itemNumber(index + 1)) }}<span lang="zh-CN">{{ item.title }}</span></h3>
-      <ul class="sentences">
+      <p v-if="item.isAnnulled">{{ say(ANNULLED) }}</p>
+      <ul v-else class="sentences">
         <li v-for="(sentence, position) in item.sentences" :key="position">{{ say(sentence) }}</li>
       </ul>
     </template>

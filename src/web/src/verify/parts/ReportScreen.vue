@@ -3,6 +3,7 @@
 import { Eye, ListChecks } from 'lucide';
 import { computed } from 'vue';
 import { ARCHIVE_LIMITS, RECORD_LIMITS } from '../../audit/limits.ts';
+import { listDisclosureNotes, warningsOf } from '../../audit/record/warnings.ts';
 import { said, type Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
@@ -11,7 +12,7 @@ import { saveBytes } from '../../base/save.ts';
 import { ownTracker } from '../../public/check/own.ts';
 import { nameChecks, sortChecks } from '../checks.ts';
 import { E } from '../evidence/words.ts';
-import { exposureOf, warningsOf } from '../remarks.ts';
+import { exposureOf } from '../remarks.ts';
 import { describePoll } from '../sheet/poll.ts';
 import PrintButton from '../sheet/PrintButton.vue';
 import WarningList from '../sheet/WarningList.vue';
@@ -39,7 +40,7 @@ const { opened, file, held, tracker, damaged, conclusion } = defineProps<{
   tracker: string | undefined;
   /** Whether the file is valid and matches everything that was compared with it. */
   holds: boolean;
-  /** The record is valid, but something that was saved could not be compared with it. */
+  /** The record is valid, but its result is in doubt, or something that was saved could not be compared with it. */
   isUndecided: boolean;
   damaged: boolean;
   verdict: Said;
@@ -106,6 +107,7 @@ function save(): void {
   </template>
   <template v-if="record">
     <ResultCards v-if="opened.valid && record.items" :items="record.items" />
+    <p v-for="(line, index) in listDisclosureNotes(record)" :key="`disclosure${index}`" class="hint">{{ say(line) }}</p>
     <p v-for="(sentence, index) in exposureOf(record)" :key="`exposure${index}`" class="note"
       ><AppIcon :icon="Eye" />{{ say(sentence) }}</p
     >
@@ -126,7 +128,7 @@ function save(): void {
   </FoldPart>
   <section
     class="card band conclusion"
-    :class="holds ? 'passed' : isUndecided ? 'open' : 'failed'"
+    :class="isUndecided ? 'open' : holds ? 'passed' : 'failed'"
     aria-labelledby="conclusion"
   >
     <h2 id="conclusion">{{ say(W.conclusion) }}</h2>

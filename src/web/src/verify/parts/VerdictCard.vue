@@ -43,11 +43,11 @@ const COMMA = said('、', ', ');
   <div
     ref="card"
     class="card band verdict"
-    :class="holds ? 'passed' : isUndecided ? 'open' : 'failed'"
+    :class="isUndecided ? 'open' : holds ? 'passed' : 'failed'"
     tabindex="-1"
     role="status"
   >
-    <span class="tile"><AppIcon :icon="holds ? Check : isUndecided ? CircleHelp : X" /></span>
+    <span class="tile"><AppIcon :icon="isUndecided ? CircleHelp : holds ? Check : X" /></span>
     <h2>{{ say(verdict) }}</h2>
     <template v-if="holds">
       <p><b>{{ say(summary[0]) }}</b></p>

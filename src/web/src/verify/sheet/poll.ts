@@ -2,6 +2,8 @@
 import { participation } from '../../audit/outcome/law.ts';
 import type { RecordCheck } from '../../audit/record/checks.ts';
 import type { ItemResult } from '../../audit/record/decide.ts';
+import { findReservation } from '../../audit/record/report.ts';
+import { listDisclosureNotes, warningsOf } from '../../audit/record/warnings.ts';
 import { isWrong } from '../../audit/report.ts';
 import { said, shown, type Said } from '../../audit/said.ts';
 import { day } from '../../base/figures.ts';
@@ -9,7 +11,7 @@ import { tagOf } from '../../public/result/verdict.ts';
 import { nameChecks, sortChecks } from '../checks.ts';
 import { count } from '../figures.ts';
 import { listOffers, outcomeOf, rankCandidates, stageOf } from '../outcome.ts';
-import { exposureOf, levels, warningsOf } from '../remarks.ts';
+import { exposureOf, levels } from '../remarks.ts';
 import { W } from '../words.ts';
 import type { Audited, Held, RecordView } from '../work/messages.ts';
 import {
@@ -148,6 +150,7 @@ function listNotes(report: RecordView): Said[] {
 
   return [
     ...(report.items ? [majorities] : []),
+    ...listDisclosureNotes(report),
     ...levels(report),
     ...(assumed > 0 ? [assumptions] : []),
     ...exposureOf(report),
@@ -245,6 +248,9 @@ function writeHeadline(opened: AuditedRecord, holds: boolean): Said {
       '档案自身的检查通过，留存的文件没有得到确认',
       'The record is valid, but does not confirm what you saved',
     );
+
+  const reservation = findReservation(opened.report);
+  if (reservation) return reservation;
   if (opened.report.stage !== 'counted')
     return said(`${passed} 项检查通过，没有结果`, `${passed} checks passed; there is no result`);
   return said(`${passed} 项检查全部通过，重算结果与档案一致`, `All ${passed} checks passed, and the recount agrees`);
@@ -266,7 +272,7 @@ export function describePoll(
   return {
     subject: shown(parameters?.name ?? ''),
     period: valid ? describePeriod(opened) : undefined,
-    tone: holds
+    tone: holds && !findReservation(report)
       ? 'passed'
       : valid && held.every((saved) => saved.holds || wasComparisonSkipped(saved))
         ? 'open'

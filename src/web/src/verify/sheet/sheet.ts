@@ -88,10 +88,6 @@ export const joinSentences = (parts: readonly (Said | undefined | false)[]): Sai
   return said(given.map(({ zh }) => zh).join(''), given.map(({ en }) => en).join(' '));
 };
 
-/** Returns a sentence that reports a count, or an empty array if the count is zero. */
-export const describeCount = (times: number, { zh, en }: Said): Said[] =>
-  times > 0 ? [said(`有 ${times} ${zh}`, `${en}: ${times}.`)] : [];
-
 /** Says who was entitled to respond. An empty `scope` is the whole community. */
 export function describeElectorate(scope: Said, entitled: Weight): Said {
   const who =

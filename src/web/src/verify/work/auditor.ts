@@ -11,9 +11,11 @@ import { inputOf, type Source } from '../../audit/input.ts';
 import { archiveObject, recordObject } from '../../audit/machine.ts';
 import { auditRecord } from '../../audit/record/audit.ts';
 import { compare } from '../../audit/record/compare.ts';
+import { discloseRecord } from '../../audit/record/disclosure.ts';
 import { holdExtract, holdStamp } from '../../audit/record/extract.ts';
 import { CERTIFICATE } from '../../audit/record/files.ts';
 import { hold } from '../../audit/record/kept.ts';
+import { grown, laterPath } from '../../audit/record/later.ts';
 import { findFiledRecord, openContainer, recordSize } from '../../audit/record/reader.ts';
 import { isRecordValid, recordConclusion, type RecordReport } from '../../audit/record/report.ts';
 import { rebuild } from '../../audit/reveal.ts';
@@ -22,7 +24,7 @@ import { namesOtherPoll } from '../../audit/saved.ts';
 import { STAMP_FAULTS } from '../../audit/stamp.ts';
 import { hex, textOf } from '../../crypto/bytes.ts';
 import { Hasher } from '../../crypto/hash.ts';
-import type { Held, Opened, RecordView, Reply, Task } from './messages.ts';
+import type { Held, Opened, RecordView, Reply, Task, Update } from './messages.ts';
 
 /** Only workers have it. */
 declare const FileReaderSync: new () => { readAsArrayBuffer(blob: Blob): ArrayBuffer };
@@ -56,6 +58,8 @@ export class Auditor {
           return this.reply({ kind: 'opened', opened: await this.audit({ ...sourceOfBlob(task.file), listing: task.listing }, task.name) });
         case 'note':
           return this.reply({ kind: 'held', held: holdNote(task.bytes, this.needRecord(), task.later) });
+        case 'later':
+          return this.reply({ kind: 'updated', update: applyLater(this.needRecord(), task.later, task.name) });
         case 'stamp': {
           const verdict = holdStamp(task.bytes, task.name, this.needRecord()) ?? { holds: false, said: STAMP_FAULTS.form, unreadable: true as const };
           return this.reply({ kind: 'held', held: { what: 'stamp', ...verdict } });
@@ -110,6 +114,17 @@ export function refuseFolder(source: Source): Opened | undefined {
 
   const [fault] = container.faults;
   return fault && { kind: 'neither', why: 'folder', fault };
+}
+
+/** Returns undefined if the entries do not continue the record's log. */
+export function applyLater(record: RecordReport, later: readonly Uint8Array[], name: string): Update | undefined {
+  const log = grown(record, later);
+  if ('en' in log || !record.opening) return undefined;
+
+  const disclosure = discloseRecord(record, log.facts);
+  const report = { ...record, disclosure };
+  const next = laterPath(record.opening.origin, log.leafHashes.length);
+  return { disclosure, conclusion: recordConclusion(report), machine: recordObject(name, report), next };
 }
 
 function holdNote(bytes: Uint8Array, record: RecordReport, later: readonly Uint8Array[]): Held {

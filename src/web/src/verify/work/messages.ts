@@ -33,6 +33,8 @@ export type Task =
   | { readonly kind: 'audit'; readonly file: Blob; readonly name: string; readonly listing: readonly UnpackedFile[] | undefined }
   /** Hold a receipt or a kept head of the log against the record that was audited, and entries that the log got later. */
   | { readonly kind: 'note'; readonly bytes: Uint8Array; readonly later: readonly Uint8Array[] }
+  /** Update the disclosure of the record called `name` with entries that were logged after it was made. */
+  | { readonly kind: 'later'; readonly later: readonly Uint8Array[]; readonly name: string }
   /** Hold a time stamp against the record. */
   | { readonly kind: 'stamp'; readonly bytes: Uint8Array; readonly name: string }
   /** Hold an older copy of the record against it. */
@@ -88,11 +90,18 @@ export interface Held {
   readonly unreadable?: true;
 }
 
+/** The parts of a record's report that later log entries can change. */
+export interface Update extends Pick<Audited, 'conclusion' | 'machine'>, Pick<RecordReport, 'disclosure'> {
+  /** The path at which the service lists the next entries. */
+  readonly next: string;
+}
+
 /** From the auditor to the page. */
 export type Reply =
   | { readonly kind: 'progress'; readonly bytes: number; readonly total: number; readonly ballots: number }
   | { readonly kind: 'opened'; readonly opened: Opened }
   | { readonly kind: 'held'; readonly held: Held }
+  | { readonly kind: 'updated'; readonly update: Update | undefined }
   | { readonly kind: 'revealed'; readonly revealed: Revealed }
   /** The file could not be read further, e.g. because it was removed. */
   | { readonly kind: 'failed'; readonly reason: string };

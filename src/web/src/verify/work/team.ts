@@ -1,5 +1,5 @@
 /** The auditor and its checkers, one for each processor, as the page sees them. */
-import type { Held, Opened, Reply, Start, Task } from './messages.ts';
+import type { Held, Opened, Reply, Start, Task, Update } from './messages.ts';
 import type { UnpackedFile } from '../../audit/input.ts';
 import type { Revealed } from '../../audit/reveal.ts';
 import { startWorker } from './start.ts';
@@ -33,6 +33,11 @@ export class Team {
   /** Holds a receipt or a kept head against the record that was audited; `later`: entries that the log got since. */
   async hold(bytes: Uint8Array, later: readonly Uint8Array[]): Promise<Held> {
     return (await this.#ask({ kind: 'note', bytes, later }, 'held')).held;
+  }
+
+  /** Updates its disclosure with later log entries. Returns undefined if they do not continue its log. */
+  async update(later: readonly Uint8Array[], name: string): Promise<Update | undefined> {
+    return (await this.#ask({ kind: 'later', later, name }, 'updated')).update;
   }
 
   /** Holds a time stamp against it. */

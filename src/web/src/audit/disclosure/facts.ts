@@ -1,0 +1,96 @@
+/** The facts behind a disclosure, as the log and the rulings state them. */
+import { utf8 } from '../../crypto/bytes.ts';
+import type { Reader } from '../../crypto/json.ts';
+import type { Entry } from '../../crypto/log/leaf.ts';
+import { oneOf, readCanonical, U16, wholeNumber } from '../json.ts';
+import { add } from '../outcome/uncertainty.ts';
+import { equals, lessOf, readWeight, ZERO, type Weight } from '../outcome/weight.ts';
+
+const TAG = 'yepiao/disclosure/v1 ';
+const DOUBTS = ['voided', 'reverted', 'lost', 'replaced', 'challenged', 'excluded', 'rejected', 'unreturned'] as const;
+const PERIODS = ['roll', 'candidates', 'notice', 'vote_window', 'result_comment'] as const;
+
+/** Why a voter's ballot may have been wrongly counted or wrongly left out. */
+export type Doubt = (typeof DOUBTS)[number];
+export type Doubts = Partial<Record<Doubt, Weight>>;
+
+/** A legal period that was shorter than the rules require. */
+export interface ShortPeriod {
+  readonly period: (typeof PERIODS)[number];
+  readonly requiredDays: number;
+  readonly isWorkingDays: boolean;
+  readonly actualMs: number;
+  readonly reason: string;
+}
+
+export interface Facts {
+  readonly doubts: Readonly<Doubts>;
+  readonly periods: readonly ShortPeriod[];
+  /** Whether a miscount was admitted and the paper has not been recounted since. */
+  readonly miscount: boolean;
+  /** The ruling that the result stands despite these doubts. */
+  readonly stands: { readonly by: readonly string[]; readonly reason: string } | undefined;
+  /** How many rulings have corrected the result. A record with fewer is out of date. */
+  readonly corrections: number;
+}
+
+export const NO_FACTS: Facts = { doubts: {}, periods: [], miscount: false, stands: undefined, corrections: 0 };
+
+/** Whether a doubt can hold up a result. If unreturned papers could, any owner could delay it by keeping a ballot. */
+export const isBlocking = (doubt: Doubt): boolean => !['replaced', 'rejected', 'unreturned'].includes(doubt);
+
+/** Whether a period was shortened before voting ended. */
+export const mayHaveLoweredTurnout = ({ periods }: Facts): boolean => periods.some(({ period }) => period !== 'result_comment');
+
+/** Lists the doubts in the order in which reports show them. */
+export function listDoubts({ doubts }: Facts): { readonly doubt: Doubt; readonly weight: Weight }[] {
+  return DOUBTS.flatMap((doubt) => {
+    const weight = doubts[doubt];
+    return weight ? [{ doubt, weight }] : [];
+  });
+}
+
+function readPeriod(reader: Reader): ShortPeriod {
+  const fields = reader.fields(['actual_ms', 'period', 'reason', 'required_days', 'working_days']);
+  return {
+    period: oneOf(...PERIODS)(fields.period),
+    requiredDays: fields.required_days.count(U16),
+    isWorkingDays: fields.working_days.bool(),
+    actualMs: wholeNumber(fields.actual_ms),
+    reason: fields.reason.text(),
+  };
+}
+
+export function readFacts(reader: Reader): Facts {
+  const fields = reader.fields(['corrections', 'doubts', 'miscount', 'periods'], ['stands']);
+  const doubts = Object.entries(fields.doubts.fields([], DOUBTS));
+  const stands = fields.stands?.fields(['by', 'reason']);
+
+  return {
+    doubts: Object.fromEntries(doubts.map(([doubt, weight]) => [doubt, readWeight(weight)])),
+    periods: fields.periods.list(readPeriod),
+    miscount: fields.miscount.bool(),
+    stands: stands && { by: stands.by.list((name) => name.text()), reason: stands.reason.text() },
+    corrections: wholeNumber(fields.corrections),
+  };
+}
+
+/** Returns the facts that a log entry states, if any. Throws a `Fault` if they are malformed. */
+export function readEntryFacts(entry: Entry): Facts | undefined {
+  // Staff type the reason for a cancellation, so it could imitate the tag.
+  if (entry.type !== 'state' || entry.state === 'cancelled' || !entry.reason?.startsWith(TAG)) return undefined;
+  return readCanonical(utf8(entry.reason.slice(TAG.length)), readFacts);
+}
+
+/** Adds whatever the `stated` facts leave out of the `proven` ones, so that the service cannot hide it. */
+export function includeFacts(stated: Facts, proven: Facts): Facts {
+  const doubts = { ...stated.doubts };
+  for (const { doubt, weight } of listDoubts(proven)) {
+    const admitted = doubts[doubt] ?? ZERO;
+    const omitted = lessOf(weight, admitted);
+    if (!equals(omitted, ZERO)) doubts[doubt] = add(admitted, omitted);
+  }
+
+  const newPeriods = stated.periods.filter(({ period }) => proven.periods.every((other) => other.period !== period));
+  return { ...stated, doubts, periods: [...proven.periods, ...newPeriods], miscount: stated.miscount || proven.miscount };
+}

@@ -1,0 +1,39 @@
+/** Writes a disclosure as `yepiao verify --json` does. */
+import { writeWeight } from '../outcome/weight.ts';
+import { listDoubts, type Facts } from './facts.ts';
+import type { Disclosure, ItemDisclosure } from './weigh.ts';
+
+const writeFacts = (facts: Facts): object => ({
+  ...facts,
+  doubts: Object.fromEntries(listDoubts(facts).map(({ doubt, weight }) => [doubt, writeWeight(weight)])),
+  periods: facts.periods.map(({ period, requiredDays, isWorkingDays, actualMs, reason }) => ({
+    period,
+    required_days: requiredDays,
+    working_days: isWorkingDays,
+    actual_ms: actualMs,
+    reason,
+  })),
+});
+
+const writeItem = ({ margin, ...item }: ItemDisclosure): object => ({
+  could_change: item.couldChange,
+  contested: item.isContested,
+  non_voters_could_change: item.nonVotersCouldChange,
+  depends_on_invalid: item.dependsOnInvalid,
+  annulled: item.isAnnulled,
+  margin: {
+    took_part: writeWeight(margin.tookPart),
+    quorum: writeWeight(margin.quorum),
+    votes: writeWeight(margin.votes),
+    majority: writeWeight(margin.majority),
+    option: margin.option,
+    rival: margin.rival,
+  },
+});
+
+export const writeDisclosure = ({ isStated, facts, items, lines }: Disclosure): object => ({
+  stated: isStated,
+  facts: writeFacts(facts),
+  items: items.map(writeItem),
+  lines,
+});

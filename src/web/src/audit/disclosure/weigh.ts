@@ -1,0 +1,72 @@
+/** Says whether uncounted ballots, disputed ballots or shortened periods could change a result. */
+import type { Ranking } from '../outcome/committee.ts';
+import { add, atMost, type Disputed } from '../outcome/uncertainty.ts';
+import { equals, lessOf, ZERO, type Weight } from '../outcome/weight.ts';
+import type { Participation } from '../record/annex.ts';
+import type { ItemResult } from '../record/decide.ts';
+import { listAnnulled, type Ruling } from '../record/rulings.ts';
+import { isBlocking, listDoubts, mayHaveLoweredTurnout, type Doubt, type Facts } from './facts.ts';
+import { couldChange, dependsOnInvalid, measureMargin, type Margin } from './item.ts';
+import { describeDisclosure, type Line } from './sentences.ts';
+
+/** The result after all of its rulings. */
+export interface CurrentResult {
+  readonly items: readonly ItemResult[];
+  readonly participation: Participation;
+  readonly ranking: Ranking;
+  readonly rulings: readonly Ruling[];
+}
+
+export interface ItemDisclosure {
+  /** Whether all doubts together could change the outcome. */
+  readonly couldChange: boolean;
+  /** Whether the blocking doubts alone could change it. */
+  readonly isContested: boolean;
+  /** Whether a shortened period may have kept enough owners from voting to change it. */
+  readonly nonVotersCouldChange: boolean;
+  readonly dependsOnInvalid: boolean;
+  readonly isAnnulled: boolean;
+  readonly margin: Margin;
+}
+
+export interface Disclosure {
+  /** False for an older record, which states no facts and shows only voided and lost ballots. */
+  readonly isStated: boolean;
+  readonly facts: Facts;
+  readonly items: readonly ItemDisclosure[];
+  readonly lines: readonly Line[];
+}
+
+function sumDoubts(facts: Facts, nonVoters: Weight, isIncluded: (doubt: Doubt) => boolean): Disputed {
+  let counted = ZERO;
+  let uncounted = ZERO;
+  for (const { doubt, weight } of listDoubts(facts)) {
+    if (doubt === 'replaced' || !isIncluded(doubt)) continue;
+    if (doubt === 'reverted' || doubt === 'challenged') counted = add(counted, weight);
+    else uncounted = add(uncounted, weight);
+  }
+
+  // A wrongly counted ballot may have to be replaced by a different one, so it can move either way.
+  return { removed: counted, added: add(counted, atMost(uncounted, nonVoters)) };
+}
+
+export function weighFacts(result: CurrentResult, facts: Facts, isStated: boolean): Disclosure {
+  const nonVoters = lessOf(result.participation.entitled, result.participation.tookPart);
+  const all = sumDoubts(facts, nonVoters, () => true);
+  const blocking = sumDoubts(facts, nonVoters, isBlocking);
+  const withNonVoters = { removed: all.removed, added: add(all.removed, nonVoters) };
+  const doNonVotersMatter = mayHaveLoweredTurnout(facts) && !equals(nonVoters, ZERO);
+  const annulled = listAnnulled(result.rulings);
+
+  const items = result.items.map((item, position): ItemDisclosure => ({
+    couldChange: couldChange(item, all),
+    isContested: couldChange(item, blocking),
+    nonVotersCouldChange: doNonVotersMatter && couldChange(item, withNonVoters),
+    dependsOnInvalid: dependsOnInvalid(item),
+    isAnnulled: annulled.includes(position),
+    margin: measureMargin(item, result.ranking),
+  }));
+
+  const weighed = { isStated, facts, items };
+  return { ...weighed, lines: describeDisclosure(weighed, result) };
+}
