@@ -131,7 +131,9 @@ fn valid_files_pass_and_saved_notes_get_the_expected_outcome() {
         );
 
         let warnings = answer["warnings"].as_array().unwrap().iter();
-        let omitted: Vec<&str> = warnings.filter_map(|warning| warning["code"].as_str()?.strip_suffix("_omitted")).collect();
+        let omitted: Vec<&str> = warnings
+            .filter_map(|warning| warning["code"].as_str()?.strip_suffix("_omitted"))
+            .collect();
         assert_eq!(&json!(omitted), case.get("omitted").unwrap_or(&json!([])), "{name}");
 
         let mut verdicts = vec![answer["verdict"].clone()];

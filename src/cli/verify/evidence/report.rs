@@ -120,7 +120,8 @@ fn add_evidence(sheet: &mut Sheet, checked: &Checked, evidence: &Evidence) {
         None => sheet.limits.push(words::TRUTH),
     }
     add_restores(sheet, evidence);
-    sheet.warnings = list_warnings(evidence).into_iter().map(|warning| lang.select(warning.text)).collect();
+    sheet.warnings =
+        list_warnings(evidence).into_iter().map(|warning| lang.select(warning.text)).collect();
 
     let has_checkpoint = checked.kept.iter().any(|(kept, outcome)| {
         matches!((&kept.claim, outcome), (Claim::Checkpoint(_), Outcome::Included))
@@ -233,10 +234,9 @@ fn conclude(verdict: Verdict, checked: &Checked, evidence: &Evidence) -> Text<[&
             ],
         ],
         // A petition has no posted result to agree with.
-        (Verdict::Valid, Some(list)) if list.statuses.is_some() && list.disclosure.is_none() => [
-            ["检查全部通过，重算结果一致", zh],
-            ["Every check passed, and the recount agrees", en],
-        ],
+        (Verdict::Valid, Some(list)) if list.statuses.is_some() && list.disclosure.is_none() => {
+            [["检查全部通过，重算结果一致", zh], ["Every check passed, and the recount agrees", en]]
+        }
         (Verdict::Valid, Some(list)) if list.statuses.is_some() => [
             ["检查全部通过，重算结果与公布的一致", zh],
             ["Every check passed, and the recount agrees", en],
@@ -318,12 +318,11 @@ fn add_restores(sheet: &mut Sheet, evidence: &Evidence) {
 fn add_consultation(sheet: &mut Sheet, list: &CheckedList) {
     let lang = sheet.lang;
     let end = &list.end;
-    let title = list
-        .wording
-        .as_ref()
-        .map_or(lang.pick("（文件里没有标题）", "(title not in the file)"), |wording| {
-            wording.title.as_str()
-        });
+    let title =
+        list.wording.as_ref().map_or(
+            lang.pick("（文件里没有标题）", "(title not in the file)"),
+            |wording| wording.title.as_str(),
+        );
     sheet.subject = format!("{} {}", shorten(&end.estate), shorten(title));
 
     let count = list.hashes.len();

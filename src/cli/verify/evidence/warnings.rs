@@ -137,8 +137,12 @@ fn describe_responses(list: &CheckedList) -> Vec<Warning> {
 
     let LineCounts { phone, door, paper, mandate, .. } = lines;
     let methods = [
-        format!("计入的答复：手机 {phone} 户；工作人员登记的：上门 {door} 户、纸质 {paper} 户、委托 {mandate} 户。"),
-        format!("Counted responses by phone: {phone}. Entered by staff: {door} at the door, {paper} on paper, {mandate} by proxy."),
+        format!(
+            "计入的答复：手机 {phone} 户；工作人员登记的：上门 {door} 户、纸质 {paper} 户、委托 {mandate} 户。"
+        ),
+        format!(
+            "Counted responses by phone: {phone}. Entered by staff: {door} at the door, {paper} on paper, {mandate} by proxy."
+        ),
     ];
     let warnings = [
         Some(Warning::new("methods", methods)),
@@ -184,7 +188,9 @@ fn describe_signatures(list: &CheckedList) -> Vec<Warning> {
     let entered = all.saturating_sub(by_phone);
     let methods = [
         format!("{all} 个签名中，{entered} 个由发起人登记，{by_phone} 个是业主用手机签的。"),
-        format!("The initiator entered {entered} of the {all} signatures, and {by_phone} came from owners' phones."),
+        format!(
+            "The initiator entered {entered} of the {all} signatures, and {by_phone} came from owners' phones."
+        ),
     ];
     let without_roll = [
         "没有对照业主名册：房号和面积是自己填的，也算不出比例。",
@@ -229,8 +235,12 @@ fn describe_roll_changes(changes: ElectorateChanges) -> Vec<Warning> {
         let removed = removed.people;
         let added = added.people;
         let text = [
-            format!("发布以后，名册减少 {removed} 人（{removed_area} ㎡），增加 {added} 人（{added_area} ㎡）。"),
-            format!("Owners removed from the roll after publication: {removed} ({removed_area} m²). Added: {added} ({added_area} m²)."),
+            format!(
+                "发布以后，名册减少 {removed} 人（{removed_area} ㎡），增加 {added} 人（{added_area} ㎡）。"
+            ),
+            format!(
+                "Owners removed from the roll after publication: {removed} ({removed_area} m²). Added: {added} ({added_area} m²)."
+            ),
         ];
         Some(Warning::new("roll_changed", text))
     };
@@ -240,12 +250,18 @@ fn describe_roll_changes(changes: ElectorateChanges) -> Vec<Warning> {
         Warning::counting(
             "names_changed",
             renamed,
-            ["户在发布以后改了姓名或共有人。", "Voters whose names or co-owners changed after publication"],
+            [
+                "户在发布以后改了姓名或共有人。",
+                "Voters whose names or co-owners changed after publication",
+            ],
         ),
         Warning::counting(
             "numbers_changed",
             numbers_changed,
-            ["户的手机号在发布以后被更改或补登。", "Voters whose phone number staff changed or added"],
+            [
+                "户的手机号在发布以后被更改或补登。",
+                "Voters whose phone number staff changed or added",
+            ],
         ),
     ];
     warnings.into_iter().flatten().collect()
@@ -256,14 +272,18 @@ fn describe_earlier_changes(changes: EarlierChanges) -> Option<Warning> {
     if is_roll_erased {
         let text = [
             format!("发布前不久的名册已删除，无法核对增减；{numbers} 户改了手机号。"),
-            format!("The roll from shortly before publication was erased, so its changes are unknown. Phone numbers changed: {numbers}."),
+            format!(
+                "The roll from shortly before publication was erased, so its changes are unknown. Phone numbers changed: {numbers}."
+            ),
         ];
         return Some(Warning::new("earlier_roll_erased", text));
     }
 
     let text = [
         format!("发布前不久，名册减少 {removed} 人，增加 {added} 人，{numbers} 户改了手机号。"),
-        format!("Owners removed shortly before publication: {removed}. Added: {added}. Phone numbers changed: {numbers}."),
+        format!(
+            "Owners removed shortly before publication: {removed}. Added: {added}. Phone numbers changed: {numbers}."
+        ),
     ];
     (removed > 0 || added > 0 || numbers > 0).then(|| Warning::new("earlier_roll_changed", text))
 }
@@ -301,8 +321,10 @@ fn describe_voters(list: &CheckedList, totals: &Totals) -> Vec<Warning> {
 
 fn describe_ending(list: &CheckedList) -> Option<Warning> {
     if list.opening.purpose != Purpose::Petition && list.end.ended_at < list.opening.closes_at {
-        let text =
-            ["工作人员在截止时间以前就结束了。", "Staff closed the consultation before the deadline."];
+        let text = [
+            "工作人员在截止时间以前就结束了。",
+            "Staff closed the consultation before the deadline.",
+        ];
         return Some(Warning::new("closed_early", text));
     }
 
@@ -318,7 +340,9 @@ fn describe_restores(list: &CheckedList) -> Option<Warning> {
     let count = u64::try_from(list.end.restores.len()).unwrap_or(u64::MAX);
     let text = [
         format!("系统自称进行期间从备份恢复过 {count} 次，可能少了答复。这个说法无法证实。"),
-        format!("Backup restores that the service reported during the response period: {count}. That cannot be confirmed, and responses may be missing."),
+        format!(
+            "Backup restores that the service reported during the response period: {count}. That cannot be confirmed, and responses may be missing."
+        ),
     ];
     (count > 0).then_some(Warning { code: "restored", count: Some(count), text })
 }
