@@ -142,7 +142,7 @@ fn a_recount_that_changes_the_tie_needs_a_new_notice_and_a_new_draw(server: &Ser
     desk.recount(sign_in_members(server), &[10, 9, 9, 9, 7, 8, 7]);
 
     let (_, notice) = begun(chair, &open.poll.path, &json!({ "kind": "result" }));
-    assert_contains(&notice.to_string(), &["（更正）", "周六：得票 8 人"]);
+    assert_contains(&notice.to_string(), &["（更正）", "周六得到 8 人"]);
     for text in [notice.to_string(), read_sheet(&open, "minutes"), read_sheet(&open, "members")] {
         assert_contains(&text, &["经杜强、董丽华决定，纸质选票已重新计票", "两行抄反了"]);
         assert!(!text.contains("数错了"), "{text}");
