@@ -85,7 +85,7 @@ pub(super) fn apply_answer(
     };
 
     // Once the totals can be known, it takes two people to dismiss a doubt.
-    if paper::are_totals_knowable(poll) {
+    if poll.are_totals_knowable() {
         finding.voters.extend(&earlier.voters);
         finding.miscount |= earlier.miscount;
     }

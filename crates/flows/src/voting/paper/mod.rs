@@ -103,12 +103,6 @@ pub(crate) fn check_can_issue_papers(poll: &Poll) -> Result<()> {
     }
 }
 
-/// Whether somebody could know the totals. Tellers can open the boxes as soon as voting has ended,
-/// even if they record the opening later.
-pub(crate) fn are_totals_knowable(poll: &Poll) -> bool {
-    poll.phase() >= Phase::Closed
-}
-
 /// The digest used to look up a paper's serial. It differs from a slip's digest, so the two cannot
 /// be confused.
 fn digest(ctx: &Context<'_>, poll: &str, serial: &Serial) -> String {

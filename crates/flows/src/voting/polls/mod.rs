@@ -262,6 +262,12 @@ impl Poll {
         Person::load(ctx, &self.row.community_id, account, notice_at)
     }
 
+    /// Whether somebody could know the totals. Tellers can open the boxes as soon as voting has
+    /// ended, even if they record the opening later.
+    pub(crate) fn are_totals_knowable(&self) -> bool {
+        self.phase() >= Phase::Closed
+    }
+
     /// Whether the poll is final, filed or cancelled.
     pub const fn has_ended(&self) -> bool {
         matches!(self.phase(), Phase::Final | Phase::Filed | Phase::Cancelled)

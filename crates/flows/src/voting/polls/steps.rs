@@ -10,10 +10,10 @@ use yepiao_store::voting::poll_step::{self, Step};
 
 use crate::accounts::communities;
 use crate::accounts::two_people::TwoPeople;
+use crate::voting::nominations;
 use crate::voting::polls::{
     Action, CommunityAccess, Context, Poll, Refusal, WaiverReasons, apply, apply_by_ruling,
 };
-use crate::voting::{nominations, paper};
 use crate::{Result, ResultExt as _};
 
 /// Opens the nomination period (报名).
@@ -96,7 +96,7 @@ pub fn cancel(
 
 /// Whether the chair could know the totals, and so must not cancel the poll alone.
 pub(crate) fn needs_ruling_to_cancel(poll: &Poll) -> bool {
-    poll.phase() == Phase::Closed && paper::are_totals_knowable(poll)
+    poll.phase() == Phase::Closed && poll.are_totals_knowable()
 }
 
 /// Cancels the poll. Both names become part of the reason, so that they appear wherever it does.

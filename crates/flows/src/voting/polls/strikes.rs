@@ -11,10 +11,10 @@ use yepiao_store::voting::candidate_strike::{self, CandidateRemoval as Row};
 
 use crate::accounts::audit::{self, Action as Entry};
 use crate::base::fields;
+use crate::voting::log;
 use crate::voting::polls::{
     Agenda, AgendaItem, CommunityAccess, Context, Error, Fault, LogEntry, Phase, Poll, Refusal,
 };
-use crate::voting::{log, paper};
 use crate::{FieldFault, Result, ResultExt as _};
 
 /// A candidate who was removed from the ballot.
@@ -89,7 +89,7 @@ pub(crate) fn remove_candidate(
     if poll.phase() < Phase::Announced {
         return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
     }
-    if paper::are_totals_knowable(poll) {
+    if poll.are_totals_knowable() {
         return Err(Refusal::CountedAlready.into());
     }
 
