@@ -42,12 +42,19 @@ function readItems({ items, ranking, struck }: Case): ItemResult[] {
 
 it.each(vectors<{ cases: Case[] }>('disclosure-v1.json').cases)('$name', (vector) => {
   const { name, ranking, rulings, expected } = vector;
-  const result = { items: readItems(vector), participation: convert(vector.participation) as Participation, ranking, rulings };
+  const result = {
+    items: readItems(vector),
+    participation: convert(vector.participation) as Participation,
+    ranking,
+    rulings,
+  };
   const disclosure = weighFacts(result, readFacts(new Reader(vector.facts)), true);
 
   // The vectors have the service's wording. A verifier can only say that a poll was clean at the count.
   const { lines } = expected as { lines: { en: string }[] };
   const isClean = lines[0]?.en.startsWith('No ballots are uncounted');
-  const cleanLines: unknown[] = [expect.objectContaining({ warning: false, zh: '计票时没有未计入或有争议的选票，各项期限没有缩短。' })];
+  const cleanLines: unknown[] = [
+    expect.objectContaining({ warning: false, zh: '计票时没有未计入或有争议的选票，各项期限没有缩短。' }),
+  ];
   expect(writeDisclosure(disclosure), name).toEqual({ ...expected, lines: isClean ? cleanLines : lines });
 });

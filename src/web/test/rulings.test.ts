@@ -50,7 +50,8 @@ function repack(newLines: readonly string[], certificate = fileText(record, CERT
 /** Returns the record as it was after this many rulings. */
 const rollBack = (count: number): Source => repack(lines.slice(0, count), certificates[count]);
 
-const readPayload = (signed = ''): Fields => JSON.parse(Buffer.from(signed.split('.')[1] ?? '', 'base64url').toString()) as Fields;
+const readPayload = (signed = ''): Fields =>
+  JSON.parse(Buffer.from(signed.split('.')[1] ?? '', 'base64url').toString()) as Fields;
 
 function signAgain(key: number, signed: string | undefined, changes: Fields): string {
   const payload = writeSorted({ ...readPayload(signed), ...changes });
@@ -89,7 +90,11 @@ it.each<[string, Source, string]>([
   ['all rulings removed', repack([]), 'annulled: the record says nothing'],
   ['the last ruling removed', repack(lines.slice(0, -1)), 'ruling: the record says'],
   ['the first ruling removed', repack(lines.slice(1)), 'supersedes: the record says nothing'],
-  ['a name changed in the first ruling', repack(lines.join('\n').replace('周敏', '别人').split('\n')), 'ruling: the record says'],
+  [
+    'a name changed in the first ruling',
+    repack(lines.join('\n').replace('周敏', '别人').split('\n')),
+    'ruling: the record says',
+  ],
   ['the original certificate put back', repack(lines, certificates[0]), 'ruling: the record says'],
   ['too many rulings', repack(Array<string>(101).fill('{}')), 'expected 1 to 100'],
   ['the old result signed again', forge(0, {}, { items: readPayload(certificates[0])['items'] ?? [] }), 'items[0]'],
@@ -111,7 +116,9 @@ it.each<[string, Source, string]>([
 it('a saved copy reveals that a ruling was withdrawn or replaced', async () => {
   const report = await audit(rollBack(2));
   const copies = [rollBack(0), rollBack(1), rollBack(3), forge(1, { reason: '别的理由' })];
-  expect(copies.map((copy) => compare(copy, report))).toMatchObject([true, true, false, false].map((holds) => ({ holds })));
+  expect(copies.map((copy) => compare(copy, report))).toMatchObject(
+    [true, true, false, false].map((holds) => ({ holds })),
+  );
 });
 
 it('a proof of participation survives a recount', async () => {

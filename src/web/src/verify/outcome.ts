@@ -32,7 +32,9 @@ export function summarize(opened: Audited): [headline: Said, ...detail: Said[]] 
   if (opened.kind !== 'record' || !opened.report.items) return [stageOf(opened)];
 
   const { items, disclosure } = opened.report;
-  const couldChange = disclosure?.items.some((item) => item.couldChange || item.nonVotersCouldChange || item.dependsOnInvalid);
+  const couldChange = disclosure?.items.some(
+    (item) => item.couldChange || item.nonVotersCouldChange || item.dependsOnInvalid,
+  );
   const isUncertain = findReservation(opened.report) !== undefined || couldChange;
   const { headline, detail } = verdictOf(items.map(outcomeOf), isUncertain);
   return [headline, detail];

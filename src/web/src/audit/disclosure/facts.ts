@@ -40,7 +40,8 @@ export const NO_FACTS: Facts = { doubts: {}, periods: [], miscount: false, stand
 export const isBlocking = (doubt: Doubt): boolean => !['replaced', 'rejected', 'unreturned'].includes(doubt);
 
 /** Whether a period was shortened before voting ended. */
-export const mayHaveLoweredTurnout = ({ periods }: Facts): boolean => periods.some(({ period }) => period !== 'result_comment');
+export const mayHaveLoweredTurnout = ({ periods }: Facts): boolean =>
+  periods.some(({ period }) => period !== 'result_comment');
 
 /** Lists the doubts in the order in which reports show them. */
 export function listDoubts({ doubts }: Facts): { readonly doubt: Doubt; readonly weight: Weight }[] {
@@ -92,5 +93,10 @@ export function includeFacts(stated: Facts, proven: Facts): Facts {
   }
 
   const newPeriods = stated.periods.filter(({ period }) => proven.periods.every((other) => other.period !== period));
-  return { ...stated, doubts, periods: [...proven.periods, ...newPeriods], miscount: stated.miscount || proven.miscount };
+  return {
+    ...stated,
+    doubts,
+    periods: [...proven.periods, ...newPeriods],
+    miscount: stated.miscount || proven.miscount,
+  };
 }

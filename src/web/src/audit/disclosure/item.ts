@@ -42,7 +42,10 @@ function couldChangeRunOff(item: ChoiceResult, bounds: Uncertainty): boolean {
     bounds.couldReach('people_then_area', behind, ahead) || bounds.couldReach('area_then_people', behind, ahead);
 
   const others = listContenders(item).filter((position) => !runOff.includes(position));
-  return runOff.length > 2 || others.some((other) => runOff.some((ahead) => couldReach(votesFor(item, other), votesFor(item, ahead))));
+  return (
+    runOff.length > 2 ||
+    others.some((other) => runOff.some((ahead) => couldReach(votesFor(item, other), votesFor(item, ahead))))
+  );
 }
 
 function couldChangeCommittee(item: CommitteeResult, bounds: Uncertainty): boolean {
@@ -82,7 +85,8 @@ export function couldChange(item: ItemResult, disputed: Disputed): boolean {
 export function dependsOnInvalid({ readings }: ItemResult): boolean {
   const [byRule, otherwise] = [readings.byRule, readings.otherwise].map((reading) => {
     const runOff = 'runOff' in reading ? reading.runOff : [];
-    const seating = 'elected' in reading ? [[...reading.elected].sort((a, b) => a - b), reading.alternates, reading.ties] : [];
+    const seating =
+      'elected' in reading ? [[...reading.elected].sort((a, b) => a - b), reading.alternates, reading.ties] : [];
     return JSON.stringify([reading.verdict, runOff, seating]);
   });
   return byRule !== otherwise;

@@ -19,24 +19,57 @@ export interface Line extends Said {
 const note = (text: Said): Line => ({ ...text, warning: false });
 const warn = (text: Said): Line => ({ ...text, warning: true });
 
-const CLEAN = said('计票时没有未计入或有争议的选票，各项期限没有缩短。', 'At the count, no ballots were left out or disputed, and no period was shortened.');
-const NOT_STATED = said('这份档案没有说明期限是否缩短、纸质选票有无争议，请查公告。', 'This record does not state shortened periods or disputed paper ballots. Check the notices.');
-const SUPERSEDED = said('这个结果后来被更正或撤销过，请重新下载选举档案。', 'This result was later corrected or annulled. Download the record again.');
-const MISCOUNT = said('工作人员确认纸质选票数错了，这里的票数没有更正。', 'The staff admit that the paper ballots were miscounted. These totals are not corrected.');
-const COURT = said('期限不足的，即使不影响结果，法院也可能应业主的请求撤销决定。', 'If an owner asks, a court may annul a decision because of a shortened period, even if it did not affect the outcome.');
+const CLEAN = said(
+  '计票时没有未计入或有争议的选票，各项期限没有缩短。',
+  'At the count, no ballots were left out or disputed, and no period was shortened.',
+);
+const NOT_STATED = said(
+  '这份档案没有说明期限是否缩短、纸质选票有无争议，请查公告。',
+  'This record does not state shortened periods or disputed paper ballots. Check the notices.',
+);
+const SUPERSEDED = said(
+  '这个结果后来被更正或撤销过，请重新下载选举档案。',
+  'This result was later corrected or annulled. Download the record again.',
+);
+const MISCOUNT = said(
+  '工作人员确认纸质选票数错了，这里的票数没有更正。',
+  'The staff admit that the paper ballots were miscounted. These totals are not corrected.',
+);
+const COURT = said(
+  '期限不足的，即使不影响结果，法院也可能应业主的请求撤销决定。',
+  'If an owner asks, a court may annul a decision because of a shortened period, even if it did not affect the outcome.',
+);
 
 const ANSWERS = {
   annulled: said('结果已撤销，不再有效。', 'the result was annulled and has no effect.'),
-  couldChange: said('未计入或有争议的选票可能改变结果。', 'the uncounted or disputed ballots could change the outcome.'),
-  couldNotChange: said('未计入或有争议的选票不会改变结果。', 'the uncounted or disputed ballots could not change the outcome.'),
-  nonVotersCould: said('没有投票的业主如果投了票，可能改变结果。', 'the owners who did not vote could have changed the outcome.'),
-  nonVotersCouldNot: said('没有投票的业主即使都投票，也不会改变结果。', 'the owners who did not vote could not have changed the outcome.'),
-  dependsOnInvalid: said('结果取决于空白票、无效票算不算参与，这里按本次的规则算。', "the result depends on whether blank and invalid ballots count as turnout. It follows the poll's rules."),
+  couldChange: said(
+    '未计入或有争议的选票可能改变结果。',
+    'the uncounted or disputed ballots could change the outcome.',
+  ),
+  couldNotChange: said(
+    '未计入或有争议的选票不会改变结果。',
+    'the uncounted or disputed ballots could not change the outcome.',
+  ),
+  nonVotersCould: said(
+    '没有投票的业主如果投了票，可能改变结果。',
+    'the owners who did not vote could have changed the outcome.',
+  ),
+  nonVotersCouldNot: said(
+    '没有投票的业主即使都投票，也不会改变结果。',
+    'the owners who did not vote could not have changed the outcome.',
+  ),
+  dependsOnInvalid: said(
+    '结果取决于空白票、无效票算不算参与，这里按本次的规则算。',
+    "the result depends on whether blank and invalid ballots count as turnout. It follows the poll's rules.",
+  ),
 };
 
 const DOUBT_NAMES: Readonly<Record<Doubt, Said>> = {
   voided: said('选票被工作人员作废，没有重投', 'Ballots voided by staff and not cast again'),
-  reverted: said('最后一张选票被工作人员作废，计入的是先前投的', 'Ballots voided by staff, so that an earlier ballot counts'),
+  reverted: said(
+    '最后一张选票被工作人员作废，计入的是先前投的',
+    'Ballots voided by staff, so that an earlier ballot counts',
+  ),
   lost: said('选票在恢复备份时丢失，没有重投', 'Ballots lost in a restore and not cast again'),
   replaced: said('业主否认交过信封，已换票重投', 'Envelopes that the owners disowned and replaced with a new ballot'),
   challenged: said('异议成立，涉及的选票仍然计入', 'Ballots that are counted despite an upheld objection'),
@@ -58,7 +91,8 @@ const HOUR = { millis: 3_600_000, name: said('小时', 'hour') };
 const MINUTE = { millis: 60_000, name: said('分钟', 'minute') };
 const SECOND = { millis: 1000, name: said('秒', 'second') };
 
-const formatCount = (count: number, { zh, en }: Said): Said => said(`${count} ${zh}`, `${count} ${en}${count === 1 ? '' : 's'}`);
+const formatCount = (count: number, { zh, en }: Said): Said =>
+  said(`${count} ${zh}`, `${count} ${en}${count === 1 ? '' : 's'}`);
 const joinNames = (names: readonly string[]): Said => said(names.join('、'), names.join(' and '));
 
 function nameItems(positions: readonly number[] = []): Said {
@@ -84,7 +118,10 @@ function describePeriod({ period, requiredDays, isWorkingDays, actualMs, reason 
   const unit = [DAY, HOUR, MINUTE].find(({ millis }) => actualMs >= millis) ?? SECOND;
   const actual = formatCount(Math.floor(actualMs / unit.millis), unit.name);
 
-  const summary = said(`${name.zh}不足：应满 ${required.zh}，实际历时 ${actual.zh}。`, `${name.en} lasted ${actual.en} and ended before the required ${required.en} were up.`);
+  const summary = said(
+    `${name.zh}不足：应满 ${required.zh}，实际历时 ${actual.zh}。`,
+    `${name.en} lasted ${actual.en} and ended before the required ${required.en} were up.`,
+  );
   return appendReason(summary, reason);
 }
 
@@ -100,11 +137,17 @@ function summarizeRuling({ remedy, by: names }: Ruling, rulings: readonly Ruling
 
   switch (remedy.type) {
     case 'recount':
-      return said(`经${by.zh}决定，纸质选票已重新计票，原来的结果由本结果取代。`, `${by.en} had the paper ballots recounted. This result replaces the earlier one.`);
+      return said(
+        `经${by.zh}决定，纸质选票已重新计票，原来的结果由本结果取代。`,
+        `${by.en} had the paper ballots recounted. This result replaces the earlier one.`,
+      );
     case 'annul':
       return said(`${by.zh}决定撤销${items.zh}的结果。`, `${by.en} annulled ${items.en}.`);
     case 'order':
-      return said(`${remedy.issuer}撤销了${items.zh}的结果（${remedy.number}），由${by.zh}登记确认。`, `${remedy.issuer} annulled ${items.en} in order ${remedy.number}, as recorded by ${by.en}.`);
+      return said(
+        `${remedy.issuer}撤销了${items.zh}的结果（${remedy.number}），由${by.zh}登记确认。`,
+        `${remedy.issuer} annulled ${items.en} in order ${remedy.number}, as recorded by ${by.en}.`,
+      );
     case 'revoke':
       return said(`${by.zh}收回了对${items.zh}的撤销。`, `${by.en} revoked the annulment of ${items.en}.`);
   }
@@ -131,7 +174,10 @@ function describeMargin(margin: Margin, { type, options }: ItemResult): Said {
   if (!rival) return summary;
 
   const { zh, en } = figures(rival.both);
-  return said(`${summary.zh}下一名${rival.name}得到 ${zh}。`, `${summary.en} The next candidate, ${rival.name}, has those of ${en}.`);
+  return said(
+    `${summary.zh}下一名${rival.name}得到 ${zh}。`,
+    `${summary.en} The next candidate, ${rival.name}, has those of ${en}.`,
+  );
 }
 
 function describeItem(item: ItemDisclosure, result: ItemResult, facts: Facts, hasNonVoters: boolean): Line[] {
@@ -149,7 +195,10 @@ function describeItem(item: ItemDisclosure, result: ItemResult, facts: Facts, ha
   return lines;
 }
 
-export function describeDisclosure({ isStated, facts, items }: Omit<Disclosure, 'lines'>, result: CurrentResult): Line[] {
+export function describeDisclosure(
+  { isStated, facts, items }: Omit<Disclosure, 'lines'>,
+  result: CurrentResult,
+): Line[] {
   const { rulings, participation } = result;
   const lines: Line[] = [];
 

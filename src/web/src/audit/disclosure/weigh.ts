@@ -58,14 +58,16 @@ export function weighFacts(result: CurrentResult, facts: Facts, isStated: boolea
   const doNonVotersMatter = mayHaveLoweredTurnout(facts) && !equals(nonVoters, ZERO);
   const annulled = listAnnulled(result.rulings);
 
-  const items = result.items.map((item, position): ItemDisclosure => ({
-    couldChange: couldChange(item, all),
-    isContested: couldChange(item, blocking),
-    nonVotersCouldChange: doNonVotersMatter && couldChange(item, withNonVoters),
-    dependsOnInvalid: dependsOnInvalid(item),
-    isAnnulled: annulled.includes(position),
-    margin: measureMargin(item, result.ranking),
-  }));
+  const items = result.items.map(
+    (item, position): ItemDisclosure => ({
+      couldChange: couldChange(item, all),
+      isContested: couldChange(item, blocking),
+      nonVotersCouldChange: doNonVotersMatter && couldChange(item, withNonVoters),
+      dependsOnInvalid: dependsOnInvalid(item),
+      isAnnulled: annulled.includes(position),
+      margin: measureMargin(item, result.ranking),
+    }),
+  );
 
   const weighed = { isStated, facts, items };
   return { ...weighed, lines: describeDisclosure(weighed, result) };

@@ -12,7 +12,10 @@ export interface Disputed {
   readonly added: Weight;
 }
 
-const mapBoth = ({ people, area }: Weight, change: (count: bigint) => bigint): Weight => ({ people: change(people), area: change(area) });
+const mapBoth = ({ people, area }: Weight, change: (count: bigint) => bigint): Weight => ({
+  people: change(people),
+  area: change(area),
+});
 
 /** Adds weights without the limit that JSON puts on totals. */
 export const add = (a: Weight, b: Weight): Weight => ({ people: a.people + b.people, area: a.area + b.area });
@@ -78,7 +81,8 @@ export class Uncertainty {
     const worst = lessOf(ahead, removed);
 
     // In a sum of ratios, a lead weighs most at the smallest turnout, and a deficit weighs least at the largest.
-    const chooseTurnout = (by: keyof Weight): bigint => (best[by] >= worst[by] ? tookPart[by] - removed[by] : tookPart[by] + added[by]);
+    const chooseTurnout = (by: keyof Weight): bigint =>
+      best[by] >= worst[by] ? tookPart[by] - removed[by] : tookPart[by] + added[by];
     return compare(ranking, best, worst, { people: chooseTurnout('people'), area: chooseTurnout('area') }) <= 0;
   }
 }

@@ -32,7 +32,10 @@ export interface Basis {
 }
 
 /** Returns the certificate that was current after this many rulings, and the file that holds it. */
-export function findCertificate(work: Work, rulingCount: number): { readonly file: string; readonly bytes: Uint8Array } {
+export function findCertificate(
+  work: Work,
+  rulingCount: number,
+): { readonly file: string; readonly bytes: Uint8Array } {
   const next = work.rulings[rulingCount];
   if (next) return { file: RULINGS, bytes: utf8(next.superseded) };
   return { file: CERTIFICATE, bytes: work.files.get(CERTIFICATE) ?? new Uint8Array() };
@@ -60,7 +63,8 @@ export function checkRulings(work: Work, original: Count, basis: Basis): Count {
   for (const [position, ruling] of rulings.entries()) {
     work.trays.examine('certificate', 1);
     const earlier = rulings.slice(0, position);
-    const applied = findRulingFault(ruling, earlier, original.items.length) ?? applyRemedy(ruling.remedy, current, basis);
+    const applied =
+      findRulingFault(ruling, earlier, original.items.length) ?? applyRemedy(ruling.remedy, current, basis);
     if ('en' in applied) {
       work.fail('certificate', RULINGS, inLine(nth(position), applied));
       return original;
@@ -78,7 +82,8 @@ export function checkRulings(work: Work, original: Count, basis: Basis): Count {
       annulled: listAnnulled([...earlier, ruling]),
     };
     const { file, bytes } = findCertificate(work, position + 1);
-    for (const fault of certificateFaults(bytes, basis.keys.certificate, expected)) work.fail('certificate', file, fault.said);
+    for (const fault of certificateFaults(bytes, basis.keys.certificate, expected))
+      work.fail('certificate', file, fault.said);
   }
 
   const annulled = listAnnulled(rulings);

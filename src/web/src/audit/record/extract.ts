@@ -92,7 +92,9 @@ export function holdStamp(
   const stamped = [OPENING, CERTIFICATE].find((name) => record.digests.get(name) === stamp.digest);
   if (!stamped && !hasCertificate(record, stamp.digest)) return refuse(STAMP_FAULTS.other_digest);
 
-  const certificate = stamped ? said('结果证书', 'the certificate') : said('更正以前的结果证书', 'a superseded certificate');
+  const certificate = stamped
+    ? said('结果证书', 'the certificate')
+    : said('更正以前的结果证书', 'a superseded certificate');
   const what = stamped === OPENING ? said('投票开始时锁定的内容', 'the opening') : certificate;
   const time = new Date(stamp.time + 8 * 3_600_000).toISOString().slice(0, 19).replace('T', ' ');
   return {

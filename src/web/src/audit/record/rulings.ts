@@ -16,7 +16,13 @@ const MAX_NAME_LENGTH = 100;
 export type Remedy =
   | { readonly type: 'recount'; readonly sheet: string }
   | { readonly type: 'annul'; readonly items: readonly number[] }
-  | { readonly type: 'order'; readonly items: readonly number[]; readonly issuer: string; readonly number: string; readonly scan: DigestText }
+  | {
+      readonly type: 'order';
+      readonly items: readonly number[];
+      readonly issuer: string;
+      readonly number: string;
+      readonly scan: DigestText;
+    }
   | { readonly type: 'revoke'; readonly ruling: number };
 
 export interface Ruling {
@@ -42,7 +48,13 @@ function readRemedy(reader: Reader): Remedy {
       return { type, items: reader.fields(['items', 'type']).items.list(wholeNumber) };
     case 'order': {
       const { items, issuer, number, scan } = reader.fields(['issuer', 'items', 'number', 'scan', 'type']);
-      return { type, items: items.list(wholeNumber), issuer: issuer.text(), number: number.text(), scan: digestText(scan) };
+      return {
+        type,
+        items: items.list(wholeNumber),
+        issuer: issuer.text(),
+        number: number.text(),
+        scan: digestText(scan),
+      };
     }
     case 'revoke':
       return { type, ruling: wholeNumber(reader.fields(['ruling', 'type']).ruling) };
@@ -104,12 +116,16 @@ function findRemedyFault(remedy: Remedy, earlier: readonly Ruling[], itemCount: 
 
   if (remedy.type === 'revoke') {
     const isInForce = findAnnulledBy(earlier[remedy.ruling]?.remedy) && !isRevoked(earlier, remedy.ruling);
-    return isInForce ? undefined : said('收回的不是仍然有效的撤销决定', 'ruling: not an earlier annulment or order that is still in force');
+    return isInForce
+      ? undefined
+      : said('收回的不是仍然有效的撤销决定', 'ruling: not an earlier annulment or order that is still in force');
   }
 
   const { items } = remedy;
   const isValid = items.length > 0 && items.every((item, index) => item < (items[index + 1] ?? itemCount));
-  return isValid ? undefined : said('撤销的不是本次表决的事项，或顺序不对', 'items: expected agenda items of this poll in ascending order');
+  return isValid
+    ? undefined
+    : said('撤销的不是本次表决的事项，或顺序不对', 'items: expected agenda items of this poll in ascending order');
 }
 
 /** Says why a ruling cannot follow the `earlier` ones. A recount's sheet is checked separately. */

@@ -13,10 +13,12 @@ const HOUR = 3_600_000;
 const MAX_LINE_LENGTH = 2000;
 
 /** Escapes a line of the disclosure, which can quote what people typed. */
-export const showLine = ({ zh, en }: Said): Said => said(shownUpTo(zh, MAX_LINE_LENGTH), shownUpTo(en, MAX_LINE_LENGTH));
+export const showLine = ({ zh, en }: Said): Said =>
+  said(shownUpTo(zh, MAX_LINE_LENGTH), shownUpTo(en, MAX_LINE_LENGTH));
 
 /** The lines of the disclosure that are not warnings. */
-export const listDisclosureNotes = ({ disclosure }: Findings): Said[] => (disclosure?.lines ?? []).filter(({ warning }) => !warning).map(showLine);
+export const listDisclosureNotes = ({ disclosure }: Findings): Said[] =>
+  (disclosure?.lines ?? []).filter(({ warning }) => !warning).map(showLine);
 
 /** The facts that could change what a reader concludes from the result. */
 export const warningsOf = (report: Findings): Said[] => [
@@ -27,12 +29,19 @@ export const warningsOf = (report: Findings): Said[] => [
   ...describeWindow(report),
   ...describeMissingCosigners(report),
   ...describeCount(report.voids.length, said('张选票被工作人员作废。', 'Ballots that the staff declared void')),
-  ...describeCount(countStruck(report), said('名候选人在公告以后退出或被除名。', 'Candidates removed after the announcement')),
-  ...describeCount(Number(report.remarks.ballotLevels.get('digits')?.people ?? 0), said('人只核对了身份证号后四位。', 'Voters identified only by the last four digits of their ID number')),
+  ...describeCount(
+    countStruck(report),
+    said('名候选人在公告以后退出或被除名。', 'Candidates removed after the announcement'),
+  ),
+  ...describeCount(
+    Number(report.remarks.ballotLevels.get('digits')?.people ?? 0),
+    said('人只核对了身份证号后四位。', 'Voters identified only by the last four digits of their ID number'),
+  ),
   ...describeEnvelopes(report),
 ];
 
-const countStruck = ({ items = [] }: Findings): number => items.flatMap((item) => (item.type === 'committee' ? item.struck : [])).length;
+const countStruck = ({ items = [] }: Findings): number =>
+  items.flatMap((item) => (item.type === 'committee' ? item.struck : [])).length;
 
 function listItemWarnings(item: ItemResult, index: number): Said[] {
   const { verdict } = item.readings.byRule;

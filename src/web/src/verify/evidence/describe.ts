@@ -75,9 +75,7 @@ function listBoardChecks({ leaf, entry, attachments }: BoardEvidence): Row[] {
       `第 ${leaf.number} 号公告 ${when.zh} 发布，系统签过名。`,
       `Post ${leaf.number}, published on ${when.en}, is on the signed board.`,
     ),
-    entry
-      ? said('内容相符。', 'Its text matches.')
-      : said('文件里没有正文。', 'Its text is not in the file.'),
+    entry ? said('内容相符。', 'Its text matches.') : said('文件里没有正文。', 'Its text is not in the file.'),
     files > 0 && said(`${files} 份附件是公告写明的。`, `Attachments that match the post: ${files}.`),
   ]);
   return [{ label: said('公告', 'Post'), text, tone: entry ? 'passed' : 'open' }];
@@ -125,10 +123,7 @@ function listChecks({ board, list, stamps }: Evidence): Row[] {
   return [
     toPassedRow(
       said('文件', 'Files'),
-      said(
-        '每个文件都与小区的签名相符。',
-        'Each part of the file matches the community’s signature.',
-      ),
+      said('每个文件都与小区的签名相符。', 'Each part of the file matches the community’s signature.'),
     ),
     ...(board ? listBoardChecks(board) : []),
     ...(list ? listConsultationChecks(list) : []),

@@ -14,10 +14,22 @@ const VERDICT_NAMES: Readonly<Record<MatterVerdict, Said>> = {
 };
 
 const OMISSIONS: Readonly<Record<Omission, Said>> = {
-  entry: said('文件里没有公告的正文，无法核对当时公布的内容。', "The file omits the post's text, so what was published cannot be checked."),
-  wording: said('文件里没有题目和选项的原文，无法核对当时问的是什么。', 'The file omits the questions and options, so what was asked cannot be checked.'),
-  list: said('文件里只有结果公告，没有答复的记录，无法核对公告里的数字。', 'The file has the posted result but no responses, so its figures cannot be checked.'),
-  attachments: said('公告写明的附件没有全在文件里，缺的无法核对。', 'The file omits attachments that the post names, so they cannot be checked.'),
+  entry: said(
+    '文件里没有公告的正文，无法核对当时公布的内容。',
+    "The file omits the post's text, so what was published cannot be checked.",
+  ),
+  wording: said(
+    '文件里没有题目和选项的原文，无法核对当时问的是什么。',
+    'The file omits the questions and options, so what was asked cannot be checked.',
+  ),
+  list: said(
+    '文件里只有结果公告，没有答复的记录，无法核对公告里的数字。',
+    'The file has the posted result but no responses, so its figures cannot be checked.',
+  ),
+  attachments: said(
+    '公告写明的附件没有全在文件里，缺的无法核对。',
+    'The file omits attachments that the post names, so they cannot be checked.',
+  ),
 };
 
 /** The verdicts that the vote would have had without the staff's changes. */
@@ -115,7 +127,15 @@ function describeDisclosure({ disclosure }: ConsultationEvidence): Said[] {
   const warnings: Said[] = [];
 
   if (equals(removed, ZERO) && equals(added, ZERO)) {
-    warnings.push(...describeCount(rollVersions, said('次名册更正是发布以后作的，最后的人数和面积没有变。', 'Roll corrections after publication that left the totals unchanged')));
+    warnings.push(
+      ...describeCount(
+        rollVersions,
+        said(
+          '次名册更正是发布以后作的，最后的人数和面积没有变。',
+          'Roll corrections after publication that left the totals unchanged',
+        ),
+      ),
+    );
   } else {
     warnings.push(
       said(
@@ -125,12 +145,23 @@ function describeDisclosure({ disclosure }: ConsultationEvidence): Said[] {
     );
   }
   warnings.push(
-    ...describeCount(renamed, said('户在发布以后改了姓名或共有人。', 'Voters whose names or co-owners changed after publication')),
-    ...describeCount(numbersChanged, said('户的手机号在发布以后被更改或补登。', 'Voters whose phone number staff changed or added')),
+    ...describeCount(
+      renamed,
+      said('户在发布以后改了姓名或共有人。', 'Voters whose names or co-owners changed after publication'),
+    ),
+    ...describeCount(
+      numbersChanged,
+      said('户的手机号在发布以后被更改或补登。', 'Voters whose phone number staff changed or added'),
+    ),
   );
 
   if (earlier.isRollErased) {
-    warnings.push(said(`发布前不久的名册已删除，无法核对增减；${earlier.numbers} 户改了手机号。`, `The roll from shortly before publication was erased, so its changes are unknown. Phone numbers changed: ${earlier.numbers}.`));
+    warnings.push(
+      said(
+        `发布前不久的名册已删除，无法核对增减；${earlier.numbers} 户改了手机号。`,
+        `The roll from shortly before publication was erased, so its changes are unknown. Phone numbers changed: ${earlier.numbers}.`,
+      ),
+    );
   } else if (earlier.removed > 0 || earlier.added > 0 || earlier.numbers > 0) {
     warnings.push(
       said(
@@ -156,7 +187,9 @@ function describeEnding({ opening, end, disclosure }: ConsultationEvidence): Sai
   if (opening.purpose !== 'petition' && end.endedAt < opening.closesAt) {
     return [said('工作人员在截止时间以前就结束了。', 'Staff closed the consultation before the deadline.')];
   }
-  return disclosure?.ending === 'during_late_entry' ? [said('工作人员没有等满两天的补录期就结束了。', 'Staff did not wait the two days allowed for late entries.')] : [];
+  return disclosure?.ending === 'during_late_entry'
+    ? [said('工作人员没有等满两天的补录期就结束了。', 'Staff did not wait the two days allowed for late entries.')]
+    : [];
 }
 
 function describeConsultation(list: ConsultationEvidence): Said[] {

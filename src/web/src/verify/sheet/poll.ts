@@ -272,11 +272,12 @@ export function describePoll(
   return {
     subject: shown(parameters?.name ?? ''),
     period: valid ? describePeriod(opened) : undefined,
-    tone: holds && !findReservation(report)
-      ? 'passed'
-      : valid && held.every((saved) => saved.holds || wasComparisonSkipped(saved))
-        ? 'open'
-        : 'failed',
+    tone:
+      holds && !findReservation(report)
+        ? 'passed'
+        : valid && held.every((saved) => saved.holds || wasComparisonSkipped(saved))
+          ? 'open'
+          : 'failed',
     headline: writeHeadline(opened, holds),
     caveat: holds ? writeCaveat(report) : conclusion,
     checked: valid ? listPassed(report) : [{ label: W.failures, text: names, tone: 'failed' }],
