@@ -115,7 +115,10 @@ describe('the ranking', () => {
     const order = drawn('7', entrants);
     const settled = [{ seats: [], alternates: order.slice(0, 1), nothing: order.slice(1) }];
     const lot = { seed: '7', entrants, order, settled } as unknown as Schema<'TieLot'>;
-    const listStandings = (draw?: Schema<'TieLot'>): string[] => rankCandidates(election, [], draw).map(({ standing }) => standing).sort();
+    const listStandings = (draw?: Schema<'TieLot'>): string[] =>
+      rankCandidates(election, [], draw)
+        .map(({ standing }) => standing)
+        .sort();
 
     expect(lotHolds(lot, election)).toBe(true);
     expect(listStandings()).toEqual(['elected', 'tied', 'tied', 'tiedAlternate', 'tiedAlternate']);

@@ -77,7 +77,11 @@ export async function emptyBox(first: Page, second: Page, serials: readonly stri
 }
 
 /** Enters every paper with the same `marks`, one for each item, and submits the count. */
-export async function tally(teller: Page, papers: readonly Pick<Paper, 'area'>[], marks: readonly string[]): Promise<void> {
+export async function tally(
+  teller: Page,
+  papers: readonly Pick<Paper, 'area'>[],
+  marks: readonly string[],
+): Promise<void> {
   await teller.getByLabel('有效', { exact: true }).fill(String(papers.length));
   await teller.getByLabel('面积（㎡）').click();
   for (const { area } of papers) await enter(teller, [area, ...marks]);

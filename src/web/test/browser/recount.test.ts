@@ -28,7 +28,9 @@ let loser: string;
 const clerks: Clerk[] = [];
 
 async function invite(inviter: Person, role: string, name: string): Promise<Person> {
-  const { link } = await inviter.ok<{ link: string }>('POST', `/api/v1/communities/${stage.community}/invitations`, { body: { role } });
+  const { link } = await inviter.ok<{ link: string }>('POST', `/api/v1/communities/${stage.community}/invitations`, {
+    body: { role },
+  });
   return program.accepts(link, { name });
 }
 
@@ -61,7 +63,8 @@ beforeAll(async () => {
   await voting.open();
   for (const teller of [first, second]) await teller.signIn();
   papers = await handOutPapers(stage, first, OWNERS.length);
-  for (const { serial } of papers) await second.ok('POST', `${stage.path}/papers/return`, { body: { serial, envelope: 'sound' } });
+  for (const { serial } of papers)
+    await second.ok('POST', `${stage.path}/papers/return`, { body: { serial, envelope: 'sound' } });
 
   await voting.end();
   await sealWrongSheet();
@@ -85,7 +88,12 @@ afterAll(async () => {
 
 /** Opens one of the poll's screens, or Today if none is given. */
 async function openAs(person: Person, screen?: string): Promise<Page> {
-  const clerk = await sitDown(browser, program, person, screen ? `/c/${stage.community}/p/${stage.poll}/${screen}` : '/');
+  const clerk = await sitDown(
+    browser,
+    program,
+    person,
+    screen ? `/c/${stage.community}/p/${stage.poll}/${screen}` : '/',
+  );
   clerks.push(clerk);
   return clerk.page;
 }

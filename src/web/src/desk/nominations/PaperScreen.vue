@@ -20,13 +20,7 @@ import FormPart from './FormPart.vue';
 import NominationReceipt from './NominationReceipt.vue';
 import './nominations.css';
 import { nominationsPath } from './nominations.ts';
-import {
-  validatePaperForm,
-  newForm,
-  toForm,
-  type RecordedNomination,
-  type PaperForm,
-} from './paper.ts';
+import { validatePaperForm, newForm, toForm, type RecordedNomination, type PaperForm } from './paper.ts';
 import RecommenderField from './RecommenderField.vue';
 import { sendIdentity, sendPhoto } from './requests.ts';
 import { T as W } from './words.ts';

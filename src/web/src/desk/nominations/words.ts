@@ -66,7 +66,10 @@ export const T = {
   origin: said('怎么报名的', 'Type'),
   since: said('报名时间', 'Submitted'),
   look: said('打开', 'Open'),
-  tooLateToStrike: said('投票已经截止，不能再登记退出或除名。当选的人不能任职的，等结果生效，到“业委会”登记离任。', 'Voting has ended, so candidates can no longer be struck off. If a winner cannot serve, record their departure under “Committee” once the result is final.'),
+  tooLateToStrike: said(
+    '投票已经截止，不能再登记退出或除名。当选的人不能任职的，等结果生效，到“业委会”登记离任。',
+    'Voting has ended, so candidates can no longer be struck off. If a winner cannot serve, record their departure under “Committee” once the result is final.',
+  ),
   keys: said(
     '也可以用键盘：按 J 到下一份，按 K 到上一份，按回车打开。',
     'Press J for the next nomination, K for the previous one, and Enter to open it.',

@@ -89,8 +89,7 @@ const rows = computed((): readonly NoticeRow[] => {
       return pollDetails.state === 'cancelled' || isIrrelevant || row.time === 'later' ? [] : [row];
 
     const writtenRows = written.map((notice) => ({ ...row, notice, name: nameKind(notice.kind, notice.delivery) }));
-    const needsNew =
-      pollDetails.state !== 'cancelled' && written.every((notice) => isReplaced(notice, digests));
+    const needsNew = pollDetails.state !== 'cancelled' && written.every((notice) => isReplaced(notice, digests));
     return needsNew ? [...writtenRows, row] : writtenRows;
   });
 

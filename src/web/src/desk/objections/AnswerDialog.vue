@@ -20,7 +20,15 @@ import { addressOf } from '../roll/flats.ts';
 import { readWhole } from '../whole.ts';
 import { labelled, W as DESK } from '../words.ts';
 import { rolesIn, usePlace } from '../work.ts';
-import { DECISIONS, validateAnswer, parseNumbers, toAnswer, toAnswerFields, upholds, type Objection } from './answer.ts';
+import {
+  DECISIONS,
+  validateAnswer,
+  parseNumbers,
+  toAnswer,
+  toAnswerFields,
+  upholds,
+  type Objection,
+} from './answer.ts';
 import CastDetails from './CastDetails.vue';
 import FindingFields from './FindingFields.vue';
 import StatementPart from './StatementPart.vue';
@@ -147,14 +155,19 @@ const publish = (): Promise<void> =>
         :choices="choices"
         :wrong="wrong['decision']"
       />
-      <p
-        v-if="FOLLOW_UP_HINTS[objection.about] && !objection.late && upholds(fields.decision)"
-        class="panel warn"
-        >{{
-          say(FOLLOW_UP_HINTS[objection.about]!)
-        }}</p
-      >
-      <FindingFields v-if="objection.late && upholds(fields.decision)" v-model:finding="fields.finding" v-model:voters="fields.voters" :community="community" :poll="poll" :objection="current" :flat="flat" :wrong="wrong" />
+      <p v-if="FOLLOW_UP_HINTS[objection.about] && !objection.late && upholds(fields.decision)" class="panel warn">{{
+        say(FOLLOW_UP_HINTS[objection.about]!)
+      }}</p>
+      <FindingFields
+        v-if="objection.late && upholds(fields.decision)"
+        v-model:finding="fields.finding"
+        v-model:voters="fields.voters"
+        :community="community"
+        :poll="poll"
+        :objection="current"
+        :flat="flat"
+        :wrong="wrong"
+      />
       <TextField
         v-model="fields.summary"
         :label="say(T.summary)"

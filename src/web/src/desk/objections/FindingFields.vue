@@ -48,7 +48,13 @@ async function search(q: string): Promise<ListedVoter[]> {
   <ChoiceField v-model="finding" :label="say(T.finding)" :choices="choices" :wrong="wrong['miscount']" />
   <p v-if="finding === 'miscount'" class="panel warn">{{ say(T.miscountEffect) }}</p>
   <template v-if="finding === 'voters'">
-    <VotersField v-model="voters" :label="say(T.voters)" :wrong="wrong['voters']" :search="search" :first-flat="objection.about === 'ballot' ? flat : undefined" />
+    <VotersField
+      v-model="voters"
+      :label="say(T.voters)"
+      :wrong="wrong['voters']"
+      :search="search"
+      :first-flat="objection.about === 'ballot' ? flat : undefined"
+    />
     <p class="panel warn">{{ say(T.votersEffect) }}</p>
     <p v-if="objection.about === 'ballot' && state === 'open'" class="panel">{{ say(T.replacePaper) }}</p>
   </template>

@@ -29,7 +29,9 @@ const canAnswer = computed(() => isInGroup(context.community.value));
 const task = computed(() =>
   tasksOf(context.community.value)?.tasks.find((entry) => entry.kind === 'objections' && entry.poll === poll),
 );
-const rulingTask = computed(() => tasksOf(context.community.value)?.tasks.find((entry) => entry.kind === 'propose_ruling' && entry.poll === poll));
+const rulingTask = computed(() =>
+  tasksOf(context.community.value)?.tasks.find((entry) => entry.kind === 'propose_ruling' && entry.poll === poll),
+);
 const states = computed(() => [
   { value: 'open', name: say(T.waiting) },
   { value: 'answered', name: say(T.answered) },
@@ -68,7 +70,12 @@ async function showEntered(number: number): Promise<void> {
   </PageActions>
   <p class="soft">{{ say(T.intro) }}</p>
   <p v-if="task" class="panel warn"><b>{{ say(task.title) }}</b>{{ say(COLON) }}{{ say(task.hint) }}</p>
-  <p v-if="rulingTask" class="panel warn"><b>{{ say(rulingTask.title) }}</b><RouterLink class="small-button apart" :to="linkTo('result', community, poll)">{{ say(T.toRuling) }}</RouterLink></p>
+  <p v-if="rulingTask" class="panel warn"
+    ><b>{{ say(rulingTask.title) }}</b
+    ><RouterLink class="small-button apart" :to="linkTo('result', community, poll)">{{
+      say(T.toRuling)
+    }}</RouterLink></p
+  >
   <ListFrame
     :key="refreshCount"
     :page="loadPage"

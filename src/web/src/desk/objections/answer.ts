@@ -79,7 +79,10 @@ export function validateAnswer(fields: AnswerFields, late: boolean): readonly Fi
   return problems;
 }
 
-function toFinding({ finding, voters }: AnswerFields, { answer: earlier }: Objection): Pick<Schema<'NewAnswer'>, 'miscount' | 'voters'> {
+function toFinding(
+  { finding, voters }: AnswerFields,
+  { answer: earlier }: Objection,
+): Pick<Schema<'NewAnswer'>, 'miscount' | 'voters'> {
   // Without either field, the service keeps an earlier finding, but guesses one from the topic if there was none.
   if (finding === 'unchanged' && (earlier?.miscount || earlier?.disputed?.people)) return {};
 

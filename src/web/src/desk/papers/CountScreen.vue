@@ -60,7 +60,9 @@ async function refresh(): Promise<void> {
   <AskedPart v-slot="{ value: { details, papers } }" :asked="asked">
     <p v-if="isRecount" class="panel warn">{{ say(T.recountHow) }}</p>
     <FormProblem :problem="rulings.problem" />
-    <p v-if="papers.set_aside && !papers.agreed" class="panel warn">{{ say(T.setAside) }}<b>{{ papers.set_aside.join('、') }}</b></p>
+    <p v-if="papers.set_aside && !papers.agreed" class="panel warn"
+      >{{ say(T.setAside) }}<b>{{ papers.set_aside.join('、') }}</b></p
+    >
     <CountProgress
       v-if="!isTeller && details.state === 'closed' && papers.balance.returned > 0 && !papers.sealed_at"
       :community="community"

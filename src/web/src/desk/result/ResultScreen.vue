@@ -85,77 +85,86 @@ const saveRecord = (): Promise<void> =>
 <template>
   <h1 class="unseen">{{ say(T.result) }}</h1>
   <RulingsFrame :community="community" :poll="poll" :state="resultQuery.value?.progress.road.state" @changed="refresh">
-  <!-- The operator comes here to confirm an order, but may read only the public result. -->
-  <p v-if="resultQuery.problem?.status === 403"><a class="button" :href="`/p/${poll}#/result`">{{ say(T.publicResult) }}</a></p>
-  <AskedPart v-else v-slot="{ value: { progress, count, counted } }" :asked="resultQuery">
-    <template v-if="counted">
-      <PageActions>
-        <SheetButton :community="community" :poll="poll" sheet="summary" :name="say(T.sheet)" />
-        <SheetButton
-          v-if="progress.road.state !== 'counted'"
-          :community="community"
-          :poll="poll"
-          sheet="poster"
-          :name="say(T.poster)"
-        />
-        <GroupPostButton :post="writePollPost(progress, { results: resultLines })" />
-        <a
-          v-if="!hasEnded(progress.road.state)"
-          class="button"
-          :href="recordPath"
-          download="record.zip"
-          @click="tell(T.recordIs)"
-          ><AppIcon :icon="Download" />{{ say(T.record) }}</a
-        >
-        <button v-else type="button" class="button" :disabled="sending" @click="saveRecord"
-          ><AppIcon :icon="Download" />{{ say(T.record) }}</button
-        >
-        <StepButton v-if="mayPublish" :progress="progress" main @done="refresh" />
-        <RouterLink v-else-if="progress.road.next" class="button" :to="linkTo('', community, poll)">{{
-          say(T.next)
-        }}</RouterLink>
-      </PageActions>
-      <FormProblem :problem="problem" />
-      <ResultView :key="counted.result.certificate_digest" :result="counted.result" :poll="progress.poll" :lot="counted.lot">
-        <template #urgent>
-          <RoundLink :poll="progress.poll" />
-          <p v-if="counted.result.annulled.length > 0 && progress.road.can_repeat && roles.includes('chair')"><RouterLink class="button main" :to="linkTo('', community, poll)">{{ say(T.toRepeat) }}</RouterLink></p>
-          <RunOffPart v-if="!counted.result.awaiting" :poll="progress.poll" :result="counted.result" />
-          <TiePart
-            v-if="tiedItem && !counted.result.awaiting"
+    <!-- The operator comes here to confirm an order, but may read only the public result. -->
+    <p v-if="resultQuery.problem?.status === 403"
+      ><a class="button" :href="`/p/${poll}#/result`">{{ say(T.publicResult) }}</a></p
+    >
+    <AskedPart v-else v-slot="{ value: { progress, count, counted } }" :asked="resultQuery">
+      <template v-if="counted">
+        <PageActions>
+          <SheetButton :community="community" :poll="poll" sheet="summary" :name="say(T.sheet)" />
+          <SheetButton
+            v-if="progress.road.state !== 'counted'"
             :community="community"
             :poll="poll"
-            :item="tiedItem"
-            :lot="counted.lot"
-            :published="progress.road.state !== 'counted'"
-            @changed="refresh"
+            sheet="poster"
+            :name="say(T.poster)"
           />
-        </template>
-      </ResultView>
-      <SecrecyNote
-        v-if="!hasEnded(progress.road.state)"
-        :community="community"
-        :poll="poll"
-        :is-paper-only="progress.poll.paper_only === true"
-        stage="counted"
-      />
-    </template>
-    <p v-else-if="count?.stage === 'paper'" class="empty">
-      {{ say(T.papers) }}
-      <RouterLink v-if="mayOpen('count', roles)" :to="linkTo('count', community, poll)">{{
-        say(T.toCount)
-      }}</RouterLink>
-    </p>
-    <section v-else-if="count" class="card">
-      <PageActions
-        ><button type="button" class="button" @click="refresh"
-          ><AppIcon :icon="RefreshCw" />{{ say(W.refresh) }}</button
-        ></PageActions
-      >
-      <h2>{{ say(T.trustees) }}</h2>
-      <CountTrustees :community="community" :count="count" @changed="refresh" />
-    </section>
-    <p v-else class="empty">{{ say(T.when) }}</p>
-  </AskedPart>
+          <GroupPostButton :post="writePollPost(progress, { results: resultLines })" />
+          <a
+            v-if="!hasEnded(progress.road.state)"
+            class="button"
+            :href="recordPath"
+            download="record.zip"
+            @click="tell(T.recordIs)"
+            ><AppIcon :icon="Download" />{{ say(T.record) }}</a
+          >
+          <button v-else type="button" class="button" :disabled="sending" @click="saveRecord"
+            ><AppIcon :icon="Download" />{{ say(T.record) }}</button
+          >
+          <StepButton v-if="mayPublish" :progress="progress" main @done="refresh" />
+          <RouterLink v-else-if="progress.road.next" class="button" :to="linkTo('', community, poll)">{{
+            say(T.next)
+          }}</RouterLink>
+        </PageActions>
+        <FormProblem :problem="problem" />
+        <ResultView
+          :key="counted.result.certificate_digest"
+          :result="counted.result"
+          :poll="progress.poll"
+          :lot="counted.lot"
+        >
+          <template #urgent>
+            <RoundLink :poll="progress.poll" />
+            <p v-if="counted.result.annulled.length > 0 && progress.road.can_repeat && roles.includes('chair')"
+              ><RouterLink class="button main" :to="linkTo('', community, poll)">{{ say(T.toRepeat) }}</RouterLink></p
+            >
+            <RunOffPart v-if="!counted.result.awaiting" :poll="progress.poll" :result="counted.result" />
+            <TiePart
+              v-if="tiedItem && !counted.result.awaiting"
+              :community="community"
+              :poll="poll"
+              :item="tiedItem"
+              :lot="counted.lot"
+              :published="progress.road.state !== 'counted'"
+              @changed="refresh"
+            />
+          </template>
+        </ResultView>
+        <SecrecyNote
+          v-if="!hasEnded(progress.road.state)"
+          :community="community"
+          :poll="poll"
+          :is-paper-only="progress.poll.paper_only === true"
+          stage="counted"
+        />
+      </template>
+      <p v-else-if="count?.stage === 'paper'" class="empty">
+        {{ say(T.papers) }}
+        <RouterLink v-if="mayOpen('count', roles)" :to="linkTo('count', community, poll)">{{
+          say(T.toCount)
+        }}</RouterLink>
+      </p>
+      <section v-else-if="count" class="card">
+        <PageActions
+          ><button type="button" class="button" @click="refresh"
+            ><AppIcon :icon="RefreshCw" />{{ say(W.refresh) }}</button
+          ></PageActions
+        >
+        <h2>{{ say(T.trustees) }}</h2>
+        <CountTrustees :community="community" :count="count" @changed="refresh" />
+      </section>
+      <p v-else class="empty">{{ say(T.when) }}</p>
+    </AskedPart>
   </RulingsFrame>
 </template>

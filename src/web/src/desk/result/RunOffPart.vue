@@ -14,7 +14,9 @@ import { RUN_OFF as T } from './words.ts';
 
 const { poll, result } = defineProps<{ poll: Schema<'Poll'>; result: Result }>();
 const undecided = computed(() =>
-  result.certified.items.flatMap((item, index) => (item.type === 'choice' && item.run_off.length > 0 && !result.annulled.includes(index) ? [item] : [])),
+  result.certified.items.flatMap((item, index) =>
+    item.type === 'choice' && item.run_off.length > 0 && !result.annulled.includes(index) ? [item] : [],
+  ),
 );
 const context = usePlace();
 const mayStart = computed(() => poll.state !== 'counted' && rolesIn(context.community.value).includes('chair'));

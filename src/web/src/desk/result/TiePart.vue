@@ -96,12 +96,16 @@ async function beginRevote(_: string, header: Readonly<Record<string, string>>):
       </template>
       <template v-else-if="byLot || hasAlternateTie">
         <p>{{ say(byLot && hasSeatTie ? T.byLot : T.alternatesByLot) }}</p>
-        <button v-if="isChair && published" type="button" class="button main" @click="openDialog = 'announce'">{{ say(LOT.announce) }}</button>
+        <button v-if="isChair && published" type="button" class="button main" @click="openDialog = 'announce'">{{
+          say(LOT.announce)
+        }}</button>
       </template>
       <RouterLink v-if="revote" class="button" :to="linkTo('', community, revote.id)">{{ say(T.toRevote) }}</RouterLink>
       <template v-else-if="!byLot && hasSeatTie">
         <p>{{ say(T.byRevote) }}</p>
-        <button v-if="isChair && published" type="button" class="button main" @click="openDialog = 'revote'">{{ say(T.revote) }}</button>
+        <button v-if="isChair && published" type="button" class="button main" @click="openDialog = 'revote'">{{
+          say(T.revote)
+        }}</button>
       </template>
     </AskedPart>
     <ReasonDialog

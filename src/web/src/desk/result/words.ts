@@ -38,7 +38,10 @@ export const TIE = {
       `The rules require a revote between these candidates. The ${chair.en} starts the revote once the result is published.`,
     ),
   ),
-  alternatesByLot: said('只关系到候补的，公布结果以后抽签决定，不耽误结果生效。', 'A tie between alternates is decided by lot once the result is published. It does not delay the result.'),
+  alternatesByLot: said(
+    '只关系到候补的，公布结果以后抽签决定，不耽误结果生效。',
+    'A tie between alternates is decided by lot once the result is published. It does not delay the result.',
+  ),
   revote: said('发起再次表决', 'Start the revote'),
   revoteNote: said(
     '会新建一次表决，候选人只有这几位。名册、候选人和会议公告都要重新公示。',

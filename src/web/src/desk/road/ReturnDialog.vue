@@ -53,7 +53,9 @@ async function submit(): Promise<void> {
     :submit="submit"
     @close="$emit('close')"
   >
-    <p v-if="problem?.code === 'ruling_needed'"><RouterLink :to="linkTo('result', community, poll)">{{ say(T.cancelByRuling) }}</RouterLink></p>
+    <p v-if="problem?.code === 'ruling_needed'"
+      ><RouterLink :to="linkTo('result', community, poll)">{{ say(T.cancelByRuling) }}</RouterLink></p
+    >
     <p v-if="isCancelling" class="panel warn">{{ say(T.cancelNote) }}</p>
     <ChoiceField v-else v-model="to" :label="say(T.backTo)" :choices="choices" />
     <p v-if="isCancelling && answersPetition">{{ say(T.cancelPetitionNote) }}</p>

@@ -50,7 +50,9 @@ const otherWarnings = computed(() => warnings.filter((warning) => !against.inclu
         ><AppIcon :icon="TriangleAlert" />{{ say(formatShortPeriodsWarning(listed(shortened))) }}</li
       >
       <li v-if="reminder" class="is-warn"><AppIcon :icon="Info" />{{ say(reminder) }}</li>
-      <li v-else-if="against.length === 0 && !refusal && !isRefused && shortened.length === 0 && disclosure === undefined" class="passed"
+      <li
+        v-else-if="against.length === 0 && !refusal && !isRefused && shortened.length === 0 && disclosure === undefined"
+        class="passed"
         ><AppIcon :icon="CircleCheck" />{{ say(T.nothingFound) }}</li
       >
       <li v-for="{ code, words } in otherWarnings" :key="words.en" class="soft"

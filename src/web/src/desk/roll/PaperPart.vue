@@ -104,6 +104,8 @@ const handOver = ({ serial }: Schema<'PaperListed'>): Promise<void> =>
     <button v-if="isReplacing" type="button" class="button main" :disabled="sending" @click="issue">{{
       say(T.confirmReplace)
     }}</button>
-    <button v-else type="button" class="button" @click="isReplacing = true">{{ say(hasVoted ? T.disowned : T.replace) }}</button>
+    <button v-else type="button" class="button" @click="isReplacing = true">{{
+      say(hasVoted ? T.disowned : T.replace)
+    }}</button>
   </template>
 </template>

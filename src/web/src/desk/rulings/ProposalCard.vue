@@ -15,7 +15,12 @@ import OrderScanButton from './OrderScanButton.vue';
 import type { Agenda, Proposal } from './rulings.ts';
 import { EFFECTS, T } from './words.ts';
 
-const { community, poll, proposal } = defineProps<{ community: string; poll: string; proposal: Proposal; agenda: Agenda }>();
+const { community, poll, proposal } = defineProps<{
+  community: string;
+  poll: string;
+  proposal: Proposal;
+  agenda: Agenda;
+}>();
 const emit = defineEmits<{ changed: [] }>();
 
 const params = { path: { community, poll, ruling: proposal.number } };
@@ -59,16 +64,37 @@ async function uploadOrder(event: Event): Promise<void> {
     <RulingDetails :ruling="proposal" :agenda="agenda" />
     <p v-if="proposal.obstacle && !proposal.can_withdraw">{{ say(proposal.obstacle) }}</p>
     <template v-if="!proposal.can_confirm && !proposal.needs_scan">
-      <p v-if="proposal.confirmers.length > 0">{{ say(T.confirmers) }}<b lang="zh-CN">{{ proposal.confirmers.join('、') }}</b></p>
+      <p v-if="proposal.confirmers.length > 0"
+        >{{ say(T.confirmers) }}<b lang="zh-CN">{{ proposal.confirmers.join('、') }}</b></p
+      >
       <p v-else><b>{{ say(T.noConfirmer) }}</b></p>
     </template>
     <FormProblem :problem="problem" />
-    <label v-if="proposal.needs_scan && proposal.can_withdraw" class="button main file">{{ say(T.uploadOrder) }}<input type="file" :accept="SCANS" :disabled="sending" @change="uploadOrder" /></label>
-    <OrderScanButton v-if="proposal.order && !proposal.needs_scan" :community="community" :poll="poll" :ruling="proposal" />
-    <button v-if="proposal.can_confirm" type="button" class="button main" @click="isConfirming = true">{{ say(T.confirm) }}</button>
-    <button v-if="proposal.can_withdraw" type="button" class="button" :disabled="sending" @click="withdraw">{{ say(T.withdraw) }}</button>
+    <label v-if="proposal.needs_scan && proposal.can_withdraw" class="button main file"
+      >{{ say(T.uploadOrder) }}<input type="file" :accept="SCANS" :disabled="sending" @change="uploadOrder" /></label
+    >
+    <OrderScanButton
+      v-if="proposal.order && !proposal.needs_scan"
+      :community="community"
+      :poll="poll"
+      :ruling="proposal"
+    />
+    <button v-if="proposal.can_confirm" type="button" class="button main" @click="isConfirming = true">{{
+      say(T.confirm)
+    }}</button>
+    <button v-if="proposal.can_withdraw" type="button" class="button" :disabled="sending" @click="withdraw">{{
+      say(T.withdraw)
+    }}</button>
   </div>
-  <FormDialog v-if="isConfirming" :heading="say(RULING_NAMES[proposal.kind])" :hint="say(T.confirmHint)" :button="say(T.confirm)" :close-label="say(W.back)" :submit="confirm" @close="isConfirming = false">
+  <FormDialog
+    v-if="isConfirming"
+    :heading="say(RULING_NAMES[proposal.kind])"
+    :hint="say(T.confirmHint)"
+    :button="say(T.confirm)"
+    :close-label="say(W.back)"
+    :submit="confirm"
+    @close="isConfirming = false"
+  >
     <p class="panel warn">{{ say(EFFECTS[proposal.kind]) }}</p>
   </FormDialog>
 </template>

@@ -16,7 +16,12 @@ import { W } from '../words.ts';
 import type { Agenda, Rulings } from './rulings.ts';
 import { EFFECTS, T } from './words.ts';
 
-const { community, poll, rulings } = defineProps<{ community: string; poll: string; rulings: Rulings; agenda: Agenda }>();
+const { community, poll, rulings } = defineProps<{
+  community: string;
+  poll: string;
+  rulings: Rulings;
+  agenda: Agenda;
+}>();
 
 const kind = ref<Ruling['kind'] | ''>('');
 const items = ref<number[]>([]);
@@ -57,29 +62,62 @@ async function submit(key: Form['key']): Promise<void> {
   if (!kind.value) return;
 
   const body = buildRequest(kind.value);
-  await api.POST('/api/v1/communities/{community}/polls/{poll}/rulings', { params: { path: { community, poll } }, headers: key(body), body });
+  await api.POST('/api/v1/communities/{community}/polls/{poll}/rulings', {
+    params: { path: { community, poll } },
+    headers: key(body),
+    body,
+  });
 }
 </script>
 
 <template>
-  <FormDialog v-slot="{ wrong }" :heading="say(T.propose)" :hint="say(T.how)" :button="say(T.submit)" :close-label="say(W.back)" :submit="submit">
+  <FormDialog
+    v-slot="{ wrong }"
+    :heading="say(T.propose)"
+    :hint="say(T.how)"
+    :button="say(T.submit)"
+    :close-label="say(W.back)"
+    :submit="submit"
+  >
     <ChoiceField v-model="kind" :label="say(T.kind)" :choices="kinds" :wrong="wrong['kind']" />
     <template v-if="option">
       <p class="panel warn">{{ say(EFFECTS[option.kind]) }}</p>
       <p v-if="kind === 'stands' && rulings.miscount" class="panel bad">{{ say(T.miscountRemains) }}</p>
       <fieldset v-if="option.items.length > 0" class="field" :class="{ wrong: wrong['items'] }">
         <legend>{{ say(T.items) }}</legend>
-        <label v-for="index in option.items" :key="index" class="tick" lang="zh-CN"><input v-model="items" type="checkbox" :value="index" />{{ agenda[index]?.title }}</label>
+        <label v-for="index in option.items" :key="index" class="tick" lang="zh-CN"
+          ><input v-model="items" type="checkbox" :value="index" />{{ agenda[index]?.title }}</label
+        >
         <p v-if="wrong['items']" class="complaint">✗ {{ wrong['items'] }}</p>
       </fieldset>
-      <TickField v-if="option.needs_broken_seals" v-model="fields.areSealsBroken" :wrong="wrong['seals_broken']">{{ say(T.sealsBroken) }}</TickField>
-      <TextField v-if="kind === 'recount'" v-model="fields.witnesses" :label="say(T.witnesses)" :lines="2" :wrong="wrong['witnesses']" />
+      <TickField v-if="option.needs_broken_seals" v-model="fields.areSealsBroken" :wrong="wrong['seals_broken']">{{
+        say(T.sealsBroken)
+      }}</TickField>
+      <TextField
+        v-if="kind === 'recount'"
+        v-model="fields.witnesses"
+        :label="say(T.witnesses)"
+        :lines="2"
+        :wrong="wrong['witnesses']"
+      />
       <div v-if="kind === 'order'" class="fields-row">
         <TextField v-model="fields.issuer" :label="say(T.issuer)" :most="100" :wrong="wrong['order/issuer']" />
         <TextField v-model="fields.number" :label="say(T.orderNumber)" :most="100" :wrong="wrong['order/number']" />
       </div>
-      <ChoiceField v-if="kind === 'revoke'" v-model="fields.revokes" :label="say(T.revokes)" :choices="revocable" :wrong="wrong['revokes']" />
-      <TextField v-model="fields.reason" :label="say(T.reason)" :hint="say(T.reasonHint)" :most="400" :wrong="wrong['reason']" />
+      <ChoiceField
+        v-if="kind === 'revoke'"
+        v-model="fields.revokes"
+        :label="say(T.revokes)"
+        :choices="revocable"
+        :wrong="wrong['revokes']"
+      />
+      <TextField
+        v-model="fields.reason"
+        :label="say(T.reason)"
+        :hint="say(T.reasonHint)"
+        :most="400"
+        :wrong="wrong['reason']"
+      />
     </template>
   </FormDialog>
 </template>

@@ -29,7 +29,9 @@ const query = ask(async () => {
 });
 const rulings = computed(() => query.value);
 /** Auditors cannot read rulings, and a draft has no public agenda. Neither is worth an error message. */
-const problem = computed(() => (query.problem && ![403, 404].includes(query.problem.status) ? query.problem : undefined));
+const problem = computed(() =>
+  query.problem && ![403, 404].includes(query.problem.status) ? query.problem : undefined,
+);
 
 const hasProposals = computed(() => Boolean(rulings.value?.proposals.length));
 const orders = computed(() => rulings.value?.rulings.filter(({ kind }) => kind === 'order') ?? []);
@@ -62,10 +64,29 @@ watch(
   <ProblemNote v-if="problem" :problem="problem" @again="query.again()" />
   <section v-if="rulings && heading" class="card">
     <h2>{{ say(heading) }}</h2>
-    <ProposalCard v-for="proposal in rulings.proposals" :key="proposal.number" :community="community" :poll="poll" :proposal="proposal" :agenda="rulings.agenda" @changed="refresh" />
+    <ProposalCard
+      v-for="proposal in rulings.proposals"
+      :key="proposal.number"
+      :community="community"
+      :poll="poll"
+      :proposal="proposal"
+      :agenda="rulings.agenda"
+      @changed="refresh"
+    />
     <p v-if="heading === T.needsRuling">{{ say(T.how) }}</p>
-    <RouterLink v-if="rulings.can_count" class="button main" :to="linkTo('count', community, poll)">{{ say(T.toRecount) }}</RouterLink>
-    <button v-if="rulings.options.length > 0" type="button" class="button" :class="{ main: heading === T.needsRuling }" @click="isProposing = true">{{ say(heading === T.needsRuling ? T.propose : T.proposeOther) }}</button>
+    <RouterLink v-if="rulings.can_count" class="button main" :to="linkTo('count', community, poll)">{{
+      say(T.toRecount)
+    }}</RouterLink>
+    <button
+      v-if="rulings.options.length > 0"
+      type="button"
+      class="button"
+      :class="{ main: heading === T.needsRuling }"
+      @click="isProposing = true"
+      >{{
+        say(heading === T.needsRuling ? T.propose : T.proposeOther)
+      }}</button
+    >
     <p v-else-if="heading === T.needsRuling" class="soft">{{ say(T.nothingToPropose) }}</p>
   </section>
   <slot />
@@ -75,5 +96,13 @@ watch(
     <button type="button" class="button" @click="isProposing = true">{{ say(T.propose) }}</button>
     <OrderScanButton v-for="order in orders" :key="order.number" :community="community" :poll="poll" :ruling="order" />
   </FoldPart>
-  <ProposeDialog v-if="rulings && isProposing" :community="community" :poll="poll" :rulings="rulings" :agenda="rulings.agenda" @close="isProposing = false" @done="showProposal" />
+  <ProposeDialog
+    v-if="rulings && isProposing"
+    :community="community"
+    :poll="poll"
+    :rulings="rulings"
+    :agenda="rulings.agenda"
+    @close="isProposing = false"
+    @done="showProposal"
+  />
 </template>

@@ -11,15 +11,24 @@ export const EFFECTS: Readonly<Record<Ruling['kind'], Said>> = {
     '票数和结果都不改，公示期满就可以生效。疑问会和理由一起，一直写在结果旁边。',
     'Nothing is corrected, and the result can become final when the objection period ends. The doubt and your reason stay beside it.',
   ),
-  annul: said('这些事项的结果不作数，要重新表决。其他事项不受影响。', 'These items no longer count and need a new poll. Other items are unaffected.'),
+  annul: said(
+    '这些事项的结果不作数，要重新表决。其他事项不受影响。',
+    'These items no longer count and need a new poll. Other items are unaffected.',
+  ),
   publish: said('负责人不公布结果时，由两个人代为公布。', 'Use this if the chair will not publish the result.'),
-  finalize: said('负责人不让结果生效时，由两个人代办。之后不能再提异议。', 'Use this if the chair will not make the result final. No further objections can be made.'),
+  finalize: said(
+    '负责人不让结果生效时，由两个人代办。之后不能再提异议。',
+    'Use this if the chair will not make the result final. No further objections can be made.',
+  ),
   cancel: said('已经投的票都不作数，取消以后不能恢复。', 'None of the votes will count. This cannot be undone.'),
   order: said(
     '要上传文书的照片或 PDF。确认以后，这些事项的结果不作数，由此选出的委员也不再任职。',
     'You need a photo or PDF of the order. Once it is confirmed, these items no longer count, and anyone they elected leaves office.',
   ),
-  revoke: said('那个决定不再算数，但仍然留在公开页上。', 'The earlier ruling no longer applies, but stays on the public page.'),
+  revoke: said(
+    '那个决定不再算数，但仍然留在公开页上。',
+    'The earlier ruling no longer applies, but stays on the public page.',
+  ),
 };
 
 export const T = {
@@ -27,7 +36,10 @@ export const T = {
   needsRuling: said('要两个人作出处理决定', 'Two people must rule on this result'),
   needsConfirmation: said('处理决定等待确认', 'A ruling needs confirming'),
   needsRecount: said('请重新清点纸质选票', 'Recount the paper ballots'),
-  how: said('一人提出，另一人用自己的账号确认。理由和两人的姓名都会公开。', 'One person proposes a ruling, and another confirms it from their own account. The reason and both names are published.'),
+  how: said(
+    '一人提出，另一人用自己的账号确认。理由和两人的姓名都会公开。',
+    'One person proposes a ruling, and another confirms it from their own account. The reason and both names are published.',
+  ),
   objectFirst: said(
     '纸质选票数错了，可以提出重新计票。某几户的票有问题，请先到“异议”录入并答复。',
     'If paper ballots were miscounted, propose a recount. If particular ballots are disputed, first enter and answer an objection.',
@@ -37,11 +49,20 @@ export const T = {
   proposeOther: said('提出别的处理决定', 'Propose a different ruling'),
   nothingToPropose: said('现在没有您可以提出的处理决定。', 'There is no ruling that you can propose now.'),
   kind: said('怎么处理', 'What should happen?'),
-  miscountRemains: said('已经承认票数错了。维持结果，错的票数就会生效。', 'A miscount has been admitted. This ruling would let the wrong figures become final.'),
+  miscountRemains: said(
+    '已经承认票数错了。维持结果，错的票数就会生效。',
+    'A miscount has been admitted. This ruling would let the wrong figures become final.',
+  ),
   items: said('撤销哪几项', 'Items to annul'),
   revokes: said('收回哪一个', 'Ruling to revoke'),
-  witnesses: said('谁看过封条完好（至少两位，一行一位，会公开）', 'Witnesses to the intact seals (at least two, one per line, published)'),
-  sealsBroken: said('保存选票的封条已经破损，无法重新计票', 'The seals on the stored ballots are broken, so a recount is impossible'),
+  witnesses: said(
+    '谁看过封条完好（至少两位，一行一位，会公开）',
+    'Witnesses to the intact seals (at least two, one per line, published)',
+  ),
+  sealsBroken: said(
+    '保存选票的封条已经破损，无法重新计票',
+    'The seals on the stored ballots are broken, so a recount is impossible',
+  ),
   issuer: said('哪个法院或部门', 'Court or authority'),
   orderNumber: said('文号', 'Reference number'),
   reason: said('理由（会公开）', 'Reason (published)'),
@@ -51,8 +72,14 @@ export const T = {
   confirmHint: said('确认以后马上执行，并公开您的姓名。', 'It takes effect immediately, and your name is published.'),
   confirmed: said('处理决定已经确认。', 'The ruling is confirmed.'),
   withdraw: said('撤回提议', 'Withdraw the proposal'),
-  confirmers: said('请其中一位登录，到这一页确认（可以把网址发给他）：', 'Send this page’s link to one of the people who can confirm it: '),
-  noConfirmer: said('现在没有人能确认。请系统管理员邀请一位街道或社区的监督人。', 'Nobody can confirm this at present. Ask the operator to invite a supervisor.'),
+  confirmers: said(
+    '请其中一位登录，到这一页确认（可以把网址发给他）：',
+    'Send this page’s link to one of the people who can confirm it: ',
+  ),
+  noConfirmer: said(
+    '现在没有人能确认。请系统管理员邀请一位街道或社区的监督人。',
+    'Nobody can confirm this at present. Ask the operator to invite a supervisor.',
+  ),
   uploadOrder: said('上传文书（照片或 PDF）', 'Upload the order (photo or PDF)'),
   viewOrder: said('下载文书', 'Download the order'),
 } satisfies Record<string, Said>;

@@ -17,7 +17,9 @@ import type { EstatePoll } from './states.ts';
 const { poll } = defineProps<{ poll: EstatePoll }>();
 const outcomes = ask(async () => {
   const result = await fetchJson(`polls/${poll.id}/result`, { fresh: true });
-  const isTied = result.certified.items.some((item) => item.type === 'committee' && item.readings.by_rule.ties.length > 0);
+  const isTied = result.certified.items.some(
+    (item) => item.type === 'committee' && item.readings.by_rule.ties.length > 0,
+  );
   const lot = isTied ? await orNone(fetchJson(`polls/${poll.id}/tie-lot`)) : null;
 
   const items = listCurrentItems(result, lot).map(({ item, outcome }) => ({

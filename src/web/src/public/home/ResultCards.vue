@@ -21,7 +21,9 @@ const VOTES = said('看票数', 'See votes');
   <p v-if="summary.tone === 'warn'" class="note warn"
     ><AppIcon :icon="Info" /><span class="grow">{{ say(summary.detail) }}</span></p
   >
-  <p v-for="caveat in summary.caveats" :key="caveat.en" class="note warn"><AppIcon :icon="Info" /><a :href="linkTo('result')">{{ say(caveat) }}</a></p>
+  <p v-for="caveat in summary.caveats" :key="caveat.en" class="note warn"
+    ><AppIcon :icon="Info" /><a :href="linkTo('result')">{{ say(caveat) }}</a></p
+  >
   <FacesCard
     v-for="({ elected }, index) in elections"
     :key="index"

@@ -5,13 +5,20 @@ import type { Schema } from '../../base/asked.ts';
 /** The digest that an up-to-date notice must name, keyed by the kind of notice. */
 export type CurrentDigests = Readonly<Record<string, string | undefined>>;
 
-export async function loadCurrentDigests({ id, state, candidates }: Pick<Schema<'PollStands'>, 'id' | 'state' | 'candidates'>): Promise<CurrentDigests> {
+export async function loadCurrentDigests({
+  id,
+  state,
+  candidates,
+}: Pick<Schema<'PollStands'>, 'id' | 'state' | 'candidates'>): Promise<CurrentDigests> {
   const hasResult = ['counted', 'published', 'final', 'filed'].includes(state);
   const result = hasResult ? await fetchJson(`polls/${id}/result`, { fresh: true }) : undefined;
   return { candidates: candidates?.digest, result: result?.certificate_digest };
 }
 
-export function isReplaced({ kind, names }: Pick<Schema<'Notice'>, 'kind' | 'names'>, digests: CurrentDigests | undefined): boolean {
+export function isReplaced(
+  { kind, names }: Pick<Schema<'Notice'>, 'kind' | 'names'>,
+  digests: CurrentDigests | undefined,
+): boolean {
   const current = digests?.[kind];
   return current !== undefined && !names.includes(current);
 }

@@ -22,7 +22,9 @@ const original = ask(() => json<Result>(`polls/${poll}/result?original=true`));
         <FiguresTable :item="item" />
       </template>
       <p>{{ say(T.originalCode) }}<br /><code>{{ value.certificate_digest.replace(/.{8}/g, '$& ') }}</code></p>
-      <a class="button" :href="`/api/v1/public/polls/${poll}/certificate.jws?original=true`" download="original.jws">{{ say(T.originalCertificate) }}</a>
+      <a class="button" :href="`/api/v1/public/polls/${poll}/certificate.jws?original=true`" download="original.jws">{{
+        say(T.originalCertificate)
+      }}</a>
     </AskedPart>
   </FoldPart>
 </template>

@@ -105,7 +105,12 @@ const channels = computed(() =>
     <DisclosureNote v-if="!result.disclosure.could_change" :disclosure="result.disclosure" />
     <section v-if="result.rulings.length > 0" class="card rulings">
       <h2>{{ say(T.rulings) }}</h2>
-      <RulingDetails v-for="ruling in result.rulings" :key="ruling.number" :ruling="ruling" :agenda="result.certified.items" />
+      <RulingDetails
+        v-for="ruling in result.rulings"
+        :key="ruling.number"
+        :ruling="ruling"
+        :agenda="result.certified.items"
+      />
     </section>
     <slot />
     <ProblemNote v-if="signed.problem" :problem="signed.problem" @again="signed.again()" />

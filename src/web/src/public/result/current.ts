@@ -25,7 +25,10 @@ const AWAITING: Readonly<Record<NonNullable<Result['awaiting']>, Verdict>> = {
   recount: {
     tone: 'warn',
     headline: said('正在重新计票，结果未定', 'A recount is under way'),
-    detail: said('下面是原来的结果，重新计票以后可能会变。', 'The result below is from the first count and may change.'),
+    detail: said(
+      '下面是原来的结果，重新计票以后可能会变。',
+      'The result below is from the first count and may change.',
+    ),
   },
 };
 

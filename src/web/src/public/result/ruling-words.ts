@@ -34,7 +34,10 @@ export const T = {
     '工作人员登记了一份撤销结果的文书，还没有确认。',
     'Staff have recorded an order annulling this result. It has not been confirmed yet.',
   ),
-  couldChange: said('有的情况可能影响结果，请看结果页上的说明。', 'Some irregularities could affect the outcome. See the result page.'),
+  couldChange: said(
+    '有的情况可能影响结果，请看结果页上的说明。',
+    'Some irregularities could affect the outcome. See the result page.',
+  ),
 } satisfies Record<string, Said>;
 
 export function nameRuling({ number, kind }: Ruling): Said {

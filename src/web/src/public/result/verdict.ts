@@ -40,7 +40,10 @@ export const VERDICTS: Readonly<Record<string, Said>> = {
 };
 
 const MEANINGS: Readonly<Record<string, Said>> = {
-  annulled: said('这一项的结果不作数，可以重新表决。', 'This result does not count. The item can be put to a new vote.'),
+  annulled: said(
+    '这一项的结果不作数，可以重新表决。',
+    'This result does not count. The item can be put to a new vote.',
+  ),
   no_decision: said(
     '同意的不够（一般要过半，改用途、改建等大事要四分之三），反对的也没有在人数和面积上都过半。没有通过，也不算被否决；现在不能实施。',
     'Too few are in favour (major decisions need three quarters), and the votes against are not a majority by both headcount and area. The proposal is neither passed nor rejected, and cannot go ahead.',
