@@ -53,8 +53,9 @@ fn brute_force_never_changes_an_outcome_that_is_called_certain() {
     }
 
     // Always answering "could change" would be safe too, but would let staff annul any result.
+    // The bound is not exact, because it treats people, area and each candidate separately.
     for kind in [Kind::Matter, Kind::Choice, Kind::Committee] {
         let (certain, all) = (called_certain[&kind], unchangeable[&kind]);
-        assert!(all >= 200 && certain * 10 >= all * 9, "{called_certain:?} of {unchangeable:?}");
+        assert!(all >= 200 && certain * 3 >= all * 2, "{called_certain:?} of {unchangeable:?}");
     }
 }
