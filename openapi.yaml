@@ -6131,8 +6131,8 @@ paths:
       description: |-
         Use this if a candidate withdrew in writing, is no longer eligible, or died. The name stays on
         the ballot and its votes are counted, but the seat goes to the next candidate by rank. The
-        removal is public at once and cannot be undone. Only the chair may do this, and only until the
-        paper ballots are counted. Before the announcement, use `…/nominations/{nomination}/remove`.
+        removal is public at once and cannot be undone. Only the chair may do this, and only until
+        voting ends. Before the announcement, use `…/nominations/{nomination}/remove`.
       operationId: nominations_strike
       parameters:
       - name: community
@@ -10150,8 +10150,8 @@ paths:
                           late:
                             type: boolean
                             description: |-
-                              Whether the objection came after the announcement. If so, the answer must state the people
-                              and area it could affect.
+                              Whether the objection came after the announcement. If so, the answer can name the voters
+                              whose votes are in doubt.
                           version:
                             type: integer
                             format: int64
@@ -11633,6 +11633,9 @@ paths:
         A valid envelope that arrived in time is recorded in the public log. If the voter also voted
         electronically, the response says which vote counts. Only tellers of the poll may do this, but
         not the teller who handed out the paper ballot.
+
+        If an objection to the voter's earlier envelope was upheld, the new one replaces it. This works
+        once, while voting is open, and only if the voter brings the envelope in person.
       operationId: papers_receive
       parameters:
       - name: community
@@ -11799,6 +11802,8 @@ paths:
       description: |-
         The service signs the sheet with the poll's key and records it in the public log. One teller
         uploads the scan of the sheet. The other teller checks the scan and then calls this route.
+
+        Sealing a recount signs the corrected result and restarts the objection period.
       operationId: papers_seal
       parameters:
       - name: community
@@ -13021,6 +13026,340 @@ paths:
           $ref: "#/components/responses/UnprocessableContent"
         "428":
           $ref: "#/components/responses/PreconditionRequired"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/rulings":
+    get:
+      tags:
+      - rulings
+      summary: Get a poll's rulings and the ones that you can make.
+      description: The chair, members, supervisors, the poll's tellers and the operator may do this.
+      operationId: rulings_show_rulings
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The rulings
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Rulings"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+    post:
+      tags:
+      - rulings
+      summary: Propose a ruling.
+      description: |-
+        The proposal replaces your earlier one, and has no effect until somebody else confirms it.
+        Candidates cannot rule. Whoever voided a ballot or upheld the objection cannot annul, and the
+        operator takes part only in orders.
+      operationId: rulings_propose_ruling
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewRuling"
+        required: true
+      responses:
+        "200":
+          description: The rulings, with your proposal
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Rulings"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/confirm":
+    post:
+      tags:
+      - rulings
+      summary: Confirm a ruling.
+      description: |-
+        The ruling takes effect at once and is published with both names. If the community has a
+        supervisor, one of the two people must be a supervisor. Otherwise, an order needs the operator.
+
+        An account counts as the same person as whoever last reset its password, or invited it after the
+        meeting was announced.
+      operationId: rulings_confirm_ruling
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: ruling
+        in: path
+        description: The ruling's number.
+        required: true
+        schema:
+          type: integer
+          format: int64
+          minimum: 1
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      responses:
+        "200":
+          description: The rulings after the confirmation
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Rulings"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/scan":
+    get:
+      tags:
+      - rulings
+      summary: Download the scan of an order.
+      description: The download is recorded in the audit log.
+      operationId: rulings_download_order
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: ruling
+        in: path
+        description: The ruling's number.
+        required: true
+        schema:
+          type: integer
+          format: int64
+          minimum: 1
+      responses:
+        "200":
+          description: The scan
+          content:
+            image/jpeg:
+              schema:
+                type: string
+                format: binary
+            application/pdf:
+              schema:
+                type: string
+                format: binary
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+    put:
+      tags:
+      - rulings
+      summary: Upload the scan of an order that you proposed.
+      description: |-
+        Send a JPEG, PNG, WebP or PDF of up to 10 MiB. The public result then warns of the order, but
+        the scan stays private. To replace the scan, propose the order again.
+      operationId: rulings_upload_order
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: ruling
+        in: path
+        description: The ruling's number.
+        required: true
+        schema:
+          type: integer
+          format: int64
+          minimum: 1
+      requestBody:
+        description: The scan
+        content:
+          application/octet-stream:
+            schema:
+              type: string
+              format: binary
+        required: true
+      responses:
+        "200":
+          description: The rulings
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Rulings"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/withdraw":
+    post:
+      tags:
+      - rulings
+      summary: Withdraw a proposed ruling.
+      description: |-
+        You can withdraw your own proposal. A supervisor, or the operator if there is none, can also
+        dismiss somebody else's order.
+      operationId: rulings_withdraw_ruling
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: ruling
+        in: path
+        description: The ruling's number.
+        required: true
+        schema:
+          type: integer
+          format: int64
+          minimum: 1
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      responses:
+        "200":
+          description: The remaining rulings
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/Rulings"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -14426,9 +14765,10 @@ paths:
       - polls
       summary: Announce the random draw between tied candidates.
       description: |-
-        This is possible after the count, if the rule set breaks ties by a draw. The announcement is
-        published at once, is recorded in the log and never changes. A poll has only one such draw. Only
-        the chair may do this.
+        This is possible after the count, if the rule set breaks ties by a draw. A tie that affects only
+        alternates is drawn under every rule set. The announcement is published at once and recorded in
+        the log. A poll has only one such draw, unless a recount changes who is tied. Only the chair may
+        do this.
       operationId: polls_announce_lot
       parameters:
       - name: community
@@ -27241,6 +27581,14 @@ paths:
         required: true
         schema:
           type: string
+      - name: original
+        in: query
+        description: |-
+          Set to `true` to get the version from before any recount or annulment. A result's state,
+          rulings and disclosure are always the current ones.
+        required: false
+        schema:
+          type: boolean
       responses:
         "200":
           description: A JWS
@@ -27249,6 +27597,8 @@ paths:
               schema:
                 type: string
               example: eyJhbGciOiJFZERTQSIsImtpZCI6IllQM3FSRnAtNkZFU3JuQ1h4Mlhxc3VxSGdfN0pINkVvNy1LOWY5YlhnQWsiLCJ0eXAiOiJ5ZXBpYW8tY2VydGlmaWNhdGUtdjErandzIn0.eyJjaGVja3BvaW50Ijp7InJvb3QiOiI5MTk3OWU4OTU1ZmQ3YzI4NGRkYjIxOWMyZTA3OGRkODdiY2QwYzQyNWY3MTNhMjA1ZTViODY5ZjUzYzJmN2RiIiwic2l6ZSI6MTF9LCJmaWxlcyI6eyJhcmVhLmJlbCI6IjcwMDE2YmFhZDQyOWZkNjU0YjUwZDg3ZmVkMGUzNjBiMzAxNGYyMmRlNWE1MTFhZmZjZWE5YTY5M2I2NDhjZDkiLCJiYWxsb3RzLmpzb25sIjoiYzM3NDQwNTFmMTMzNGM0NzMwMjBiNzgyYjg1YTRmMzQ2NDZiODg5MjNlODY5MmU3ODE3NzFlZjQzZWMyNjU3YiIsImNhc3QuanNvbmwiOiJhNWI1MWQ5NGIzZjQyNGYwNzIzMzZhYmFhYjkzNzJkM2E4OGI0OTc0YjNmNGE4NDJmNjg4NzFkMjJjMjcwYmZjIiwiY2hlY2twb2ludCI6IjYzMDQ3MDM4YmJlMzljZmJmOGE3ZmUyNGJjZjc5MjAxODFlMjI0MDQ2ZjI2MTY0NmNjMWRlNzJlOTc0YWM3NWMiLCJjbG9zaW5nLmpzb24iOiIwM2JiOTZiMjFiMGY5MzZkNmE0NmViNGI1YzRiZTUyZDI5MmU0NTc3YjI0NzJjNGVkZGMxYmVhZjZiZDkwZDUzIiwibG9nLmpzb25sIjoiZWQ5ODRiZWRkMTNlNWY2ZWIxYzk5Mzk0ZDlhOTU4NGRjYWRjODdmYWNkMjhlZTBhMzRmZGNkZjU3Mjk0YzM4MyIsIm9wZW5pbmcuanNvbiI6Ijc3ZmY1ZmRiOTJhMzgxMjM2ZDQzYzAwNzFmM2Q4ZWQ2NTJlN2RiZjk3ZTM2NTdiMTYxMTEwOTk5ZWQ5M2FlMDciLCJwYWNrYWdlLmpzb24iOiI5MDc2YzM2YmQzMmYwZmQxZTE4YzczM2JlZjM0YTM3N2Q2YjE4MzU0MDFlY2IwZDI0ZTc0OWQwNGY2OWU5ZDRhIiwicGFwZXIuanNvbiI6IjQ2MWEyYTNhNDVlM2U4MWZiYzU1MDk3OGViOWNiMTYxMzNiOTA5YjAwZWY3NmQ3ZDExOGQ3MjE1ZGJjNjM0ZjkiLCJwZW9wbGUuYmVsIjoiZTg5Yzg2YmE1ZThjYjhkZTI2YTlhYjQzMzQ3ZmZhZmY0ZjNkMDUzZmIxOTQ4MGFjNjQ1ZDEzYTE4NTIyMmUyNSIsInJvbGwuanNvbiI6IjIwMGU0ZjkzYWRlNGQwZDlkNzQ4N2RhZjcwOWZiZDMyOGNkMDczYTg4ZWUzN2ZhZGI2MmY1NmJlZDIwZWY3NTciLCJydWxlcy50b21sIjoiMzhmYTI0ZmU5MzQyMzlkNjNiMzEzOWJkMTY2ZGU3MGE4YzBjZWNmODAwZjViNTA5YTM0MjgxMjVjZDM3NDU4MiIsInN0cm9uZy8xLmpzb24iOiI2YTE2MDk5YjUxYTQwZTZlZDZjNjI2YjA5MGUwZmI1NTQwYWQ5ODA2NDgyYTY5ZDUyOWQ3ZmYxODEzNzMyNzAwIiwic3Ryb25nLzMuanNvbiI6ImZhMzliMDc0MjFmMjM2ODZlYmQ5NWNmNTliYzYxNTI1ZGMzYjI2MjZiNGI1NTYyOTA2YTAzM2VlZDY0NDMyY2MiLCJ0dXJub3V0Lmpzb24iOiJkY2I4YjhmOTdjNzQyOTFmYjliNjVkZWMzNTkyMDcxYjcyOGJhMTc5ZTZhMmIxZjdjZDE4YmFiNTc3ZTA4ZWY0In0sIml0ZW1zIjpbeyJhbHRlcm5hdGVfcGxhY2VzIjowLCJhbHRlcm5hdGVzIjpbXSwiZWFjaCI6ZmFsc2UsImVsZWN0ZWQiOlt7Im5hbWUiOiLkuIHmlofljY4iLCJwb3NpdGlvbiI6MH0seyJuYW1lIjoi546L56eA5YWwIiwicG9zaXRpb24iOjF9LHsibmFtZSI6IuWPtuW7uuWbvSIsInBvc2l0aW9uIjoyfSx7Im5hbWUiOiLliJjmoYLoi7EiLCJwb3NpdGlvbiI6M30seyJuYW1lIjoi5p2O5b-X5by6IiwicG9zaXRpb24iOjR9XSwibGVhc3QiOjUsIm9wdGlvbnMiOlt7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLkuIHmlofljY4iLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLnjovnp4DlhbAiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLlj7blu7rlm70iLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLliJjmoYLoi7EiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLmnY7lv5flvLoiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwiZWxlY3Ryb25pYyI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJuYW1lIjoi6LW15bCP5piOIiwicGFwZXIiOnsiYXJlYSI6MCwicGVvcGxlIjowfX1dLCJyZWFkaW5ncyI6eyJieV9ydWxlIjp7ImFsdGVybmF0ZXMiOltdLCJhcHByb3ZhbHMiOlt7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjp0cnVlLCJzdGFuZGluZyI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9fSx7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjpmYWxzZSwic3RhbmRpbmciOnsiYXJlYSI6ImJlbG93IiwicGVvcGxlIjoiYmVsb3cifX1dLCJlbGVjdGVkIjpbMCwxLDIsMyw0XSwicGFydGljaXBhdGlvbiI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9LCJ0aWVzIjpbXSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9LCJ2ZXJkaWN0IjoiY29tcGxldGUifSwib3RoZXJ3aXNlIjp7ImFsdGVybmF0ZXMiOltdLCJhcHByb3ZhbHMiOlt7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjp0cnVlLCJzdGFuZGluZyI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9fSx7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjpmYWxzZSwic3RhbmRpbmciOnsiYXJlYSI6ImJlbG93IiwicGVvcGxlIjoiYmVsb3cifX1dLCJlbGVjdGVkIjpbMCwxLDIsMyw0XSwicGFydGljaXBhdGlvbiI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9LCJ0aWVzIjpbXSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9LCJ2ZXJkaWN0IjoiY29tcGxldGUifX0sInNlYXRzIjo1LCJzZW50ZW5jZXMiOlt7ImVuIjoiNyBvd25lcnMgd2l0aCA1NDkuMDAgbcKyIHRvb2sgcGFydCBvZiA4IG93bmVycyB3aXRoIDYzOC4wMCBtwrIsIGJvdGggbW9yZSB0aGFuIHR3byB0aGlyZHM6IHRoZSB2b3RlIGlzIHZhbGlkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLlj4LliqDooajlhrPnmoTkuJrkuLsgNyDkurrjgIHpnaLnp68gNTQ5LjAwIOOOoe-8iOWFqOS9kyA4IOS6uuOAgemdouenryA2MzguMDAg446h77yJ77yM6YO96LaF6L-H5LiJ5YiG5LmL5LqM77yM6KGo5Yaz5pyJ5pWI77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IjUgZWxlY3RlZCBmb3IgNSBzZWF0cy4iLCJ6aCI6IuW6lOmAiSA1IOS6uu-8jOW9k-mAiSA1IOS6uuOAgiJ9LHsiZW4iOiLkuIHmlofljY46IDcgb3duZXJzIHdpdGggNTQ5LjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbW9yZSB0aGFuIGhhbGYgb2YgdGhvc2Ugd2hvIHRvb2sgcGFydDogZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi5LiB5paH5Y2O5b6X5YiwIDcg5Lq644CB6Z2i56evIDU0OS4wMCDjjqHlkIzmhI_vvIzpg73ov4fljYrmlbDvvIzlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifSx7ImVuIjoi546L56eA5YWwOiA3IG93bmVycyB3aXRoIDU0OS4wMCBtwrIgaW4gZmF2b3VyLCBib3RoIG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IGVsZWN0ZWQgKENpdmlsIENvZGUsIGFydGljbGUgMjc4KS4iLCJ6aCI6IueOi-engOWFsOW-l-WIsCA3IOS6uuOAgemdouenryA1NDkuMDAg446h5ZCM5oSP77yM6YO96L-H5Y2K5pWw77yM5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IuWPtuW7uuWbvTogNyBvd25lcnMgd2l0aCA1NDkuMDAgbcKyIGluIGZhdm91ciwgYm90aCBtb3JlIHRoYW4gaGFsZiBvZiB0aG9zZSB3aG8gdG9vayBwYXJ0OiBlbGVjdGVkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLlj7blu7rlm73lvpfliLAgNyDkurrjgIHpnaLnp68gNTQ5LjAwIOOOoeWQjOaEj--8jOmDvei_h-WNiuaVsO-8jOW9k-mAie-8iOawkeazleWFuOesrOS6jOeZvuS4g-WNgeWFq-adoe-8ieOAgiJ9LHsiZW4iOiLliJjmoYLoi7E6IDcgb3duZXJzIHdpdGggNTQ5LjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbW9yZSB0aGFuIGhhbGYgb2YgdGhvc2Ugd2hvIHRvb2sgcGFydDogZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi5YiY5qGC6Iux5b6X5YiwIDcg5Lq644CB6Z2i56evIDU0OS4wMCDjjqHlkIzmhI_vvIzpg73ov4fljYrmlbDvvIzlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifSx7ImVuIjoi5p2O5b-X5by6OiA3IG93bmVycyB3aXRoIDU0OS4wMCBtwrIgaW4gZmF2b3VyLCBib3RoIG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IGVsZWN0ZWQgKENpdmlsIENvZGUsIGFydGljbGUgMjc4KS4iLCJ6aCI6IuadjuW_l-W8uuW-l-WIsCA3IOS6uuOAgemdouenryA1NDkuMDAg446h5ZCM5oSP77yM6YO96L-H5Y2K5pWw77yM5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6Iui1teWwj-aYjjogMCBvd25lcnMgd2l0aCAwLjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbm90IG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IG5vdCBlbGVjdGVkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLotbXlsI_mmI7lvpfliLAgMCDkurrjgIHpnaLnp68gMC4wMCDjjqHlkIzmhI_vvIzpg73mnKrov4fljYrmlbDvvIzmnKrlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifV0sInRpdGxlIjoi6YCJ5Li-5Lia5Li75aeU5ZGY5Lya5aeU5ZGYIiwidHVybm91dCI6eyJib3RoIjp7ImJsYW5rIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImludmFsaWQiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwidG90YWwiOnsiYXJlYSI6NjM4MDAsInBlb3BsZSI6OH0sInZhbGlkIjp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9fSwiZWxlY3Ryb25pYyI6eyJibGFuayI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJpbnZhbGlkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sInRvdGFsIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9LCJ2YWxpZCI6eyJhcmVhIjo1NDkwMCwicGVvcGxlIjo3fX0sInBhcGVyIjp7ImJsYW5rIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImludmFsaWQiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwidG90YWwiOnsiYXJlYSI6NjM4MDAsInBlb3BsZSI6OH0sInZhbGlkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH19fSwidHlwZSI6ImNvbW1pdHRlZSJ9XSwib3JpZ2luIjoiMTI3LjAuMC4xOjM1NDIxL0YzSmVNelhUV0RYelpUWjZCZGc1a1IiLCJwYXJ0aWNpcGF0aW9uIjp7ImFzc2lzdGVkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVudGl0bGVkIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9LCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJ0b29rX3BhcnQiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N319LCJwaGkiOiJiY292dlBycDRsM3hxbGo3c1NKY0hxeXZGYUZZZ2NzSmtGV3BYQjhBSjRJIiwicm9sbCI6eyJwYXJraW5nX2NvdW50cyI6ZmFsc2UsIndpdGhfcGFya2luZyI6eyJhcmVhIjo2MzgwMCwicGVvcGxlIjo4fSwid2l0aG91dF9wYXJraW5nIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9fSwicnVsZXMiOiIzOGZhMjRmZTkzNDIzOWQ2M2IzMTM5YmQxNjZkZTcwYThjMGNlY2Y4MDBmNWI1MDlhMzQyODEyNWNkMzc0NTgyIiwidXVpZCI6IkYzSmVNelhUV0RYelpUWjZCZGc1a1IifQ.uWN3U77Gey9eieZeFvlJbmRm-QIndRooJqir-YVj9qPzYAh3DFni37Io8z7giiBrXoxDHtW0JDbcvuiQM9bLAg
+        "400":
+          $ref: "#/components/responses/BadRequest"
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
@@ -27262,6 +27612,8 @@ paths:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -28887,6 +29239,14 @@ paths:
         required: true
         schema:
           type: string
+      - name: original
+        in: query
+        description: |-
+          Set to `true` to get the version from before any recount or annulment. A result's state,
+          rulings and disclosure are always the current ones.
+        required: false
+        schema:
+          type: boolean
       - name: Range
         in: header
         description: A single range of bytes
@@ -28918,6 +29278,8 @@ paths:
               schema:
                 type: string
                 format: binary
+        "400":
+          $ref: "#/components/responses/BadRequest"
         "401":
           description: |-
             - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
@@ -28981,6 +29343,8 @@ paths:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         "503":
@@ -29103,6 +29467,14 @@ paths:
         required: true
         schema:
           type: string
+      - name: original
+        in: query
+        description: |-
+          Set to `true` to get the version from before any recount or annulment. A result's state,
+          rulings and disclosure are always the current ones.
+        required: false
+        schema:
+          type: boolean
       responses:
         "200":
           description: The result
@@ -29391,6 +29763,8 @@ paths:
                 record_digest: bb65a76ff35165c97b3fe8d2c664a3e8bb2cca87232bb79f0e360f334ceb3571
                 state: published
                 title: 青竹园小区第一次业主大会会议
+        "400":
+          $ref: "#/components/responses/BadRequest"
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
@@ -29404,6 +29778,8 @@ paths:
             application/problem+json:
               schema:
                 $ref: "#/components/schemas/Problem"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -32028,6 +32404,24 @@ components:
         override_reasons:
           $ref: "#/components/schemas/OverrideReasons"
       additionalProperties: false
+    AnnulmentOrder:
+      type: object
+      description: The document with which a court or an authority annulled a decision.
+      required:
+      - issuer
+      - number
+      properties:
+        issuer:
+          type: string
+          example: 朝阳区人民法院
+          maxLength: 100
+          minLength: 1
+        number:
+          type: string
+          description: The document's reference number.
+          maxLength: 100
+          minLength: 1
+      additionalProperties: false
     AnswerShown:
       type: object
       description: The answer to an objection.
@@ -33024,6 +33418,13 @@ components:
       - revote
       - paper_requested
       properties:
+        ballot_notes:
+          type: array
+          items:
+            $ref: "#/components/schemas/Words"
+          description: |-
+            A sentence for each ballot in the voter's name that staff voided or replaced. Missing if
+            there are none.
         counts:
           $ref: "#/components/schemas/CountsNow"
           description: The voter's currently valid ballot. Missing if there is none.
@@ -35827,6 +36228,25 @@ components:
           maximum: 2100
           minimum: 2000
       additionalProperties: false
+    HomeBallotNote:
+      type: object
+      description: Tells an owner that staff voided or replaced a ballot in their name.
+      required:
+      - poll
+      - title
+      - zh
+      - en
+      properties:
+        en:
+          type: string
+        poll:
+          type: string
+          description: The poll's id.
+        title:
+          type: string
+          description: The poll's title.
+        zh:
+          type: string
     HomeList:
       type: object
       description: A list and the owner's response to it.
@@ -38894,7 +39314,12 @@ components:
       additionalProperties: false
     NewAnswer:
       type: object
-      description: An answer to an objection. All its fields are published.
+      description: |-
+        An answer to an objection. All its fields except `voters` are published.
+
+        If you omit both `voters` and `miscount`, an objection that was already upheld keeps them. A
+        newly upheld objection to a ballot names its own flat, and one to the result admits a miscount
+        if paper ballots were counted. After voting ends, a new answer can only add to them.
       required:
       - decision
       - summary
@@ -38913,15 +39338,32 @@ components:
           oneOf:
           - $ref: "#/components/schemas/Disputed"
             description: |-
-              The largest number of people and the largest area that the objection could affect. Required
-              if the objection was submitted after the announcement, and not allowed otherwise.
+              The largest number of people and the largest area that the objection could affect. It is
+              allowed only if the objection was submitted after the announcement, and decides nothing. The
+              default is the weight of `voters`.
           - type: "null"
+        miscount:
+          type:
+          - boolean
+          - "null"
+          description: Whether the paper ballots were miscounted. If so, the result waits for a ruling.
         summary:
           type: string
           description: A summary of the objection, without names.
           example: 某户面积与房产证不符
           maxLength: 200
           minLength: 1
+        voters:
+          type:
+          - array
+          - "null"
+          items:
+            type: integer
+            format: int64
+          description: |-
+            The numbers of the voters whose votes are in doubt. If they could change the outcome, the
+            result waits for a ruling.
+          maxItems: 1000
       additionalProperties: false
     NewBallot:
       type: object
@@ -40044,7 +40486,9 @@ components:
           type:
           - string
           - "null"
-          description: The digest of the frozen notice to correct, if `kind` is `correction`.
+          description: |-
+            The digest of the frozen notice to correct, if `kind` is `correction`. If a ruling has yet
+            to be announced, it defaults to the result notice, and the draft states the ruling.
         delivery:
           type:
           - boolean
@@ -40511,6 +40955,61 @@ components:
         verdict:
           $ref: "#/components/schemas/NewVerdict"
           description: "`accept` or `reject`."
+      additionalProperties: false
+    NewRuling:
+      type: object
+      description: A proposed ruling. All its fields are published once it is confirmed.
+      required:
+      - kind
+      - reason
+      properties:
+        items:
+          type: array
+          items:
+            type: integer
+            minimum: 0
+          description: "For `annul` and `order`: the items' positions on the agenda, starting at 0."
+          maxItems: 200
+        kind:
+          type: string
+          description: |-
+            `stands` lets a doubtful result become final. `recount` reopens the paper count. `annul`
+            annuls items that the disputed ballots could change. `publish` and `finalize` take a step
+            that the chair has not taken. `cancel` cancels a poll whose totals can be known. `order`
+            records that a court or authority annulled items. `revoke` undoes an earlier ruling.
+          enum:
+          - stands
+          - recount
+          - annul
+          - publish
+          - finalize
+          - cancel
+          - order
+          - revoke
+        order:
+          oneOf:
+          - $ref: "#/components/schemas/AnnulmentOrder"
+          - type: "null"
+        reason:
+          type: string
+          example: 两位候选人的票数抄反了
+          maxLength: 400
+          minLength: 1
+        revokes:
+          type:
+          - integer
+          - "null"
+          format: int64
+          description: "For `revoke`: the number of the earlier ruling."
+        seals_broken:
+          type: boolean
+          description: "For `annul`: whether broken seals make a recount impossible."
+        witnesses:
+          type: array
+          items:
+            type: string
+          description: "For `recount`: two to five people who saw that the ballots' seals are intact."
+          maxItems: 5
       additionalProperties: false
     NewSecondReview:
       type: object
@@ -41600,8 +42099,8 @@ components:
           late:
             type: boolean
             description: |-
-              Whether the objection came after the announcement. If so, the answer must state the people
-              and area it could affect.
+              Whether the objection came after the announcement. If so, the answer can name the voters
+              whose votes are in doubt.
           version:
             type: integer
             format: int64
@@ -42960,8 +43459,8 @@ components:
     OwnerHome:
       type: object
       description: |-
-        An owner's personal overview. It does not reveal whether they have cast a secret ballot, or
-        signed or opened a petition.
+        An owner's personal overview. It does not reveal whether they have a secret ballot that counts,
+        or have signed or opened a petition.
       required:
       - units
       - polls
@@ -42973,6 +43472,13 @@ components:
       - claims
       - nominations
       properties:
+        ballot_notes:
+          type: array
+          items:
+            $ref: "#/components/schemas/HomeBallotNote"
+          description: |-
+            The ballots in the owner's name that staff voided or replaced, until the result is final.
+            Missing if there are none.
         checks:
           type: array
           items:
@@ -43721,9 +44227,13 @@ components:
       - balance
       - tellers
       - questions
+      - difference_shows_choices
       properties:
         balance:
           $ref: "#/components/schemas/PaperBalance"
+        difference_shows_choices:
+          type: boolean
+          description: Whether comparing a recount's totals with the first sheet would reveal somebody's vote.
         questions:
           type: array
           items:
@@ -43755,6 +44265,7 @@ components:
       - balance
       - reasons
       - round
+      - recount
       - entered
       - differences
       - agreed
@@ -43796,6 +44307,11 @@ components:
             minimum: 0
           propertyNames:
             type: string
+        recount:
+          type: boolean
+          description: |-
+            Whether a ruling has ordered a recount that is not sealed yet. Anybody who may rule can then
+            use the tellers' counting routes, and at least one of the two counters must be new.
         round:
           type: integer
           format: int64
@@ -43807,6 +44323,13 @@ components:
           type: string
           format: date-time
           description: When the sheet was sealed.
+        set_aside:
+          type: array
+          items:
+            type: string
+          description: |-
+            The serials of envelopes that their voters disowned and replaced. Take them out of the box,
+            keep them sealed and count them as void. Missing if there are none.
         shows_choices:
           type: boolean
           description: Whether so few people voted on paper that the totals may reveal a choice.
@@ -44635,8 +45158,25 @@ components:
       - objections_unanswered
       - certificate_digest
       - record_digest
+      - annulled
+      - rulings
       - certified
+      - disclosure
       properties:
+        annulled:
+          type: array
+          items:
+            type: integer
+            minimum: 0
+          description: |-
+            The positions of the annulled items, starting at 0. They keep their figures in `certified`,
+            but decide nothing.
+        awaiting:
+          type: string
+          description: What must happen before the result can become final.
+          enum:
+          - ruling
+          - recount
         certificate_digest:
           type: string
           description: SHA-256 of `certificate.jws`, as on the notice of the result.
@@ -44651,6 +45191,8 @@ components:
         counted_at:
           type: string
           format: date-time
+        disclosure:
+          $ref: "#/components/schemas/ResultDisclosure"
         objections_unanswered:
           type: integer
           format: int32
@@ -44667,7 +45209,12 @@ components:
           description: When the result was published (公示).
         record_digest:
           type: string
-          description: SHA-256 of the record.
+          description: SHA-256 of the record. After a correction, it changes once the new record has been written.
+        rulings:
+          type: array
+          items:
+            $ref: "#/components/schemas/ResultRuling"
+          description: The rulings on this result, oldest first. An order that is still `proposed` has no effect.
         state:
           type: string
           description: "`counted`, `published`, `final` or `filed`."
@@ -44684,6 +45231,12 @@ components:
           - final
           - filed
           - cancelled
+        superseded_by:
+          type: string
+          description: SHA-256 of the current certificate, if you asked for an original that has been replaced.
+        supersedes:
+          type: string
+          description: SHA-256 of the certificate that this one replaces.
         title:
           type: string
     PollRoad:
@@ -45163,6 +45716,33 @@ components:
           type: array
           items:
             type: string
+    ProposedRuling:
+      allOf:
+      - $ref: "#/components/schemas/ResultRuling"
+      - type: object
+        required:
+        - can_confirm
+        - can_withdraw
+        - needs_scan
+        - confirmers
+        properties:
+          can_confirm:
+            type: boolean
+          can_withdraw:
+            type: boolean
+          confirmers:
+            type: array
+            items:
+              type: string
+            description: |-
+              The names of those who can confirm. If there is nobody, invite a supervisor with
+              `yepiao admin invite`.
+          needs_scan:
+            type: boolean
+            description: Whether the proposer still has to upload the order's scan.
+          obstacle:
+            $ref: "#/components/schemas/RulingObstacle"
+      description: A ruling that is waiting for a second person.
     ProposedVoting:
       type: object
       description: Voting dates that leave enough time to post the notice and to reach a turnout of two thirds.
@@ -46198,6 +46778,105 @@ components:
           maxLength: 1000
           minLength: 1
       additionalProperties: false
+    ResultDisclosure:
+      type: object
+      description: |-
+        What the current result did not count, which legal periods were shortened, and whether this
+        could change the outcome.
+      required:
+      - clean
+      - could_change
+      - items_in_doubt
+      - lines
+      properties:
+        clean:
+          type: boolean
+          description: Whether there is nothing to disclose. `lines` then has one sentence that says so.
+        could_change:
+          type: boolean
+          description: Whether the outcome of any item is uncertain.
+        items_in_doubt:
+          type: array
+          items:
+            type: integer
+            minimum: 0
+          description: |-
+            The zero-based positions of the items that voided, lost or disputed ballots could change.
+            They stay listed after a ruling that the result stands.
+        lines:
+          type: array
+          items:
+            $ref: "#/components/schemas/Words"
+          description: The sentences to show, in order. They leave out the rulings, which a result lists separately.
+    ResultRuling:
+      type: object
+      description: A ruling on a poll's result.
+      required:
+      - number
+      - kind
+      - state
+      - reason
+      - items
+      - witnesses
+      - seals_broken
+      - proposed_by
+      - proposed_at
+      properties:
+        confirmed_at:
+          type: string
+          format: date-time
+        confirmed_by:
+          type: string
+          description: The second person's name at the time.
+        items:
+          type: array
+          items:
+            type: integer
+            minimum: 0
+          description: The positions of the items that the ruling annuls, starting at 0.
+        kind:
+          type: string
+          enum:
+          - stands
+          - recount
+          - annul
+          - publish
+          - finalize
+          - cancel
+          - order
+          - revoke
+        number:
+          type: integer
+          format: int64
+        order:
+          $ref: "#/components/schemas/AnnulmentOrder"
+        proposed_at:
+          type: string
+          format: date-time
+        proposed_by:
+          type: string
+          description: The proposer's name at the time.
+        reason:
+          type: string
+        revokes:
+          type: integer
+          format: int64
+          description: The number of the ruling that this one revokes.
+        seals_broken:
+          type: boolean
+          description: Whether broken seals made a recount impossible.
+        state:
+          type: string
+          enum:
+          - proposed
+          - confirmed
+          - revoked
+          - withdrawn
+        witnesses:
+          type: array
+          items:
+            type: string
+          description: The people who saw that the seals were intact before a recount.
     ReviewMade:
       type: object
       description: A review.
@@ -46799,6 +47478,100 @@ components:
           description: The rule set's id, for example `jilin-changchun`.
         name:
           type: string
+    RulingObstacle:
+      type: object
+      description: Why you cannot confirm a ruling.
+      required:
+      - code
+      - zh
+      - en
+      properties:
+        code:
+          type: string
+          description: The error code that a confirmation would return.
+        en:
+          type: string
+        zh:
+          type: string
+    RulingOption:
+      type: object
+      description: A kind of ruling that you can propose now.
+      required:
+      - kind
+      - items
+      - rulings
+      - needs_broken_seals
+      properties:
+        items:
+          type: array
+          items:
+            type: integer
+            minimum: 0
+          description: The positions of the items that can be annulled.
+        kind:
+          type: string
+          enum:
+          - stands
+          - recount
+          - annul
+          - publish
+          - finalize
+          - cancel
+          - order
+          - revoke
+        needs_broken_seals:
+          type: boolean
+          description: Whether a recount must come first unless you state that the seals are broken.
+        rulings:
+          type: array
+          items:
+            type: integer
+            format: int64
+          description: The numbers of the rulings that can be revoked.
+    Rulings:
+      type: object
+      description: A poll's rulings, and what you can do now.
+      required:
+      - miscount
+      - doubtful_items
+      - options
+      - proposals
+      - rulings
+      - can_count
+      properties:
+        awaiting:
+          type: string
+          description: What must happen before the result can become final.
+          enum:
+          - ruling
+          - recount
+        can_count:
+          type: boolean
+          description: Whether a recount is running in which you may count.
+        doubtful_items:
+          type: array
+          items:
+            type: integer
+            minimum: 0
+          description: The items that voided or disputed ballots could change, and that no ruling has settled.
+        miscount:
+          type: boolean
+          description: Whether a miscount was admitted that no ruling has settled.
+        options:
+          type: array
+          items:
+            $ref: "#/components/schemas/RulingOption"
+          description: The rulings that you can propose.
+        proposals:
+          type: array
+          items:
+            $ref: "#/components/schemas/ProposedRuling"
+          description: The proposals that are waiting for a second person.
+        rulings:
+          type: array
+          items:
+            $ref: "#/components/schemas/ResultRuling"
+          description: The confirmed and revoked rulings, oldest first.
     RunningList:
       type: object
       description: A consultation that is under way.
@@ -48010,6 +48783,9 @@ components:
       - warnings
       - plan
       properties:
+        disclosure:
+          $ref: "#/components/schemas/ResultDisclosure"
+          description: Present for the step `publish_result`.
         kind:
           type: string
           description: The kind of notice that is posted after the step.
@@ -50435,6 +51211,9 @@ tags:
 - name: objections
   description: Read and answer objections 异议 to what a poll has published.
   x-displayName: Objections
+- name: rulings
+  description: "Settle doubts about a result: let it stand, recount the paper ballots or annul an item."
+  x-displayName: Rulings
 - name: filing
   description: Prepare the filing 备案 with the subdistrict office, and record its answer.
   x-displayName: Filing
@@ -50507,6 +51286,7 @@ x-tagGroups:
   - counting
   - log
   - objections
+  - rulings
   - filing
 - name: Follow as an owner
   tags:

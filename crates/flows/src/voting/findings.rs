@@ -8,7 +8,9 @@ use std::collections::BTreeSet;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::weight::Weight;
 use yepiao_store::Millis;
-use yepiao_store::voting::objection::{self, Objection, ObjectionDecision, ObjectionTopic};
+use yepiao_store::voting::objection::{
+    self, FindingRow, Objection, ObjectionDecision, ObjectionTopic,
+};
 use yepiao_store::voting::voter;
 
 use crate::base::{column, fields};
@@ -39,6 +41,13 @@ struct Finding {
 }
 
 impl Finding {
+    fn parse(row: &FindingRow) -> Result<Self> {
+        Ok(Self {
+            voters: column::from_json(VOTERS_COLUMN, &row.named_voters)?,
+            miscount: row.miscount,
+        })
+    }
+
     fn is_empty(&self) -> bool {
         *self == Self::default()
     }
@@ -46,41 +55,44 @@ impl Finding {
 
 pub fn list_upheld(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Upheld>> {
     let rows = objection::list_upheld(ctx.conn, &poll.row.id)?;
+    let findings = objection::list_findings(ctx.conn, &poll.row.id)?;
+
     let to_upheld = |row: Objection| {
+        let finding =
+            findings.get(&row.number).map(Finding::parse).transpose()?.unwrap_or_default();
         Ok(Upheld {
             number: row.number,
             about: row.about,
             raised_at: row.at,
             answered_at: row.answered_at.unwrap_or(row.at),
-            voters: column::from_json(VOTERS_COLUMN, &row.named_voters)?,
-            miscount: row.miscount,
+            voters: finding.voters.into_iter().collect(),
+            miscount: finding.miscount,
             summary: row.summary.unwrap_or_default(),
         })
     };
     rows.into_iter().filter(objections::is_after_announcement).map(to_upheld).collect()
 }
 
-/// Sets the finding of an objection whose new decision is already in `row`. Returns the weight of
-/// the named voters.
+/// Stores the finding of a new answer, and returns the weight of the named voters. `row` still has
+/// the previous decision.
 pub(super) fn apply_answer(
     ctx: &mut Context<'_>,
     poll: &Poll,
-    row: &mut Objection,
+    row: &Objection,
+    decision: ObjectionDecision,
     answer: &Answer,
 ) -> Result<Weight> {
-    let earlier = Finding {
-        voters: column::from_json(VOTERS_COLUMN, &row.named_voters)?,
-        miscount: row.miscount,
-    };
+    let earlier = Finding::parse(&objection::load_finding(ctx.conn, &row.id)?)?;
+    let was_upheld = row.decision.is_some_and(|earlier| earlier != ObjectionDecision::Rejected);
     let is_upheld =
-        row.decision != Some(ObjectionDecision::Rejected) && objections::is_after_announcement(row);
+        decision != ObjectionDecision::Rejected && objections::is_after_announcement(row);
     // Otherwise one person could undo every ruling by answering an old objection again.
     let is_settled = poll.has_ended() || rulings::has_settled(ctx, poll, row.number)?;
 
     let mut finding = match read_stated(ctx, poll, answer, is_upheld)? {
         Some(stated) => stated,
         None if !is_upheld => Finding::default(),
-        None if is_settled || !earlier.is_empty() => earlier.clone(),
+        None if is_settled || was_upheld => earlier.clone(),
         None => infer(ctx, poll, row, answer)?,
     };
 
@@ -94,8 +106,12 @@ pub(super) fn apply_answer(
         return Err(Refusal::FindingStands.into());
     }
 
-    row.named_voters = column::to_json(VOTERS_COLUMN, &finding.voters)?;
-    row.miscount = finding.miscount;
+    let named_voters = column::to_json(VOTERS_COLUMN, &finding.voters)?;
+    objection::save_finding(
+        ctx.conn,
+        &row.id,
+        &FindingRow { named_voters, miscount: finding.miscount },
+    )?;
     weigh(ctx, poll, &finding.voters)
 }
 

@@ -130,8 +130,6 @@ pub fn submit(
         answer: None,
         disputed_people: None,
         disputed_area: None,
-        named_voters: "[]".to_owned(),
-        miscount: false,
         id,
     };
     objection::add(ctx.conn, &row)?;
@@ -286,13 +284,12 @@ fn save_answer(
     let summary = fields::line("summary", &answer.summary, MAX_SUMMARY_LEN);
     let text = fields::text("answer", &answer.answer, MAX_TEXT_LEN);
     fields::accept_all!(summary, text);
+    let named_weight = findings::apply_answer(ctx, poll, &row, decision, answer)?;
 
     row.summary = Some(summary);
     row.answer = Some(text);
     let is_new_decision = row.decision.replace(decision) != Some(decision);
     row.answered_at = Some(ctx.now);
-
-    let named_weight = findings::apply_answer(ctx, poll, &mut row, answer)?;
     (row.disputed_people, row.disputed_area) = match (is_after_announcement(&row), answer.disputed)
     {
         (false, None) => (None, None),

@@ -514,6 +514,17 @@ diesel::table! {
         answer -> Nullable<Text>,
         disputed_people -> Nullable<BigInt>,
         disputed_area -> Nullable<BigInt>,
+    }
+}
+
+// Further columns of `objections`, because diesel allows only 16 in one definition.
+diesel::table! {
+    #[sql_name = "objections"]
+    objection_findings (id) {
+        id -> Text,
+        poll_id -> Text,
+        number -> BigInt,
+        answered_at -> Nullable<BigInt>,
         named_voters -> Text,
         miscount -> Bool,
     }

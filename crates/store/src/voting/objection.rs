@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use yepiao_assembly::course::Phase;
 
 use crate::base::prelude::*;
-use crate::base::schema::{objections, poll_counters};
+use crate::base::schema::{objection_findings as findings, objections, poll_counters};
 use crate::{Connection, Millis, Result, column_enum, plus_one};
 
 column_enum! {
@@ -61,6 +61,11 @@ pub struct Objection {
     pub disputed_people: Option<i64>,
     /// The largest area that the objection could affect, in 0.01 m².
     pub disputed_area: Option<i64>,
+}
+
+/// What the answer to an objection establishes.
+#[derive(Debug, Queryable)]
+pub struct FindingRow {
     /// The numbers of the voters whose votes the answer calls into doubt, as a JSON array.
     pub named_voters: String,
     /// Whether the answer admits that the paper ballots were miscounted.
@@ -137,12 +142,31 @@ pub fn list_upheld(conn: &mut Connection, poll: &str) -> Result<Vec<Objection>> 
 
 /// Maps the number of each answered or withdrawn objection to whether a miscount was admitted.
 pub fn list_miscount_flags(conn: &mut Connection, poll: &str) -> Result<BTreeMap<i64, bool>> {
-    let rows = objections::table
-        .filter(objections::poll_id.eq(poll))
-        .filter(objections::answered_at.is_not_null());
-    let flags: Vec<(i64, bool)> =
-        rows.select((objections::number, objections::miscount)).load(conn)?;
+    let rows = findings::table
+        .filter(findings::poll_id.eq(poll))
+        .filter(findings::answered_at.is_not_null());
+    let flags: Vec<(i64, bool)> = rows.select((findings::number, findings::miscount)).load(conn)?;
     Ok(flags.into_iter().collect())
+}
+
+pub fn load_finding(conn: &mut Connection, id: &str) -> Result<FindingRow> {
+    Ok(findings::table.find(id).select((findings::named_voters, findings::miscount)).first(conn)?)
+}
+
+/// Maps the number of each objection that names voters or admits a miscount to its finding.
+pub fn list_findings(conn: &mut Connection, poll: &str) -> Result<BTreeMap<i64, FindingRow>> {
+    let rows = findings::table
+        .filter(findings::poll_id.eq(poll))
+        .filter(findings::miscount.or(findings::named_voters.ne("[]")));
+    let columns = (findings::number, (findings::named_voters, findings::miscount));
+    Ok(rows.select(columns).load::<(i64, FindingRow)>(conn)?.into_iter().collect())
+}
+
+pub fn save_finding(conn: &mut Connection, id: &str, finding: &FindingRow) -> Result<()> {
+    let change =
+        (findings::named_voters.eq(&finding.named_voters), findings::miscount.eq(finding.miscount));
+    diesel::update(findings::table.find(id)).set(change).execute(conn)?;
+    Ok(())
 }
 
 /// Stores an answer, unless the objection was changed since `objection.version`. Returns whether it
@@ -157,8 +181,6 @@ pub fn save_answer(conn: &mut Connection, objection: &Objection) -> Result<bool>
         objections::answer.eq(&objection.answer),
         objections::disputed_people.eq(objection.disputed_people),
         objections::disputed_area.eq(objection.disputed_area),
-        objections::named_voters.eq(&objection.named_voters),
-        objections::miscount.eq(objection.miscount),
         objections::version.eq(plus_one(objections::version)),
     );
     Ok(diesel::update(row).set(change).execute(conn)? == 1)
@@ -217,8 +239,8 @@ pub fn erase(conn: &mut Connection, id: &str, person: &str, text: &str) -> Resul
         objections::person.eq(person),
         objections::text.eq(text),
         objections::masked_name.eq("**"),
-        objections::named_voters.eq("[]"),
     );
     diesel::update(objections::table.find(id)).set(change).execute(conn)?;
+    diesel::update(findings::table.find(id)).set(findings::named_voters.eq("[]")).execute(conn)?;
     Ok(())
 }

@@ -1673,8 +1673,8 @@ export interface paths {
          * Remove a candidate from the election after the announcement.
          * @description Use this if a candidate withdrew in writing, is no longer eligible, or died. The name stays on
          *     the ballot and its votes are counted, but the seat goes to the next candidate by rank. The
-         *     removal is public at once and cannot be undone. Only the chair may do this, and only until the
-         *     paper ballots are counted. Before the announcement, use `…/nominations/{nomination}/remove`.
+         *     removal is public at once and cannot be undone. Only the chair may do this, and only until
+         *     voting ends. Before the announcement, use `…/nominations/{nomination}/remove`.
          */
         post: operations["nominations_strike"];
         delete?: never;
@@ -3020,6 +3020,9 @@ export interface paths {
          * @description A valid envelope that arrived in time is recorded in the public log. If the voter also voted
          *     electronically, the response says which vote counts. Only tellers of the poll may do this, but
          *     not the teller who handed out the paper ballot.
+         *
+         *     If an objection to the voter's earlier envelope was upheld, the new one replaces it. This works
+         *     once, while voting is open, and only if the voter brings the envelope in person.
          */
         post: operations["papers_receive"];
         delete?: never;
@@ -3066,6 +3069,8 @@ export interface paths {
          * Seal the tally sheet.
          * @description The service signs the sheet with the poll's key and records it in the public log. One teller
          *     uploads the scan of the sheet. The other teller checks the scan and then calls this route.
+         *
+         *     Sealing a recount signs the corrected result and restarts the objection period.
          */
         post: operations["papers_seal"];
         delete?: never;
@@ -3320,6 +3325,102 @@ export interface paths {
          */
         put: operations["polls_choose_rules"];
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/rulings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Get a poll's rulings and the ones that you can make.
+         * @description The chair, members, supervisors, the poll's tellers and the operator may do this.
+         */
+        get: operations["rulings_show_rulings"];
+        put?: never;
+        /**
+         * Propose a ruling.
+         * @description The proposal replaces your earlier one, and has no effect until somebody else confirms it.
+         *     Candidates cannot rule. Whoever voided a ballot or upheld the objection cannot annul, and the
+         *     operator takes part only in orders.
+         */
+        post: operations["rulings_propose_ruling"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/confirm": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Confirm a ruling.
+         * @description The ruling takes effect at once and is published with both names. If the community has a
+         *     supervisor, one of the two people must be a supervisor. Otherwise, an order needs the operator.
+         *
+         *     An account counts as the same person as whoever last reset its password, or invited it after the
+         *     meeting was announced.
+         */
+        post: operations["rulings_confirm_ruling"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/scan": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Download the scan of an order.
+         * @description The download is recorded in the audit log.
+         */
+        get: operations["rulings_download_order"];
+        /**
+         * Upload the scan of an order that you proposed.
+         * @description Send a JPEG, PNG, WebP or PDF of up to 10 MiB. The public result then warns of the order, but
+         *     the scan stays private. To replace the scan, propose the order again.
+         */
+        put: operations["rulings_upload_order"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/rulings/{ruling}/withdraw": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Withdraw a proposed ruling.
+         * @description You can withdraw your own proposal. A supervisor, or the operator if there is none, can also
+         *     dismiss somebody else's order.
+         */
+        post: operations["rulings_withdraw_ruling"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3699,9 +3800,10 @@ export interface paths {
         put?: never;
         /**
          * Announce the random draw between tied candidates.
-         * @description This is possible after the count, if the rule set breaks ties by a draw. The announcement is
-         *     published at once, is recorded in the log and never changes. A poll has only one such draw. Only
-         *     the chair may do this.
+         * @description This is possible after the count, if the rule set breaks ties by a draw. A tie that affects only
+         *     alternates is drawn under every rule set. The announcement is published at once and recorded in
+         *     the log. A poll has only one such draw, unless a recount changes who is tied. Only the chair may
+         *     do this.
          */
         post: operations["polls_announce_lot"];
         delete?: never;
@@ -9430,6 +9532,13 @@ export interface components {
             override_reason?: string | null;
             override_reasons?: components["schemas"]["OverrideReasons"];
         };
+        /** @description The document with which a court or an authority annulled a decision. */
+        AnnulmentOrder: {
+            /** @example 朝阳区人民法院 */
+            issuer: string;
+            /** @description The document's reference number. */
+            number: string;
+        };
         /** @description The answer to an objection. */
         AnswerShown: {
             /** Format: date-time */
@@ -9971,6 +10080,11 @@ export interface components {
         };
         /** @description A voting session that is waiting for the second factor. */
         CastSession: {
+            /**
+             * @description A sentence for each ballot in the voter's name that staff voided or replaced. Missing if
+             *     there are none.
+             */
+            ballot_notes?: components["schemas"]["Words"][];
             /** @description The voter's currently valid ballot. Missing if there is none. */
             counts?: components["schemas"]["CountsNow"];
             /**
@@ -11480,6 +11594,15 @@ export interface components {
              *     `--holidays` file.
              */
             year: number;
+        };
+        /** @description Tells an owner that staff voided or replaced a ballot in their name. */
+        HomeBallotNote: {
+            en: string;
+            /** @description The poll's id. */
+            poll: string;
+            /** @description The poll's title. */
+            title: string;
+            zh: string;
         };
         /** @description A list and the owner's response to it. */
         HomeList: {
@@ -13149,7 +13272,13 @@ export interface components {
              */
             withdraws?: boolean;
         };
-        /** @description An answer to an objection. All its fields are published. */
+        /**
+         * @description An answer to an objection. All its fields except `voters` are published.
+         *
+         *     If you omit both `voters` and `miscount`, an objection that was already upheld keeps them. A
+         *     newly upheld objection to a ballot names its own flat, and one to the result admits a miscount
+         *     if paper ballots were counted. After voting ends, a new answer can only add to them.
+         */
         NewAnswer: {
             /** @description The text of the answer, including its reasoning. */
             answer: string;
@@ -13159,11 +13288,18 @@ export interface components {
              */
             decision: string;
             disputed?: components["schemas"]["Disputed"] | null;
+            /** @description Whether the paper ballots were miscounted. If so, the result waits for a ruling. */
+            miscount?: boolean | null;
             /**
              * @description A summary of the objection, without names.
              * @example 某户面积与房产证不符
              */
             summary: string;
+            /**
+             * @description The numbers of the voters whose votes are in doubt. If they could change the outcome, the
+             *     result waits for a ruling.
+             */
+            voters?: number[] | null;
         };
         /** @description An encrypted and signed ballot. */
         NewBallot: {
@@ -13732,7 +13868,10 @@ export interface components {
         };
         /** @description A notice to be drafted. */
         NewNotice: {
-            /** @description The digest of the frozen notice to correct, if `kind` is `correction`. */
+            /**
+             * @description The digest of the frozen notice to correct, if `kind` is `correction`. If a ruling has yet
+             *     to be announced, it defaults to the result notice, and the draft states the ruling.
+             */
             corrects?: string | null;
             /**
              * @description Whether posting the notice counts as delivering ballots to the flats that it lists. The
@@ -13994,6 +14133,31 @@ export interface components {
             saw_document?: boolean;
             /** @description `accept` or `reject`. */
             verdict: components["schemas"]["NewVerdict"];
+        };
+        /** @description A proposed ruling. All its fields are published once it is confirmed. */
+        NewRuling: {
+            /** @description For `annul` and `order`: the items' positions on the agenda, starting at 0. */
+            items?: number[];
+            /**
+             * @description `stands` lets a doubtful result become final. `recount` reopens the paper count. `annul`
+             *     annuls items that the disputed ballots could change. `publish` and `finalize` take a step
+             *     that the chair has not taken. `cancel` cancels a poll whose totals can be known. `order`
+             *     records that a court or authority annulled items. `revoke` undoes an earlier ruling.
+             * @enum {string}
+             */
+            kind: "stands" | "recount" | "annul" | "publish" | "finalize" | "cancel" | "order" | "revoke";
+            order?: components["schemas"]["AnnulmentOrder"] | null;
+            /** @example 两位候选人的票数抄反了 */
+            reason: string;
+            /**
+             * Format: int64
+             * @description For `revoke`: the number of the earlier ruling.
+             */
+            revokes?: number | null;
+            /** @description For `annul`: whether broken seals make a recount impossible. */
+            seals_broken?: boolean;
+            /** @description For `recount`: two to five people who saw that the ballots' seals are intact. */
+            witnesses?: string[];
         };
         /** @description The second reviewer's decision. */
         NewSecondReview: {
@@ -14542,8 +14706,8 @@ export interface components {
             /** @description Whether the objection is unanswered and the objector has added to its text. */
             added_to: boolean;
             /**
-             * @description Whether the objection came after the announcement. If so, the answer must state the people
-             *     and area it could affect.
+             * @description Whether the objection came after the announcement. If so, the answer can name the voters
+             *     whose votes are in doubt.
              */
             late: boolean;
             /**
@@ -15241,10 +15405,15 @@ export interface components {
             replaces_phones?: boolean;
         };
         /**
-         * @description An owner's personal overview. It does not reveal whether they have cast a secret ballot, or
-         *     signed or opened a petition.
+         * @description An owner's personal overview. It does not reveal whether they have a secret ballot that counts,
+         *     or have signed or opened a petition.
          */
         OwnerHome: {
+            /**
+             * @description The ballots in the owner's name that staff voided or replaced, until the result is final.
+             *     Missing if there are none.
+             */
+            ballot_notes?: components["schemas"]["HomeBallotNote"][];
             /** @description The last ten in-person checks in the owner's name, newest first. */
             checks: components["schemas"]["AdvanceCheck"][];
             claims: components["schemas"]["OwnClaim"][];
@@ -15617,6 +15786,8 @@ export interface components {
         /** @description The totals on which two tellers agree. */
         PaperTotals: {
             balance: components["schemas"]["PaperBalance"];
+            /** @description Whether comparing a recount's totals with the first sheet would reveal somebody's vote. */
+            difference_shows_choices: boolean;
             questions: components["schemas"]["PaperCounted"][];
             tellers: components["schemas"]["PaperTeller"][];
         };
@@ -15652,6 +15823,11 @@ export interface components {
                 [key: string]: number;
             };
             /**
+             * @description Whether a ruling has ordered a recount that is not sealed yet. Anybody who may rule can then
+             *     use the tellers' counting routes, and at least one of the two counters must be new.
+             */
+            recount: boolean;
+            /**
              * Format: int64
              * @description The current round of counting, starting at 1.
              */
@@ -15663,6 +15839,11 @@ export interface components {
              * @description When the sheet was sealed.
              */
             sealed_at?: string;
+            /**
+             * @description The serials of envelopes that their voters disowned and replaced. Take them out of the box,
+             *     keep them sealed and count them as void. Missing if there are none.
+             */
+            set_aside?: string[];
             /** @description Whether so few people voted on paper that the totals may reveal a choice. */
             shows_choices: boolean;
         };
@@ -16158,6 +16339,16 @@ export interface components {
         };
         /** @description The result of a poll. */
         PollResult: {
+            /**
+             * @description The positions of the annulled items, starting at 0. They keep their figures in `certified`,
+             *     but decide nothing.
+             */
+            annulled: number[];
+            /**
+             * @description What must happen before the result can become final.
+             * @enum {string}
+             */
+            awaiting?: "ruling" | "recount";
             /** @description SHA-256 of `certificate.jws`, as on the notice of the result. */
             certificate_digest: string;
             certified: components["schemas"]["Certificate"];
@@ -16169,6 +16360,7 @@ export interface components {
             comments_until?: string;
             /** Format: date-time */
             counted_at: string;
+            disclosure: components["schemas"]["ResultDisclosure"];
             /**
              * Format: int32
              * @description Number of objections to this poll, on any topic, that the preparatory group has not answered
@@ -16182,13 +16374,19 @@ export interface components {
              * @description When the result was published (公示).
              */
             published_at?: string;
-            /** @description SHA-256 of the record. */
+            /** @description SHA-256 of the record. After a correction, it changes once the new record has been written. */
             record_digest: string;
+            /** @description The rulings on this result, oldest first. An order that is still `proposed` has no effect. */
+            rulings: components["schemas"]["ResultRuling"][];
             /**
              * @description `counted`, `published`, `final` or `filed`.
              * @enum {string}
              */
             state: "draft" | "roll_published" | "nominating" | "candidates_published" | "announced" | "open" | "closed" | "counted" | "published" | "final" | "filed" | "cancelled";
+            /** @description SHA-256 of the current certificate, if you asked for an original that has been replaced. */
+            superseded_by?: string;
+            /** @description SHA-256 of the certificate that this one replaces. */
+            supersedes?: string;
             title: string;
         };
         /** @description The timeline of a poll. */
@@ -16457,6 +16655,19 @@ export interface components {
             /** @description The hash of the entry. Present only in inclusion proofs. */
             leaf?: string;
             proof: string[];
+        };
+        /** @description A ruling that is waiting for a second person. */
+        ProposedRuling: components["schemas"]["ResultRuling"] & {
+            can_confirm: boolean;
+            can_withdraw: boolean;
+            /**
+             * @description The names of those who can confirm. If there is nobody, invite a supervisor with
+             *     `yepiao admin invite`.
+             */
+            confirmers: string[];
+            /** @description Whether the proposer still has to upload the order's scan. */
+            needs_scan: boolean;
+            obstacle?: components["schemas"]["RulingObstacle"];
         };
         /** @description Voting dates that leave enough time to post the notice and to reach a turnout of two thirds. */
         ProposedVoting: {
@@ -17037,6 +17248,53 @@ export interface components {
              */
             reason: string;
         };
+        /**
+         * @description What the current result did not count, which legal periods were shortened, and whether this
+         *     could change the outcome.
+         */
+        ResultDisclosure: {
+            /** @description Whether there is nothing to disclose. `lines` then has one sentence that says so. */
+            clean: boolean;
+            /** @description Whether the outcome of any item is uncertain. */
+            could_change: boolean;
+            /**
+             * @description The zero-based positions of the items that voided, lost or disputed ballots could change.
+             *     They stay listed after a ruling that the result stands.
+             */
+            items_in_doubt: number[];
+            /** @description The sentences to show, in order. They leave out the rulings, which a result lists separately. */
+            lines: components["schemas"]["Words"][];
+        };
+        /** @description A ruling on a poll's result. */
+        ResultRuling: {
+            /** Format: date-time */
+            confirmed_at?: string;
+            /** @description The second person's name at the time. */
+            confirmed_by?: string;
+            /** @description The positions of the items that the ruling annuls, starting at 0. */
+            items: number[];
+            /** @enum {string} */
+            kind: "stands" | "recount" | "annul" | "publish" | "finalize" | "cancel" | "order" | "revoke";
+            /** Format: int64 */
+            number: number;
+            order?: components["schemas"]["AnnulmentOrder"];
+            /** Format: date-time */
+            proposed_at: string;
+            /** @description The proposer's name at the time. */
+            proposed_by: string;
+            reason: string;
+            /**
+             * Format: int64
+             * @description The number of the ruling that this one revokes.
+             */
+            revokes?: number;
+            /** @description Whether broken seals made a recount impossible. */
+            seals_broken: boolean;
+            /** @enum {string} */
+            state: "proposed" | "confirmed" | "revoked" | "withdrawn";
+            /** @description The people who saw that the seals were intact before a recount. */
+            witnesses: string[];
+        };
         /** @description A review. */
         ReviewMade: {
             accepts: boolean;
@@ -17345,6 +17603,44 @@ export interface components {
             /** @description The rule set's id, for example `jilin-changchun`. */
             id: string;
             name: string;
+        };
+        /** @description Why you cannot confirm a ruling. */
+        RulingObstacle: {
+            /** @description The error code that a confirmation would return. */
+            code: string;
+            en: string;
+            zh: string;
+        };
+        /** @description A kind of ruling that you can propose now. */
+        RulingOption: {
+            /** @description The positions of the items that can be annulled. */
+            items: number[];
+            /** @enum {string} */
+            kind: "stands" | "recount" | "annul" | "publish" | "finalize" | "cancel" | "order" | "revoke";
+            /** @description Whether a recount must come first unless you state that the seals are broken. */
+            needs_broken_seals: boolean;
+            /** @description The numbers of the rulings that can be revoked. */
+            rulings: number[];
+        };
+        /** @description A poll's rulings, and what you can do now. */
+        Rulings: {
+            /**
+             * @description What must happen before the result can become final.
+             * @enum {string}
+             */
+            awaiting?: "ruling" | "recount";
+            /** @description Whether a recount is running in which you may count. */
+            can_count: boolean;
+            /** @description The items that voided or disputed ballots could change, and that no ruling has settled. */
+            doubtful_items: number[];
+            /** @description Whether a miscount was admitted that no ruling has settled. */
+            miscount: boolean;
+            /** @description The rulings that you can propose. */
+            options: components["schemas"]["RulingOption"][];
+            /** @description The proposals that are waiting for a second person. */
+            proposals: components["schemas"]["ProposedRuling"][];
+            /** @description The confirmed and revoked rulings, oldest first. */
+            rulings: components["schemas"]["ResultRuling"][];
         };
         /** @description A consultation that is under way. */
         RunningList: {
@@ -18044,6 +18340,8 @@ export interface components {
         };
         /** @description The result that a step would have. */
         StepPreview: {
+            /** @description Present for the step `publish_result`. */
+            disclosure?: components["schemas"]["ResultDisclosure"];
             /**
              * @description The kind of notice that is posted after the step.
              * @enum {string}
@@ -26578,8 +26876,8 @@ export interface operations {
                             /** @description Whether the objection is unanswered and the objector has added to its text. */
                             added_to: boolean;
                             /**
-                             * @description Whether the objection came after the announcement. If so, the answer must state the people
-                             *     and area it could affect.
+                             * @description Whether the objection came after the announcement. If so, the answer can name the voters
+                             *     whose votes are in doubt.
                              */
                             late: boolean;
                             /**
@@ -28794,6 +29092,225 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["UnprocessableContent"];
             428: components["responses"]["PreconditionRequired"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    rulings_show_rulings: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The rulings */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Rulings"];
+                };
+            };
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    rulings_propose_ruling: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewRuling"];
+            };
+        };
+        responses: {
+            /** @description The rulings, with your proposal */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Rulings"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    rulings_confirm_ruling: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+                /** @description The ruling's number. */
+                ruling: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The rulings after the confirmation */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Rulings"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    rulings_download_order: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+                /** @description The ruling's number. */
+                ruling: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The scan */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/jpeg": string;
+                    "application/pdf": string;
+                };
+            };
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    rulings_upload_order: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+                /** @description The ruling's number. */
+                ruling: number;
+            };
+            cookie?: never;
+        };
+        /** @description The scan */
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description The rulings */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Rulings"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    rulings_withdraw_ruling: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+                /** @description The ruling's number. */
+                ruling: number;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The remaining rulings */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Rulings"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -38950,7 +39467,13 @@ export interface operations {
     };
     counting_certificate: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description Set to `true` to get the version from before any recount or annulment. A result's state,
+                 *     rulings and disclosure are always the current ones.
+                 */
+                original?: boolean;
+            };
             header?: never;
             path: {
                 /** @description The poll's id. */
@@ -38970,6 +39493,7 @@ export interface operations {
                     "text/plain": string;
                 };
             };
+            400: components["responses"]["BadRequest"];
             /**
              * @description - The resource does not exist, or you may not know about it (`not_found`).
              *     - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count
@@ -38984,6 +39508,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
+            422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -40223,7 +40748,13 @@ export interface operations {
     };
     counting_record: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description Set to `true` to get the version from before any recount or annulment. A result's state,
+                 *     rulings and disclosure are always the current ones.
+                 */
+                original?: boolean;
+            };
             header?: {
                 /** @description A single range of bytes */
                 Range?: string | null;
@@ -40256,6 +40787,7 @@ export interface operations {
                     "application/zip": string;
                 };
             };
+            400: components["responses"]["BadRequest"];
             /**
              * @description - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
              *     - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Request a new code
@@ -40323,6 +40855,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
+            422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             /** @description - [`restored`](/problems/restored): Voting and envelope entry are paused while records are checked after a server failure. Try again later, or leave a paper ballot with a staff member */
             503: {
@@ -40408,7 +40941,13 @@ export interface operations {
     };
     counting_outcome: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description Set to `true` to get the version from before any recount or annulment. A result's state,
+                 *     rulings and disclosure are always the current ones.
+                 */
+                original?: boolean;
+            };
             header?: never;
             path: {
                 /** @description The poll's id. */
@@ -40845,6 +41384,7 @@ export interface operations {
                     "application/json": components["schemas"]["PollResult"];
                 };
             };
+            400: components["responses"]["BadRequest"];
             /**
              * @description - The resource does not exist, or you may not know about it (`not_found`).
              *     - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count
@@ -40859,6 +41399,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
+            422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };

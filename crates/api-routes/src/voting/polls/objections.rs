@@ -148,8 +148,6 @@ struct AnswerView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     disputed: Option<Weights>,
-    /// Whether the answer admits that the paper ballots were miscounted.
-    miscount: bool,
 }
 
 /// The objector and the objection's text.
@@ -221,10 +219,9 @@ impl From<VoterCasts> for ObjectedVoter {
 
 /// An answer to an objection. All its fields except `voters` are published.
 ///
-/// If you uphold an objection and omit both `voters` and `miscount`, they keep their earlier values.
-/// If there are none, an objection to a ballot names its own flat, and an objection to the result
-/// admits a miscount if paper ballots were counted. After voting ends, a new answer can only add to
-/// them.
+/// If you omit both `voters` and `miscount`, an objection that was already upheld keeps them. A
+/// newly upheld objection to a ballot names its own flat, and one to the result admits a miscount
+/// if paper ballots were counted. After voting ends, a new answer can only add to them.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewAnswer {
@@ -300,7 +297,6 @@ impl From<&Objection> for PublicObjection {
             text: row.answer.clone().unwrap_or_default(),
             at: to_rfc3339(at),
             disputed: disputed.map(|(people, area)| Weight { people, area }.into()),
-            miscount: row.miscount,
         });
 
         Self {
