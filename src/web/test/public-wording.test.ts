@@ -104,7 +104,13 @@ it.each([
 ])('a result lists phone voting only if it was offered or used: %o', async ({ isPaperOnly, people, isListed }) => {
   const votes = { people, area: people * 8000 };
   const participation = { electronic: votes, assisted: votes, paper: { people: 6, area: 48_000 } };
-  const result = { certified: { items: [], participation }, certificate_digest: '' };
+  const result = {
+    certified: { items: [], participation },
+    certificate_digest: '',
+    annulled: [],
+    rulings: [],
+    disclosure: { lines: [] },
+  };
   const props = { result, poll: { ...POLL, paper_only: isPaperOnly }, lot: null };
 
   const page = await render(import('../src/public/result/ResultView.vue'), props);

@@ -11,7 +11,7 @@ export const OFFICES: Readonly<Record<Schema<'TermMember'>['office'], Said>> = {
 
 export const COMMITTEE = said('业委会', 'Committee');
 export const UNCONFIRMED = said('未经街道确认', 'Not confirmed by the subdistrict office');
-export const TERM_ENDED = said('任期已满', 'Term ended');
+export const TERM_ENDED = said('任期已结束', 'Term ended');
 
 export const describeAlternate = (rank: number): Said => said(`第 ${rank} 候补`, `Alternate ${rank}`);
 

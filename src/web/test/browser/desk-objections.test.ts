@@ -5,18 +5,24 @@ import { sitDown } from './desk.ts';
 import { Program } from './program.ts';
 import { axeViolations, launch } from './site.ts';
 import { OWNERS, Stage } from './stage.ts';
+import { pressButton } from './story.ts';
+import { appointTellers, handOutPapers } from './tellers.ts';
+import { Voting } from './voting.ts';
 
 let browser: Browser;
 let program: Program;
 let stage: Stage;
+let voting: Voting;
 
 beforeAll(async () => {
   [browser, program] = await Promise.all([launch(), Program.start()]);
   stage = await Stage.new(program);
+  voting = new Voting(stage);
   await stage.publishRoll();
 });
 afterAll(async () => {
   await browser.close();
+  voting.close();
   program.stop();
 });
 
@@ -137,7 +143,7 @@ it('after the announcement, an upheld objection names the flats that it affects'
   await stage.publishCandidates();
   await stage.waitFor('candidates');
   await stage.announce();
-  await stage.chair.ok('POST', `${stage.path}/voters`, { body: { made_by: 'service', because: '业主同意由系统制作' } });
+  await voting.prepare();
   await stage.object('我家少算了一间。');
 
   const { page, complaints, close } = await sitDown(browser, program, stage.chair, screen());
@@ -194,5 +200,37 @@ it('the chair prints a blank form, and enters an objection that came on paper', 
   );
   expect(items.filter(({ name }) => name.startsWith('欧'))).toMatchObject([{ about: 'roll' }]);
   expect(complaints).toEqual([]);
+  await close();
+});
+
+it('an owner who disowns an envelope gets a replacement, and the tellers are told to set the first aside', async () => {
+  await voting.opens();
+  const [issuer, receiver] = await appointTellers(stage);
+  const receive = (serial: string): Promise<unknown> =>
+    receiver.ok('POST', `${stage.path}/papers/return`, { body: { serial, envelope: 'sound' } });
+  const papers = await handOutPapers(stage, issuer, OWNERS.length + 1);
+  const disowned = papers.find(({ address }) => address.room === '102')?.serial ?? '';
+  await receive(disowned);
+  await stage.object('我没有投过票。', undefined, 'ballot');
+
+  const chair = await sitDown(browser, program, stage.chair, screen());
+  await chair.page.getByRole('row', { name: '不是本人投的票' }).getByRole('button').click();
+  await chair.page.getByLabel('成立', { exact: true }).check();
+  await chair.page.getByLabel('某几户的票').check();
+  await chair.page.getByRole('button', { name: /去掉.*102/ }).waitFor();
+  await chair.page.getByLabel('提的是什么').fill('信封不是本人交的');
+  await chair.page.getByLabel('答复和理由').fill('签名不符。');
+  await pressButton(chair.page, '公开答复');
+  await chair.page.getByText('答复已经公开').waitFor();
+  await chair.close();
+
+  const { page, close } = await sitDown(browser, program, issuer, `/c/${stage.community}/roll/3-2-102`);
+  await pressButton(page, '业主说不是本人投的，补发一张');
+  await pressButton(page, '确定补发');
+  const instruction = await page.getByText('请把编号').innerText();
+  await receive(/\w{4}-\w{4}/.exec(instruction)?.[0] ?? '');
+
+  await page.goto(`${program.url}/desk#/c/${stage.community}/p/${stage.poll}/count`);
+  expect(await page.getByText('请先挑出这些编号的').innerText()).toContain(disowned);
   await close();
 });

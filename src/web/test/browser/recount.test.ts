@@ -157,7 +157,7 @@ it('an owner objects, and the admitted miscount puts the result on hold', async 
 
   for (const page of [chair, await openPublicPage(), await openPublicPage('result')]) {
     await page.getByRole('heading', { name: '结果有疑问，暂不生效' }).waitFor();
-    expect(await page.innerText('main')).not.toContain('表决有效');
+    expect(await page.textContent('main')).not.toContain('表决有效');
   }
   await inspect(chair, 'ruling-needed');
 });
@@ -219,7 +219,7 @@ it('Today leads the chair to a notice of the corrected result', async () => {
   const notice = await chair.locator('.sheet-paper .notice', { hasText: '（更正）' }).first().innerText();
   await shoot(chair, 'notice-corrected');
   expect(notice).toContain('两行抄反了');
-  expect(notice).toMatch(new RegExp(`当选[^。]*${winner}`));
+  expect(notice).toMatch(new RegExp(`${winner}得到 8 人[^。]*，当选`));
 
   const notices = await openAs(stage.chair, 'notices');
   await notices.getByText('旧结果，后来更正或撤销过').waitFor();

@@ -13,7 +13,7 @@ export const T = {
     '选举结果生效或者登记了现任委员以后，就能在这里安排会议；当选以后已经开过的会可以补记。',
     'You can plan meetings once an election is final or the current members have been entered. You can then also record meetings held since the election.',
   ),
-  termEnded: said('任期已满，不能再安排会议', 'The term has ended, so no meeting can be planned'),
+  termEnded: said('任期已结束，不能再安排会议', 'The term has ended, so no meeting can be planned'),
   toTerm: said('去看业委会', 'See the committee'),
   attendance: said('最近一年的出席', 'Attendance in the last year'),
   member: said('委员', 'Member'),

@@ -100,7 +100,7 @@ const publish = (): Promise<void> =>
       await read(
         api.PUT('/api/v1/communities/{community}/polls/{poll}/objections/{objection}/answer', {
           params,
-          body: toAnswer(fields, current.value),
+          body: toAnswer(fields, objection.late),
         }),
       );
     } catch (reason) {
@@ -109,7 +109,7 @@ const publish = (): Promise<void> =>
     }
 
     if (numbers?.length) {
-      const body = { numbers, answer: toAnswer(fields, current.value) };
+      const body = { numbers, answer: toAnswer(fields, objection.late) };
       try {
         await read(
           api.POST('/api/v1/communities/{community}/polls/{poll}/objection-answers', {

@@ -79,19 +79,14 @@ export function validateAnswer(fields: AnswerFields, late: boolean): readonly Fi
   return problems;
 }
 
-function toFinding(
-  { finding, voters }: AnswerFields,
-  { answer: earlier }: Objection,
-): Pick<Schema<'NewAnswer'>, 'miscount' | 'voters'> {
-  // Without either field, the service keeps an earlier finding, but guesses one from the topic if there was none.
-  if (finding === 'unchanged' && (earlier?.miscount || earlier?.disputed?.people)) return {};
-
+function toFinding({ finding, voters }: AnswerFields): Pick<Schema<'NewAnswer'>, 'miscount' | 'voters'> {
+  if (finding === 'unchanged') return {};
   return { miscount: finding === 'miscount', voters: finding === 'voters' ? voters.map(({ number }) => number) : [] };
 }
 
-export const toAnswer = (fields: AnswerFields, objection: Objection): Schema<'NewAnswer'> => ({
+export const toAnswer = (fields: AnswerFields, late: boolean): Schema<'NewAnswer'> => ({
   decision: fields.decision,
   summary: fields.summary.trim(),
   answer: fields.answer.trim(),
-  ...(objection.late && upholds(fields.decision) && toFinding(fields, objection)),
+  ...(late && upholds(fields.decision) && toFinding(fields)),
 });

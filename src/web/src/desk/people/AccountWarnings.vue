@@ -23,7 +23,7 @@ function describeFrequentAccess({ name, count, began_at: beganAt }: Schema<'Many
 
 const describeExpiredTerms = (names: readonly string[]): Said =>
   said(
-    `任期已满，账号仍然能查看业主的姓名和手机号：${names.join('、')}。请办理交接，或者请系统管理员撤销他们的身份。`,
+    `任期已结束，账号仍然能查看业主的姓名和手机号：${names.join('、')}。请办理交接，或者请系统管理员撤销他们的身份。`,
     `These people can still see owners’ names and phone numbers although their term has ended: ${names.join(', ')}. Complete the hand-over, or ask the operator to remove their roles.`,
   );
 

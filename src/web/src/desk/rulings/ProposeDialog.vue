@@ -80,6 +80,9 @@ async function submit(key: Form['key']): Promise<void> {
     :submit="submit"
   >
     <ChoiceField v-model="kind" :label="say(T.kind)" :choices="kinds" :wrong="wrong['kind']" />
+    <p v-if="rulings.awaiting === 'ruling' && kinds.every(({ value }) => value !== 'annul')" class="hint">{{
+      say(T.whoAnnuls)
+    }}</p>
     <template v-if="option">
       <p class="panel warn">{{ say(EFFECTS[option.kind]) }}</p>
       <p v-if="kind === 'stands' && rulings.miscount" class="panel bad">{{ say(T.miscountRemains) }}</p>

@@ -53,6 +53,10 @@ export const T = {
     '已经承认票数错了。维持结果，错的票数就会生效。',
     'A miscount has been admitted. This ruling would let the wrong figures become final.',
   ),
+  whoAnnuls: said(
+    '要撤销有疑问的事项、重新表决，须由另外两个人决定：作废选票或答复“成立”的人不能参加。',
+    'Items in doubt can be annulled only by two people who neither voided the ballots nor upheld the objection.',
+  ),
   items: said('撤销哪几项', 'Items to annul'),
   revokes: said('收回哪一个', 'Ruling to revoke'),
   witnesses: said(

@@ -306,7 +306,7 @@ export const describeChanges = (count: number, day: Said): Said =>
 
 export function describeSitting(seats: number, sitting: number, hasEnded: boolean): Said {
   return hasEnded
-    ? said('本届任期已满', 'The term has ended')
+    ? said('本届任期已结束', 'The term has ended')
     : said(`${seats} 个席位，${sitting} 人在任`, `${sitting} of ${seats} seats are filled`);
 }
 

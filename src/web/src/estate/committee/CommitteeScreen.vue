@@ -20,7 +20,7 @@ const T = {
   heading: said('业主委员会', 'The owners’ committee'),
   noCommittee: said('这里还没有本小区业委会的记录。', 'No committee of this community is recorded here.'),
   termEnded: said(
-    '本届任期已满，不能再召集业主大会或作决定，要换届选举。',
+    '本届任期已结束，不能再召集业主大会或作决定，要换届选举。',
     'The committee’s term has ended, so it can no longer call meetings or make decisions. A new committee must be elected.',
   ),
   unconfirmed: said(

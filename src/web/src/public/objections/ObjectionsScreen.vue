@@ -42,7 +42,7 @@ function describeDisputed(disputed: Schema<'Weights'>): Said {
             <template v-if="row.answer">
               <p><span class="soft">{{ say(W.summary) }}{{ say(COLON) }}</span><span lang="zh-CN">{{ row.answer.summary }}</span></p>
               <p><span class="soft">{{ say(W.answer) }}{{ say(COLON) }}</span><span class="text" lang="zh-CN">{{ row.answer.text }}</span> <span class="soft small keep">{{ say(day(row.answer.at)) }}</span></p>
-              <p v-if="row.answer.miscount"><a :href="linkTo('result')">{{ say(W.miscount) }}</a></p>
+              <p v-if="row.about === 'result' && row.answer.decision !== 'rejected'"><a :href="linkTo('result')">{{ say(W.toResult) }}</a></p>
               <p v-if="row.answer.disputed && (row.answer.disputed.people > 0 || row.answer.disputed.area_centi_m2 > 0)">{{ say(describeDisputed(row.answer.disputed)) }}</p>
             </template>
           </li>

@@ -16,7 +16,7 @@ export const W = {
   aboutWhat: said('关于什么', 'Subject'),
   summary: said('异议内容', 'Summary'),
   answer: said('答复', 'Answer'),
-  miscount: said('工作人员承认计票有错，请看结果页上怎么处理', 'Staff admitted a miscount. See what became of the result'),
+  toResult: said('看现在的结果', 'See the current result'),
   withdrawn: said('已撤回', 'withdrawn'),
   own: said('我提的异议，在“我家”里', 'My objections are in My Home'),
   name: said('您的姓名', 'Your name'),

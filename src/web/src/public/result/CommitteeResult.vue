@@ -14,7 +14,7 @@ import type { Committee, ResultPoll } from './shape.ts';
 import { outcomeOf } from './verdict.ts';
 import { areaNeeded, otherCandidates, peopleNeeded, seatsOf, STANDINGS, W } from './words.ts';
 
-const { item, number, poll, lot } = defineProps<{ item: Committee; number: number; poll: ResultPoll; lot: Schema<'TieLot'> | null }>();
+const { item, number, poll, lot } = defineProps<{ item: Committee; number: number; poll: ResultPoll; lot: Schema<'TieLot'> | null; isOnHold: boolean }>();
 const outcome = computed(() => outcomeOf(item, lot));
 const whole = computed(() => item.readings.by_rule.took_part);
 const ranked = computed(() => rankCandidates(item, poll.struck.map(({ candidate }) => candidate), lot));
@@ -65,7 +65,8 @@ function photoOf(position: number): string | undefined {
           <span>{{ say(area(row.votes.area)) }}</span>
         </div>
         <div class="standing">
-          <span :class="TAGS[row.standing] ?? 'soft small'"><AppIcon v-if="row.standing === 'elected'" :icon="Check" />{{ say(STANDINGS[row.standing]) }}</span>
+          <span v-if="isOnHold && hasSeat(row)" class="tag warn">{{ say(W.provisional) }}</span>
+          <span v-else :class="TAGS[row.standing] ?? 'soft small'"><AppIcon v-if="row.standing === 'elected'" :icon="Check" />{{ say(STANDINGS[row.standing]) }}</span>
         </div>
       </li>
     </ol>

@@ -8,7 +8,11 @@ defineProps<{ disclosure: Disclosure }>();
 </script>
 
 <template>
-  <div class="disclosure" :class="disclosure.clean ? 'soft small' : { panel: true, warn: disclosure.could_change }">
+  <div
+    v-if="disclosure.lines.length > 0"
+    class="disclosure"
+    :class="disclosure.clean ? 'soft small' : disclosure.could_change ? 'panel warn' : 'card'"
+  >
     <p v-if="!disclosure.clean"><b>{{ say(T.disclosure) }}</b></p>
     <p v-for="(line, index) in disclosure.lines" :key="index">{{ say(line) }}</p>
   </div>

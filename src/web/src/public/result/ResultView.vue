@@ -74,7 +74,7 @@ const channels = computed(() =>
   <div class="result">
     <p v-if="signed.value === false" class="panel bad" role="alert"><b>✗ {{ say(W.unsigned) }}</b></p>
     <VerdictCard :verdict="verdict" :participation="result.certified.participation" />
-    <p v-if="wasRecounted(result)" class="panel"><b>{{ say(T.corrected) }}</b></p>
+    <p v-if="wasRecounted(result)" class="card"><b>{{ say(T.corrected) }}</b></p>
     <p v-if="result.rulings.some(({ state }) => state === 'proposed')" class="panel warn">{{ say(T.orderPending) }}</p>
     <DisclosureNote v-if="result.disclosure.could_change" :disclosure="result.disclosure" />
     <slot name="urgent" />
@@ -92,6 +92,7 @@ const channels = computed(() =>
         :number="number"
         :poll="poll"
         :lot="checkedLot"
+        :is-on-hold="result.awaiting !== undefined"
       />
       <ChoiceResult v-for="{ item, number } in choices" :key="number" :item="item" :number="number" />
       <section v-if="matters.length > 0" class="card matters">
@@ -115,7 +116,8 @@ const channels = computed(() =>
     <slot />
     <ProblemNote v-if="signed.problem" :problem="signed.problem" @again="signed.again()" />
     <div class="side-by-side">
-      <FoldPart v-if="items.length > 0" :icon="Scale" :title="say(W.law)" :hint="say(W.article)">
+      <!-- The signed wording calls the poll valid, which would mislead while the result is on hold. -->
+      <FoldPart v-if="items.length > 0 && !result.awaiting" :icon="Scale" :title="say(W.law)" :hint="say(W.article)">
         <template v-for="{ item, number } in items" :key="number">
           <h3>{{ number }}. <span lang="zh-CN">{{ item.title }}</span></h3>
           <SentenceList :item="item" :has-extent="result.certified.extent !== undefined" />

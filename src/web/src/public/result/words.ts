@@ -10,6 +10,7 @@ export const W = {
   area: said('面积', 'Area'),
   rank: said('名次', 'Rank'),
   outcome: said('结果', 'Outcome'),
+  provisional: said('暂列当选', 'provisional'),
   fewer: said('收起', 'Show fewer'),
   matters: said('表决事项', 'Proposals'),
   otherMatters: said('其他事项', 'Proposals'),
