@@ -4,6 +4,8 @@ import { readFacts } from '../src/audit/disclosure/facts.ts';
 import { writeDisclosure } from '../src/audit/disclosure/json.ts';
 import { weighFacts } from '../src/audit/disclosure/weigh.ts';
 import type { Ranking } from '../src/audit/outcome/committee.ts';
+import { Uncertainty } from '../src/audit/outcome/uncertainty.ts';
+import { ZERO } from '../src/audit/outcome/weight.ts';
 import type { Participation } from '../src/audit/record/annex.ts';
 import type { ItemResult } from '../src/audit/record/decide.ts';
 import type { Ruling } from '../src/audit/record/rulings.ts';
@@ -57,4 +59,14 @@ it.each(vectors<{ cases: Case[] }>('disclosure-v1.json').cases)('$name', (vector
     expect.objectContaining({ warning: false, zh: '计票时没有未计入或有争议的选票，各项期限没有缩短。' }),
   ];
   expect(writeDisclosure(disclosure), name).toEqual({ ...expected, lines: isClean ? cleanLines : lines });
+});
+
+it('bounds a sum of ratios with the turnout that favours the rival', () => {
+  const disputed = { removed: ZERO, added: { people: 1n, area: 100n } };
+  const bounds = new Uncertainty({ people: 10n, area: 1000n }, { people: 11n, area: 1100n }, disputed);
+  const couldReach = (area: bigint): boolean =>
+    bounds.couldReach('sum_of_ratios', { people: 6n, area: 500n }, { people: 6n, area });
+
+  // A lead of 1 in 10 people just makes up for a deficit of 110 in 1,100 units of area.
+  expect([710n, 711n].map(couldReach)).toEqual([true, false]);
 });
