@@ -543,7 +543,7 @@ fn two_tellers_count_independently_until_they_agree(server: &Server) {
     let before = desk.open.checkpoint().size;
     let sealed = desk.does(0, "seal", &json!({ "scan": scan })).ok(200);
     assert_eq!(sealed["sheet"].as_str().unwrap().len(), 64);
-    assert_eq!(desk.open.checkpoint().size, before + 1);
+    assert_eq!(desk.open.checkpoint().size, before + 2, "the disclosure and the sheet");
     desk.does(0, "seal", &json!({ "scan": scan })).problem(409, "papers_counted");
     desk.scans(1, &photo(60, 40)).problem(409, "papers_counted");
     assert!(desk.state()["sealed_at"].is_string());

@@ -53,7 +53,7 @@ impl<'s> Desk<'s> {
     pub(super) fn recount(&mut self, counters: [Person<'s>; 2], votes: &[u64]) {
         self.tellers = counters;
         self.enter_totals(votes, 0);
-        self.seal();
+        self.seal(&photo(60, 50));
     }
 
     fn enter_totals(&self, votes: &[u64], invalid: u64) {
@@ -71,14 +71,14 @@ impl<'s> Desk<'s> {
         }
     }
 
-    fn seal(&self) {
+    fn seal(&self, scan: &[u8]) {
         let upload = self.tellers[1].request("PUT", &format!("{}/scan", self.path));
-        let uploaded = upload.raw("application/octet-stream", &photo(60, 40)).send().ok(200);
+        let uploaded = upload.raw("application/octet-stream", scan).send().ok(200);
         self.post(0, "seal", &json!({ "scan": uploaded["scan"] })).ok(200);
     }
 
     pub(super) fn seal_and_decrypt(&self, open: &mut Open<'s>) {
-        self.seal();
+        self.seal(&photo(60, 40));
         open.count_comes_to("signing");
         open.opens();
     }

@@ -53,7 +53,7 @@ fn uphold(open: &Open<'_>, number: &Value) {
         "decision": "upheld",
         "summary": "业主否认投过票",
         "answer": "经核对属实",
-        "disputed": weight(1)
+        "disputed": { "people": 1, "area_centi_m2": 8000 }
     });
     let path = format!("{}/objections/{number}/answer", open.poll.path);
     open.poll.chair.put(&path, "\"1\"", &answer).ok(200);

@@ -29,12 +29,15 @@ fn voids_that_reverse_a_result_are_disclosed_everywhere(server: &Server) {
     assert_disclosed(&open, &sentences);
     assert_contains(&verify_record(&open).to_string(), &sentences);
     assert_eq!(read_disclosure(&open)["items_in_doubt"], json!([0]));
-    assert!(!read_sheet(&open, "poster").contains("表决有效"));
+    for sheet in ["poster", "summary", "minutes"] {
+        assert!(!read_sheet(&open, sheet).contains("表决有效"), "{sheet}");
+    }
 
     // The chair cannot edit the disclosure out of the notice.
     open.step("publish-result").ok(200);
     let chair = &open.poll.chair;
     let (notice, mut draft) = begun(chair, &open.poll.path, &json!({ "kind": "result" }));
+    assert!(!draft.to_string().contains("表决有效"), "{draft}");
     let mut parts = draft["parts"].as_array_mut().unwrap().iter_mut();
     parts.find(|part| part["part"] == "matter").unwrap()["text"] = json!("五比四通过。");
     chair.put(&notice, "\"1\"", &filled(&draft, &json!(["大门"]))).ok(200);

@@ -155,6 +155,11 @@ fn build_bundle(
         bundle.add(&path, &bytes)?;
         bundle.append_uploads("纸质选票计票单", PictureSize::Scan, vec![path])?;
     }
+    if let Some((media, bytes)) = paper::find_earlier_scan(ctx, poll)? {
+        let path = format!("计票/重新计票以前的计票单.{}", media.extension());
+        bundle.add(&path, &bytes)?;
+        bundle.append_uploads("重新计票以前的计票单", PictureSize::Scan, vec![path])?;
+    }
     bundle.add("计票/表决票样张.html", render_sample_ballot(ctx, source)?.to_html().as_bytes())?;
 
     bundle.add_annexes(ctx, service, source)?;

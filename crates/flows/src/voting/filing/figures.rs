@@ -32,12 +32,19 @@ pub struct CertifiedTotals {
 /// Reads the certificate of a counted poll.
 pub fn read(ctx: &mut Context<'_>, poll: &Poll) -> Result<CertifiedTotals> {
     let certified = counting::certified_result(ctx, &poll.row.id)?;
+    let disclosure = disclosure::load_printed(ctx, poll)?;
+
+    let mut items = certified.result.items;
+    if disclosure.has_warning {
+        items.iter_mut().for_each(ItemTotals::qualify_turnout);
+    }
+
     Ok(CertifiedTotals {
         certificate: certified.digest.to_string(),
         record: certified.record,
-        disclosure: disclosure::load_printed(ctx, poll)?,
+        disclosure,
         participation: certified.result.participation,
-        items: certified.result.items,
+        items,
     })
 }
 

@@ -10,9 +10,10 @@ use yepiao_store::voting::{poll, poll_staff, poll_step};
 use crate::Result;
 use crate::accounts::communities;
 use crate::accounts::roles::Role;
+use crate::voting::filing::figures;
 use crate::voting::notices::result_text::describe_result;
 use crate::voting::notices::{CommunityAccess, Context, Poll, page};
-use crate::voting::{counting, nominations, polls, repeat, ties};
+use crate::voting::{nominations, polls, repeat, ties};
 
 /// Maximum number of rows to read, both for the people listed in a notice and for a poll's steps.
 const MAX_ROWS: i64 = 500;
@@ -92,8 +93,7 @@ pub(super) fn collect_prefill(
             }
         }
         Kind::Result => {
-            prefill.result =
-                describe_result(&counting::certified_result(ctx, id)?.result, prefill.access);
+            prefill.result = describe_result(&figures::read(ctx, poll)?, prefill.access);
             if let Some((_, sentence)) = ties::read_tie_break(ctx, id)? {
                 prefill.result.push('\n');
                 prefill.result.push_str(&sentence);

@@ -5,13 +5,14 @@
 
 use yepiao_assembly::notice::OwnerAccess;
 
-use crate::voting::polls::signed_result::{ItemKind, ItemTotals, SignedResult};
+use crate::voting::filing::figures::CertifiedTotals;
+use crate::voting::polls::signed_result::{ItemKind, ItemTotals};
 
 /// The end of a signed sentence that cites the law.
 const CITATION: &str = "（民法典第二百七十八条）。";
 
 /// The turnout, followed by a line for each item, candidate and option.
-pub(super) fn describe_result(result: &SignedResult, access: OwnerAccess) -> String {
+pub(super) fn describe_result(result: &CertifiedTotals, access: OwnerAccess) -> String {
     let Some(first) = result.items.first().map(ItemTotals::sort_sentences) else {
         return String::new();
     };

@@ -33,7 +33,7 @@ pub use receive::{EnvelopeVerdict, ReceivedPaper, Verdict, receive};
 pub(crate) use recount::has_counted_papers;
 pub(crate) use replacement::list_replacements;
 pub(crate) use sheet::load_logged_sheet;
-pub use sheet::{SheetData, is_ready, save_scan, scan, seal, sheet, totals};
+pub use sheet::{SheetData, find_earlier_scan, is_ready, save_scan, scan, seal, sheet, totals};
 pub use state::{
     PaperProgress, PaperState, PaperSummary, count_printed, list, list_by_voter, state,
 };

@@ -104,6 +104,22 @@ pub fn scan(ctx: &mut Context<'_>, poll: &Poll) -> Result<(StoredMediaType, Zero
     Ok((row.media, bytes))
 }
 
+/// The scan of the sheet that a recount replaces, if there is one.
+pub fn find_earlier_scan(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<Option<(StoredMediaType, Zeroizing<Vec<u8>>)>> {
+    let owner = Owner(Kind::PaperSheet, &poll.row.id);
+    let latest = paper::find_count(ctx.conn, &poll.row.id)?.and_then(|count| count.scan);
+    let scans = files::list(ctx, owner)?;
+    let Some(file) = scans.iter().find(|file| Some(&file.digest) != latest.as_ref()) else {
+        return Ok(None);
+    };
+
+    let (row, bytes) = files::open(ctx, owner, &file.id)?;
+    Ok(Some((row.media, bytes)))
+}
+
 /// Seals the sheet by signing it with the poll's key and logging it. Only the teller who did not
 /// upload the scan may do this. `scan_digest` is the digest of the scan that this teller checked.
 ///

@@ -63,6 +63,14 @@ impl ItemTotals {
         sentences
     }
 
+    /// Rewords the sentence about the quorum for a result that comes with a warning. As signed, it
+    /// calls the vote valid (表决有效), which owners would take as the last word.
+    pub(crate) fn qualify_turnout(&mut self) {
+        if let Some(turnout) = self.sentences.get_mut(usize::from(self.has_extent)) {
+            turnout.zh = turnout.zh.replace("表决有效", "按已计入的票达到参与比例");
+        }
+    }
+
     /// Rewords the result of an election that formed no committee. The signed sentences, which
     /// cannot change, describe everyone with both majorities as elected (当选), so owners could
     /// mistake those candidates for members.
