@@ -153,7 +153,7 @@ fn an_annulled_item_has_no_result_until_the_annulment_is_revoked() {
             assert_eq!(code, Some(0), "{text}");
             assert!(text.contains("周敏、吴刚"), "{text}");
             assert_eq!(text.contains("但有结果已被撤销"), is_annulled, "{text}");
-            assert_eq!(text.contains("通过（民法典第二百七十八条）"), !is_annulled, "{text}");
+            assert_eq!(text.contains("表决有效"), !is_annulled, "{text}");
         }
     }
 

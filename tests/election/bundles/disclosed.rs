@@ -7,7 +7,7 @@ use yepiao::election::weight::Weight;
 
 use crate::bundles::cli::{Workspace, strip_whitespace};
 use crate::bundles::later::{page, state};
-use crate::bundles::scenario::Scenario;
+use crate::bundles::scenario::{Scenario, checkpoint};
 use crate::bundles::struck::compare_with_vector;
 use crate::bundles::world::{AREAS, END, Setup, World};
 use crate::disclosure::short_notice;
@@ -108,11 +108,20 @@ fn later_entries_can_add_doubts_or_supersede_a_record_but_clear_nothing() {
     let scenario = with_facts(&world, &signed);
     let size = u64::try_from(scenario.entries.len()).unwrap();
     let zip = scenario.build().zip();
+    let saved = checkpoint(&world, &scenario.history().leaf_hashes);
 
     let verify = |later: Facts| {
         let entries = page(&[state(size, State::Published, Some(&later.to_reason().unwrap()))]);
-        let workspace = Workspace::with(&[("record.zip", &zip), ("later", &entries)]);
-        let (code, report, _) = workspace.verify(&["record.zip", "--later", "later", "--json"]);
+        let workspace =
+            Workspace::with(&[("record.zip", &zip), ("saved", &saved), ("later", &entries)]);
+        let (code, report, _) = workspace.verify(&[
+            "record.zip",
+            "--checkpoint",
+            "saved",
+            "--later",
+            "later",
+            "--json",
+        ]);
         (code, serde_json::from_str::<Value>(&report).unwrap())
     };
 
