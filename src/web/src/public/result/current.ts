@@ -49,7 +49,8 @@ export function summarizeResult(result: Result, lot: Lot): Verdict {
   return verdictOf(outcomes, result.disclosure.could_change || hasUnconfirmedOrder);
 }
 
-export const wasRecounted = ({ awaiting, rulings, supersedes }: Result): boolean =>
-  supersedes !== undefined &&
+/** Whether any item still in force has its figures from a finished recount. */
+export const wasRecounted = ({ annulled, awaiting, certified, rulings }: Result): boolean =>
+  annulled.length < certified.items.length &&
   awaiting !== 'recount' &&
   rulings.some(({ kind, state }) => kind === 'recount' && state === 'confirmed');
