@@ -148,7 +148,7 @@ fn a_recount_that_changes_the_tie_needs_a_new_notice_and_a_new_draw(server: &Ser
         assert!(!text.contains("数错了"), "{text}");
     }
 
-    let bundle = chair.get(&format!("{}/filing.zip", open.poll.path)).bytes;
+    let bundle = chair.get(&format!("{}/filing/bundle", open.poll.path)).bytes;
     for name in ["计票/纸质票计票单.jpg", "计票/重新计票以前的计票单.jpg"] {
         assert!(String::from_utf8_lossy(&bundle).contains(name), "{name}");
     }
