@@ -85,7 +85,8 @@ fn a_ruling_that_the_result_stands_is_posted_as_a_correction(server: &Server) {
 }
 
 fn an_annulled_item_is_not_printed_as_carried(server: &Server) {
-    let (open, old_notice) = post_doubtful_result(server);
+    let (mut open, old_notice) = post_doubtful_result(server);
+    open.poll.wait(server, 5 * DAY);
     let chair = &open.poll.chair;
     let (old_draft, draft) = begun(chair, &open.poll.path, &json!({ "kind": "result" }));
     chair.put(&old_draft, "\"1\"", &filled(&draft, &json!(["大门"]))).ok(200);
@@ -93,7 +94,11 @@ fn an_annulled_item_is_not_printed_as_carried(server: &Server) {
     rule(&open, &json!({ "kind": "annul", "items": [0], "reason": "作废没有依据" }));
     let refused = request_freeze(chair, &old_draft, "\"2\"").problem(422, "field_invalid");
     assert_eq!(refused["errors"][0]["code"], "superseded");
-    assert!(has_task(&open, "notices/write/result"));
+
+    let list = read_list(chair, &open.poll.community);
+    let mut tasks = list["tasks"].as_array().unwrap().iter();
+    let task = tasks.find(|task| task.to_string().contains("notices/write/result")).unwrap();
+    assert!(task["due"].as_str().unwrap() >= list["today"].as_str().unwrap(), "{task}");
 
     let print = |notice: &str| {
         let digest = chair.get(notice).ok(200)["digest"].as_str().unwrap().to_owned();

@@ -61,6 +61,10 @@ pub(crate) fn read_history(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<
             history.reached.insert(milestone.phase, local_day(poll, at)?);
         }
     }
+    // A correction publishes the result again, so its notice and period count from that day.
+    if let Some(result) = poll.course.result().filter(|_| poll.phase() == Phase::Published) {
+        history.reached.insert(Phase::Published, local_day(poll, result.at)?);
+    }
     if let Some(NoticeRecord::HangsSince(since)) = poll.notices().into_values().next() {
         history.posted = Some(local_day(poll, since)?);
     }
