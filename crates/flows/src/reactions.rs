@@ -127,11 +127,11 @@ pub(super) fn after_annulment_changed(
     terms::follow_annulment(ctx, poll, items, people)
 }
 
-/// Refuses to remove a role or reset a password if a pending ruling needs that account.
+/// Stops `actor` from removing a role or resetting a password if a ruling may need that account.
 pub(super) fn before_account_locked_out(
     ctx: &mut Context<'_>,
-    access: &CommunityAccess,
+    actor: &str,
     account: &str,
 ) -> Result<()> {
-    rulings::check_may_lock_out(ctx, access, account)
+    rulings::check_may_lock_out(ctx, actor, account)
 }

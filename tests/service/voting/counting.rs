@@ -479,7 +479,7 @@ fn two_of_three_trustees_decrypt_the_tally_and_a_faulty_one_is_named(server: &Se
     let same =
         server.request("GET", &open.path("record")).header("If-None-Match", &again.etag()).send();
     assert_eq!((same.status, same.bytes.len()), (304, 0));
-    assert_eq!(again.header("cache-control"), Some("public, max-age=3600"));
+    assert_eq!(again.header("cache-control"), Some("public, max-age=60"));
 
     open.assert_download_resumes("record");
     open.assert_download_resumes("people.bel");

@@ -260,6 +260,11 @@ pub fn add_role(ctx: &mut Context<'_>, caller: &Caller, secret: &str) -> Result<
 pub fn reset_password(ctx: &mut Context<'_>, secret: &str, password: &str) -> Result<()> {
     let invitation = consume_invitation(ctx, secret)?;
     let account = invitation.account_id.as_deref().ok_or(Refusal::InvitationOfOtherKind)?;
+    // The link may have been created before voting ended.
+    if let Some(creator) = &invitation.invited_by {
+        reactions::before_account_locked_out(ctx, creator, account)?;
+    }
+
     account::set_password_hash(ctx.conn, account, password)?;
     program_token::revoke_all(ctx.conn, account, ctx.now)?;
     session::end_all(ctx, account, SessionEndReason::PasswordChanged)?;

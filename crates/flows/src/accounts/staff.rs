@@ -122,7 +122,7 @@ pub fn remove(
     if member.version != version {
         return Err(Refusal::Stale.into());
     }
-    reactions::before_account_locked_out(ctx, access, account)?;
+    reactions::before_account_locked_out(ctx, &access.caller().account, account)?;
 
     // Locks must always be taken in this order: first the polls, then the audit chain.
     reactions::before_role_removed(ctx, access, account, role)?;

@@ -2960,9 +2960,9 @@ refusals! {
             409,
             "needed_for_ruling",
             [
-                "表决结果还在等处理决定。处理完，才能移除这位同事或者重设密码",
-                "A result is waiting for a ruling. You can remove this colleague or reset their \
-                 password afterwards"
+                "结果生效以前，负责人不能移除这位同事或者给他重设密码。急用的，请系统管理员用命令行重设",
+                "The chair cannot remove this colleague or reset their password until the result \
+                 is final. If it is urgent, the operator can reset it on the command line"
             ]
         ),
         /// The caller is not one of the two tellers who counted the papers.

@@ -290,13 +290,13 @@ pub(super) const TABLE: &[RouteCase] = &[
         body: none,
         status: 409,
     },
-    // These rules break ties by a run-off. The tie tests cover drawing lots.
+    // This poll has no result. The tie tests cover drawing lots.
     RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/tie-lot",
         who: Roles(CHAIR),
         body: |_| json!({ "source": "双色球开奖号码", "seed_from": "2100-01-01T00:00:00Z" }),
-        status: 409,
+        status: 404,
     },
     RouteCase {
         method: "POST",

@@ -34,6 +34,7 @@ fn an_admitted_miscount_is_recounted_and_both_tallies_stay_readable(server: &Ser
     assert!(open.has_own_task(chair, "recount_papers"));
 
     open.enter_totals(first, &right).ok(200);
+    assert!(!open.has_own_task(second, "recount_papers"));
     open.enter_totals(second, &right).problem(409, "new_counter_needed");
     assert_eq!(open.enter_totals(chair, &right).ok(200)["recount"], true);
     let totals = chair.get(&format!("{}/papers/totals", open.poll.path)).ok(200);

@@ -70,7 +70,7 @@ fn the_committee_follows_a_recount_an_order_and_its_revocation(server: &Server) 
 
     open.step("file").ok(200);
     open.try_propose(first, &annul(0)).problem(409, "ruling_not_possible");
-    let operator = server.operator();
+    let operator = open.sign_in_operator();
     let number = open.propose(first, &order(0));
     open.confirm_ruling(&operator, number).problem(409, "order_scan_missing");
     open.scan_order(second, number).problem(409, "not_own_proposal");

@@ -16,7 +16,7 @@ use crate::voting::paper::count::{new_paper_count, parse_totals};
 use crate::voting::paper::{Appointee, check_teller, wrong_phase_error};
 use crate::voting::polls::Poll;
 use crate::voting::{rulings, secrecy};
-use crate::{CommunityAccess, Context, Fault, Refusal, Result, Right};
+use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result, Right};
 
 /// Authorizes a request to count paper ballots. A recount is not limited to tellers.
 pub fn authorize_counting(
@@ -66,6 +66,22 @@ pub(super) fn check_counters(
         return Err(Refusal::NewCounterNeeded.into());
     }
     Ok(())
+}
+
+/// Whether an account can count together with whoever has entered totals in this round.
+pub(crate) fn can_join(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<bool> {
+    let round = paper::find_count(ctx.conn, &poll.row.id)?.map_or(1, |count| count.round);
+    let tallies = paper::tallies(ctx.conn, &poll.row.id, round)?;
+    let other = match tallies.as_slice() {
+        [other] if other.account_id != account => other.account_id.as_str(),
+        _ => return Ok(true),
+    };
+
+    match check_counters(ctx, poll, [other, account]) {
+        Ok(()) => Ok(true),
+        Err(Error::Refused(_)) => Ok(false),
+        Err(error) => Err(error),
+    }
 }
 
 /// Whether tellers have counted any paper ballots and sealed their sheet.

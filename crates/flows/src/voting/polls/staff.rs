@@ -10,8 +10,8 @@ use yepiao_store::voting::poll_staff::{self, Appointment};
 
 use crate::accounts::audit::{self, Action as Entry};
 use crate::accounts::roles::{Exclusion, Role, check_eligible, handles_votes};
-use crate::voting::nominations;
 use crate::voting::polls::{CommunityAccess, Context, Error, Poll, Refusal, term_guards};
+use crate::voting::{nominations, rulings};
 use crate::{FieldFault, Result};
 
 /// A page of a poll's tellers and canvassers with their names, ordered by account and role.
@@ -109,6 +109,14 @@ pub fn dismiss(
 ) -> Result<()> {
     let role = parse_poll_role(role)?;
     check_not_counted(poll)?;
+
+    // A member can rule without being appointed, but a mere teller cannot.
+    let memberships = membership::list_in_community(ctx.conn, access.community(), account)?;
+    let is_member = memberships.iter().any(|held| held.role == Role::Member);
+    if role == Role::Teller && !is_member && poll.phase() == Phase::Closed {
+        rulings::check_may_lock_out(ctx, &access.caller().account, account)?;
+    }
+
     if !poll_staff::remove(ctx.conn, &poll.row.id, account, role)? {
         return Err(Error::NotFound);
     }

@@ -2,6 +2,7 @@
 
 use yepiao_assembly::course::Phase;
 
+use crate::voting::paper::recount;
 use crate::voting::polls::Poll;
 use crate::voting::rulings::doubts::Dispute;
 use crate::voting::rulings::options::list_options;
@@ -84,7 +85,10 @@ pub fn load_overview(
     });
 
     let awaited = dispute.awaited();
-    let is_staff = panel.admit(caller, Requirement::Staff).is_ok();
+    let can_count = awaited == Some(Awaited::Recount)
+        && panel.admit(caller, Requirement::Staff).is_ok()
+        && recount::can_join(ctx, poll, caller)?;
+
     let mut rulings = dispute.rulings;
     rulings.retain(|ruling| ruling.confirmation.is_some());
     Ok(Overview {
@@ -94,6 +98,6 @@ pub fn load_overview(
         options,
         proposals,
         rulings,
-        can_count: is_staff && awaited == Some(Awaited::Recount),
+        can_count,
     })
 }

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::Deserialize;
+use yepiao_assembly::course::Phase;
 use yepiao_store::accounts::{account, audit as audit_rows, membership};
 use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::upkeep::task;
@@ -14,10 +15,10 @@ use crate::accounts::offices;
 use crate::accounts::roles::Role;
 use crate::accounts::two_people::{Person, TwoPeople};
 use crate::base::column;
-use crate::voting::findings;
 use crate::voting::polls::{self, Poll};
-use crate::voting::rulings::{Ruling, RulingKind, is_pending};
-use crate::{CommunityAccess, Context, Error, Refusal, Result};
+use crate::voting::rulings::{Ruling, RulingKind};
+use crate::voting::{findings, paper};
+use crate::{Context, Error, Refusal, Result};
 
 /// Which people a ruling needs.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -240,25 +241,32 @@ pub(crate) fn check_may_recount(
     Ok(Panel::load(ctx, poll)?.admit(account, Requirement::Staff)?.clone())
 }
 
-/// Stops a chair from removing, or taking over the account of, somebody who could overrule her in a
-/// pending dispute.
-pub(crate) fn check_may_lock_out(
-    ctx: &mut Context<'_>,
-    access: &CommunityAccess,
-    account: &str,
-) -> Result<()> {
-    if !access.roles().contains(&Role::Chair) || access.caller().account == account {
-        return Ok(());
-    }
-
-    for id in task::active_poll_ids(ctx.conn, access.community(), i64::MAX)? {
-        let poll = polls::load_as_system(ctx, &id)?;
-        if poll.has_provisional_result()
-            && is_pending(ctx, &poll)?
-            && list_capacities(ctx, &poll)?.contains_key(account)
-        {
-            return Err(Refusal::NeededForRuling.into());
+/// Refuses if `actor` is a chair who would remove, or take over, an account that could overrule her.
+pub(crate) fn check_may_lock_out(ctx: &mut Context<'_>, actor: &str, account: &str) -> Result<()> {
+    let memberships = membership::list_by_account(ctx.conn, actor)?;
+    for chaired in memberships.iter().filter(|held| held.role == Role::Chair) {
+        for id in task::active_poll_ids(ctx.conn, &chaired.community_id, i64::MAX)? {
+            let poll = polls::load_as_system(ctx, &id)?;
+            if is_panel_protected(ctx, &poll)?
+                && list_capacities(ctx, &poll)?.contains_key(account)
+                && !poll.identify(ctx, account)?.may_be_same_as(&poll.identify(ctx, actor)?)
+            {
+                return Err(Refusal::NeededForRuling.into());
+            }
         }
     }
     Ok(())
+}
+
+/// The panel is protected from the end of voting until the result is final. The exception is a
+/// paper count whose totals the chair cannot read yet, because a teller who has forgotten her
+/// password must still be able to count.
+fn is_panel_protected(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    if poll.phase() != Phase::Closed {
+        return Ok(poll.has_provisional_result());
+    }
+
+    let papers = paper::state(ctx, poll)?;
+    let is_sheet_done = papers.serials.issued == 0 || papers.sealed_at.is_some();
+    Ok(is_sheet_done || papers.agreed || !papers.restarts.is_empty())
 }
