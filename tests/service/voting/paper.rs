@@ -220,7 +220,10 @@ fn envelopes_stay_sealed_when_a_poll_is_cancelled(server: &Server) {
     desk.open.cancel_with_supervisor();
     let record = desk.open.record(RecordStage::Cancelled);
     assert_eq!((record.report.log.papers, record.report.log.ballots), (1, 0));
-    assert_eq!(record.report.cancelled.unwrap().reason, "名册有误");
+    assert_eq!(
+        record.report.cancelled.unwrap().reason,
+        "已经当面核实（王小明、王小明（二）共同决定）"
+    );
 }
 
 fn the_first_vote_counts_whether_paper_or_electronic(server: &Server) {

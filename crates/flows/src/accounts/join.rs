@@ -258,13 +258,15 @@ pub fn add_role(ctx: &mut Context<'_>, caller: &Caller, secret: &str) -> Result<
 /// Sets a new password for the link's account. Somebody else may have had the old one, so all
 /// sessions end, all browsers are forgotten and all tokens revoked.
 pub fn reset_password(ctx: &mut Context<'_>, secret: &str, password: &str) -> Result<()> {
-    let invitation = consume_invitation(ctx, secret)?;
-    let account = invitation.account_id.as_deref().ok_or(Refusal::InvitationOfOtherKind)?;
-    // The link may have been created before voting ended.
-    if let Some(creator) = &invitation.invited_by {
+    // The link may have been created before voting ended. Check this before consuming it, because
+    // the two accounts count as one person from then on.
+    let link = invitation::find_valid(ctx.conn, &token::sha256_hex(secret), ctx.now)?;
+    if let Some(Invitation { invited_by: Some(creator), account_id: Some(account), .. }) = &link {
         reactions::before_account_locked_out(ctx, creator, account)?;
     }
 
+    let invitation = consume_invitation(ctx, secret)?;
+    let account = invitation.account_id.as_deref().ok_or(Refusal::InvitationOfOtherKind)?;
     account::set_password_hash(ctx.conn, account, password)?;
     program_token::revoke_all(ctx.conn, account, ctx.now)?;
     session::end_all(ctx, account, SessionEndReason::PasswordChanged)?;
