@@ -27,7 +27,11 @@ const ENDED_STATES = ['closed', 'counted', 'published', 'final', 'filed'];
 // A recount needs someone who did not count before, so the service also admits staff who are not tellers.
 const isRecount = computed(() => asked.value?.papers.recount === true && !asked.value.papers.sealed_at);
 const rulings = ask(async () => (isRecount.value ? readRulings(community, poll) : undefined));
-watch(isRecount, () => rulings.again());
+// Who may count second depends on who counted first.
+watch(
+  () => asked.value,
+  () => rulings.again(),
+);
 const canCount = computed(() => (isRecount.value ? rulings.value?.can_count === true : isTeller.value));
 
 const draft = useCountDraft(poll);
@@ -103,6 +107,7 @@ async function refresh(): Promise<void> {
         {{ say(T.waitsForSecond) }}<span lang="zh-CN">{{ papers.entered[0].name }}</span>
         <button type="button" class="small-button apart" @click="refresh">{{ say(T.look) }}</button>
       </p>
+      <p v-if="rulings.value?.can_count === false" class="card">{{ say(T.cannotRecount) }}</p>
       <TallyForm
         v-if="canCount && (isRecount || boxes.value?.openings.length) && draft.fields.round !== papers.round"
         :community="community"

@@ -219,9 +219,13 @@ export const T = {
     '正在重新计票。请两个人当着见证人，照纸质选票各数一遍，不要照抄原来的计票单。至少一人要是上次没有数过的，负责人也可以。',
     'This is a recount. Two people each count the ballots before the witnesses, without copying the old sheet. At least one must be new to the count, and can be the chair.',
   ),
+  cannotRecount: said(
+    '这一遍不能由您来数，请找一位上次没有数过的同事。',
+    'You cannot enter this count. Ask a colleague who did not count before.',
+  ),
   sealRecountHow: said(
-    '另一位看过以后封存。封存以后，新结果马上取代原来的，不能再重数。',
-    'The other counter reviews and seals the sheet. The new result then replaces the old one, and cannot be recounted again.',
+    '没有上传的那一位，先点“看上传的计票单”，再封存。封存以后，新结果马上取代原来的，不能再重数。',
+    'The other counter views the uploaded sheet, and can then seal it. The new result then replaces the old one, and cannot be recounted again.',
   ),
   recountReveals: said(
     '前后两次的票数都会公开，两相比较，可能推算出个别住户的选择。请不要去推算、议论。',

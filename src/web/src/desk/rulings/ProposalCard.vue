@@ -62,6 +62,7 @@ async function uploadOrder(event: Event): Promise<void> {
 <template>
   <div class="panel">
     <RulingDetails :ruling="proposal" :agenda="agenda" />
+    <p v-if="proposal.order">{{ say(T.whoChecksOrders) }}</p>
     <p v-if="proposal.obstacle && !proposal.can_withdraw">{{ say(proposal.obstacle) }}</p>
     <template v-if="!proposal.can_confirm && !proposal.needs_scan">
       <p v-if="proposal.confirmers.length > 0"

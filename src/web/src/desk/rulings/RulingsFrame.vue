@@ -42,8 +42,8 @@ const heading = computed((): Said | undefined => {
 });
 
 async function refresh(): Promise<void> {
-  await query.again();
   emit('changed');
+  await query.again();
 }
 
 const isProposing = ref(false);

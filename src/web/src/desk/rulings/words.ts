@@ -50,8 +50,8 @@ export const T = {
   nothingToPropose: said('现在没有您可以提出的处理决定。', 'There is no ruling that you can propose now.'),
   kind: said('怎么处理', 'What should happen?'),
   miscountRemains: said(
-    '已经承认票数错了。维持结果，错的票数就会生效。',
-    'A miscount has been admitted. This ruling would let the wrong figures become final.',
+    '有工作人员答复说票数错了。查过确实没有错，才选这一项；拿不准，请重新计票。',
+    'A staff member has reported a miscount. Choose this only if you have checked that the count is right. If in doubt, recount.',
   ),
   whoAnnuls: said(
     '要撤销有疑问的事项、重新表决，须由另外两个人决定：作废选票或答复“成立”的人不能参加。',
@@ -83,6 +83,10 @@ export const T = {
   noConfirmer: said(
     '现在没有人能确认。请系统管理员邀请一位街道或社区的监督人。',
     'Nobody can confirm this at present. Ask the operator to invite a supervisor.',
+  ),
+  whoChecksOrders: said(
+    '文书要由监督人核实；没有监督人，由系统管理员核实。文书是假的，请告诉他们，他们可以撤回。',
+    'A supervisor checks the order, or the operator if there is no supervisor. If it is false, ask them to withdraw it.',
   ),
   uploadOrder: said('上传文书（照片或 PDF）', 'Upload the order (photo or PDF)'),
   viewOrder: said('下载文书', 'Download the order'),

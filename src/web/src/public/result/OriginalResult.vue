@@ -9,6 +9,7 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import FiguresTable from './FiguresTable.vue';
 import { T } from './ruling-words.ts';
 import type { Result } from './shape.ts';
+import { electedOf } from './verdict.ts';
 
 const { poll } = defineProps<{ poll: string }>();
 const original = ask(() => json<Result>(`polls/${poll}/result?original=true`));
@@ -19,6 +20,9 @@ const original = ask(() => json<Result>(`polls/${poll}/result?original=true`));
     <AskedPart v-slot="{ value }" :asked="original">
       <template v-for="(item, index) in value.certified.items" :key="index">
         <h3>{{ index + 1 }}. <span lang="zh-CN">{{ item.title }}</span></h3>
+        <p v-if="item.type === 'committee' && electedOf(item).length > 0"
+          >{{ say(T.originalWinners) }}<span lang="zh-CN">{{ electedOf(item).join('、') }}</span></p
+        >
         <FiguresTable :item="item" />
       </template>
       <p>{{ say(T.originalCode) }}<br /><code>{{ value.certificate_digest.replace(/.{8}/g, '$& ') }}</code></p>

@@ -28,6 +28,7 @@ export const T = {
   confirmedBy: said('确认：', 'Confirmed by '),
   corrected: said('这是重新计票以后更正的结果。', 'This is the corrected result after a recount.'),
   original: said('原来的结果（已被取代）', 'Original result (superseded)'),
+  originalWinners: said('原来列为当选的：', 'Originally listed as elected: '),
   originalCode: said('原来的结果校验码', 'Original result code'),
   originalCertificate: said('下载原来的结果证书', 'Download the original certificate'),
   orderPending: said(
