@@ -1,7 +1,9 @@
 //! Tests of rulings on a result, and the helpers that they share.
 
 mod finality;
+mod model;
 mod people;
+mod random_disputes;
 mod recounts;
 
 use serde_json::{Value, json};
@@ -83,8 +85,13 @@ impl<'s> Open<'s> {
         number
     }
 
+    /// Signs in the operator who created the community.
+    pub(crate) fn sign_in_operator(&self) -> Person<'s> {
+        self.server.sign_in("person-0", PASSWORD)
+    }
+
     pub(crate) fn add_supervisor(&self) -> Person<'s> {
-        self.server.operator().add_staff(&self.poll.community, "supervisor")
+        self.sign_in_operator().add_staff(&self.poll.community, "supervisor")
     }
 
     /// Cancels a closed poll, which the chair cannot do alone.
@@ -112,7 +119,8 @@ impl<'s> Open<'s> {
 
         let path = format!("{}/objections", self.poll.path);
         let listed = self.poll.chair.get(&path).ok(200);
-        let version = &listed["items"][usize::try_from(number - 1).unwrap()]["version"];
+        let mut objections = listed["items"].as_array().unwrap().iter();
+        let version = &objections.find(|item| item["number"] == number).unwrap()["version"];
         self.poll.chair.put(&format!("{path}/{number}/answer"), &format!("\"{version}\""), &body)
     }
 
@@ -198,7 +206,7 @@ fn publish_miscount(server: &Server) -> (Desk<'_>, Value) {
     }
     let all = weight(4, desk.area(&[0, 1, 2, 3]));
     let wrong = tally([0, 4, 0, 0], &weight(3, desk.area(&[0, 1, 2])), &all);
-    let right = tally([0, 4, 0, 0], &weight(1, desk.area(&[0])), &all);
+    let right = tally([0, 4, 0, 0], &weight(1, desk.area(&[1])), &all);
 
     desk.closes();
     desk.open.count_papers(desk.tellers.each_ref(), &wrong);
