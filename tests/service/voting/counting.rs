@@ -479,7 +479,7 @@ fn two_of_three_trustees_decrypt_the_tally_and_a_faulty_one_is_named(server: &Se
     let same =
         server.request("GET", &open.path("record")).header("If-None-Match", &again.etag()).send();
     assert_eq!((same.status, same.bytes.len()), (304, 0));
-    assert_eq!(again.header("cache-control"), Some("public, max-age=3600"));
+    assert_eq!(again.header("cache-control"), Some("public, max-age=60"));
 
     open.assert_download_resumes("record");
     open.assert_download_resumes("people.bel");
@@ -634,7 +634,7 @@ fn a_poll_cancelled_while_trustees_sign_keeps_its_tally_encrypted(server: &Serve
     let what = open.to_decrypt(RecordStage::Closed);
     open.trustees[0].submit_signature(server, &what).ok(200);
 
-    open.poll.step("cancel", &json!({ "reason": "街道责令重新表决" }));
+    open.cancel_with_supervisor();
     let record = open.record(RecordStage::Cancelled);
     assert_eq!(record.report.log.ballots, 2);
     assert!(record.report.statement.is_some(), "the sums stand in it");

@@ -217,10 +217,13 @@ fn envelopes_stay_sealed_when_a_poll_is_cancelled(server: &Server) {
     let mut desk = Desk::new(server, 3, &[], 3);
     assert_eq!(desk.votes(0)["fate"], "valid");
     desk.closes();
-    desk.open.poll.step("cancel", &json!({ "reason": "名册有误" }));
+    desk.open.cancel_with_supervisor();
     let record = desk.open.record(RecordStage::Cancelled);
     assert_eq!((record.report.log.papers, record.report.log.ballots), (1, 0));
-    assert_eq!(record.report.cancelled.unwrap().reason, "名册有误");
+    assert_eq!(
+        record.report.cancelled.unwrap().reason,
+        "已经当面核实（王小明、王小明（二）共同决定）"
+    );
 }
 
 fn the_first_vote_counts_whether_paper_or_electronic(server: &Server) {
@@ -543,7 +546,7 @@ fn two_tellers_count_independently_until_they_agree(server: &Server) {
     let before = desk.open.checkpoint().size;
     let sealed = desk.does(0, "seal", &json!({ "scan": scan })).ok(200);
     assert_eq!(sealed["sheet"].as_str().unwrap().len(), 64);
-    assert_eq!(desk.open.checkpoint().size, before + 1);
+    assert_eq!(desk.open.checkpoint().size, before + 2, "the disclosure and the sheet");
     desk.does(0, "seal", &json!({ "scan": scan })).problem(409, "papers_counted");
     desk.scans(1, &photo(60, 40)).problem(409, "papers_counted");
     assert!(desk.state()["sealed_at"].is_string());

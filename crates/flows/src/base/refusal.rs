@@ -529,8 +529,8 @@ refusals! {
             409,
             "counted_already",
             [
-                "已经开始计票，不能再登记退出或除名；当选后不愿或不能任职的，向业主委员会书面辞职，由候补委员依次递补",
-                "Candidates cannot be struck off once counting has started. A winner who cannot serve should resign to the committee in writing, and the next alternate will take the seat"
+                "投票已经截止，不能再登记退出或除名；当选后不愿或不能任职的，向业主委员会书面辞职，由候补委员依次递补",
+                "Candidates cannot be struck off once voting has ended. A winner who cannot serve should resign to the committee in writing, and the next alternate will take the seat"
             ]
         ),
         /// This person is nominated already.
@@ -2859,6 +2859,110 @@ refusals! {
             [
                 "纸质选票已经开始计票或者计完，不能再改",
                 "This cannot be changed once the paper count has started"
+            ]
+        ),
+        SamePerson => (
+            409,
+            "same_person",
+            [
+                "要由另一个人来办。给同事重设过密码，或者在会议公告以后才邀请同事的，两个账号算同一个人",
+                "A different person must do this. An account counts as the person who reset its \
+                 password, or who invited it after the meeting was announced"
+            ]
+        ),
+        RulingNeeded => (
+            409,
+            "ruling_needed",
+            [
+                "这一步要先由两个人作出处理决定：请到结果页，一人提出，另一人确认",
+                "This step needs a ruling first. One person proposes it on the result page, and \
+                 another confirms it"
+            ]
+        ),
+        RecountRunning => (
+            409,
+            "recount_running",
+            [
+                "纸质选票正在重新计票，请先计完",
+                "The paper ballots are being recounted. Finish the recount first"
+            ]
+        ),
+        RulingNotPossible => (
+            409,
+            "ruling_not_possible",
+            [
+                "现在不能作这项处理决定，请刷新页面，看看还能怎么处理",
+                "This ruling is not possible now. Reload the page to see which rulings are"
+            ]
+        ),
+        RulingConflict => (
+            409,
+            "ruling_conflict",
+            [
+                "候选人、被提议罢免的委员、物业人员，以及他们可能使用的账号，都要回避。请别的同事来办",
+                "Candidates, members facing recall, property staff and accounts that they could \
+                 be using cannot take part. Ask another colleague"
+            ]
+        ),
+        OwnDoubt => (
+            409,
+            "own_doubt",
+            [
+                "您作废过选票或者认定过异议成立，不能再参与撤销结果。请另外两个人来决定",
+                "You voided a ballot or upheld the objection, so two other people must decide \
+                 whether to annul the result"
+            ]
+        ),
+        SupervisorMustRule => (
+            409,
+            "supervisor_must_rule",
+            [
+                "这项决定要由街道或社区的人确认；没有他们的账号时，撤销文书由系统管理员确认",
+                "A supervisor must confirm this ruling. If there is no supervisor, the operator \
+                 confirms orders"
+            ]
+        ),
+        OrderScanMissing => (
+            409,
+            "order_scan_missing",
+            [
+                "请提出人先上传文书的照片或扫描件",
+                "The proposer must upload a scan of the order first"
+            ]
+        ),
+        NotOwnProposal => (
+            409,
+            "not_own_proposal",
+            [
+                "这是别人提出的。您不同意，可以另提一项处理决定",
+                "This is somebody else's proposal. If you disagree, propose a different ruling"
+            ]
+        ),
+        NewCounterNeeded => (
+            409,
+            "new_counter_needed",
+            [
+                "重新计票至少要换一个人。请没有参加第一次计票的同事来点，负责人也可以。没有这样的人，请系统管理员邀请街道或社区的人",
+                "A recount needs at least one new counter. Ask a colleague who did not make the \
+                 first count, such as the chair, or ask the operator to invite a supervisor"
+            ]
+        ),
+        FindingStands => (
+            409,
+            "finding_stands",
+            [
+                "涉及哪些票、计票是否有误，现在不能由一个人改了。认定错了的，请到结果页由两个人处理",
+                "One person can no longer change which votes are in doubt or whether they were \
+                 miscounted. Use a ruling on the result page instead"
+            ]
+        ),
+        NeededForRuling => (
+            409,
+            "needed_for_ruling",
+            [
+                "结果生效以前，负责人不能移除这位同事或者给他重设密码。急用的，请系统管理员用命令行重设",
+                "The chair cannot remove this colleague or reset their password until the result \
+                 is final. If it is urgent, the operator can reset it on the command line"
             ]
         ),
         /// The caller is not one of the two tellers who counted the papers.

@@ -1,9 +1,11 @@
 //! Objections (异议) to what a poll publishes.
 
+use std::collections::BTreeMap;
+
 use yepiao_assembly::course::Phase;
 
 use crate::base::prelude::*;
-use crate::base::schema::{objections, poll_counters};
+use crate::base::schema::{objection_findings as findings, objections, poll_counters};
 use crate::{Connection, Millis, Result, column_enum, plus_one};
 
 column_enum! {
@@ -59,6 +61,15 @@ pub struct Objection {
     pub disputed_people: Option<i64>,
     /// The largest area that the objection could affect, in 0.01 m².
     pub disputed_area: Option<i64>,
+}
+
+/// What the answer to an objection establishes.
+#[derive(Debug, Queryable)]
+pub struct FindingRow {
+    /// The numbers of the voters whose votes the answer calls into doubt, as a JSON array.
+    pub named_voters: String,
+    /// Whether the answer admits that the paper ballots were miscounted.
+    pub miscount: bool,
 }
 
 impl Objection {
@@ -119,6 +130,43 @@ pub fn page(
         Some(true) => rows.filter(objections::answered_at.is_not_null()).load(conn)?,
         Some(false) => rows.filter(objections::answered_at.is_null()).load(conn)?,
     })
+}
+
+/// Lists the objections that were upheld in full or in part, oldest first.
+pub fn list_upheld(conn: &mut Connection, poll: &str) -> Result<Vec<Objection>> {
+    let rows = objections::table
+        .filter(objections::poll_id.eq(poll))
+        .filter(objections::decision.ne(ObjectionDecision::Rejected.as_str()));
+    Ok(rows.order(objections::number).select(Objection::as_select()).load(conn)?)
+}
+
+/// Maps the number of each answered or withdrawn objection to whether a miscount was admitted.
+pub fn list_miscount_flags(conn: &mut Connection, poll: &str) -> Result<BTreeMap<i64, bool>> {
+    let rows = findings::table
+        .filter(findings::poll_id.eq(poll))
+        .filter(findings::answered_at.is_not_null());
+    let flags: Vec<(i64, bool)> = rows.select((findings::number, findings::miscount)).load(conn)?;
+    Ok(flags.into_iter().collect())
+}
+
+pub fn load_finding(conn: &mut Connection, id: &str) -> Result<FindingRow> {
+    Ok(findings::table.find(id).select((findings::named_voters, findings::miscount)).first(conn)?)
+}
+
+/// Maps the number of each objection that names voters or admits a miscount to its finding.
+pub fn list_findings(conn: &mut Connection, poll: &str) -> Result<BTreeMap<i64, FindingRow>> {
+    let rows = findings::table
+        .filter(findings::poll_id.eq(poll))
+        .filter(findings::miscount.or(findings::named_voters.ne("[]")));
+    let columns = (findings::number, (findings::named_voters, findings::miscount));
+    Ok(rows.select(columns).load::<(i64, FindingRow)>(conn)?.into_iter().collect())
+}
+
+pub fn save_finding(conn: &mut Connection, id: &str, finding: &FindingRow) -> Result<()> {
+    let change =
+        (findings::named_voters.eq(&finding.named_voters), findings::miscount.eq(finding.miscount));
+    diesel::update(findings::table.find(id)).set(change).execute(conn)?;
+    Ok(())
 }
 
 /// Stores an answer, unless the objection was changed since `objection.version`. Returns whether it
@@ -185,7 +233,7 @@ pub fn newest_unanswered(
 }
 
 /// Overwrites the objector's data and the text with the given encrypted values, and clears the
-/// masked name.
+/// masked name and the named voters.
 pub fn erase(conn: &mut Connection, id: &str, person: &str, text: &str) -> Result<()> {
     let change = (
         objections::person.eq(person),
@@ -193,5 +241,6 @@ pub fn erase(conn: &mut Connection, id: &str, person: &str, text: &str) -> Resul
         objections::masked_name.eq("**"),
     );
     diesel::update(objections::table.find(id)).set(change).execute(conn)?;
+    diesel::update(findings::table.find(id)).set(findings::named_voters.eq("[]")).execute(conn)?;
     Ok(())
 }

@@ -87,7 +87,16 @@ pub struct PaperReturn {
 }
 
 /// The progress of counting a poll's paper ballots.
-#[derive(Queryable, Selectable, Insertable, AsChangeset)]
+#[derive(
+    Debug,
+    Clone,
+    serde::Serialize,
+    serde::Deserialize,
+    Queryable,
+    Selectable,
+    Insertable,
+    AsChangeset,
+)]
 #[diesel(table_name = paper_counts, treat_none_as_default_value = false, treat_none_as_null = true)]
 pub struct Count {
     pub poll_id: String,
@@ -234,6 +243,19 @@ pub fn mark_returned(conn: &mut Connection, id: &str, change: &PaperReturn) -> R
         == 1)
 }
 
+/// Voids a paper that was accepted but did not come from its voter, and frees its log entry.
+pub fn mark_disowned(conn: &mut Connection, id: &str) -> Result<()> {
+    let change = (
+        papers::fate.eq(PaperStatus::Void),
+        papers::because.eq(InvalidReason::NotTheVoter),
+        papers::log_idx.eq(None::<i64>),
+        papers::serial_digest.eq(None::<String>),
+        papers::attested_by.eq(None::<String>),
+    );
+    diesel::update(papers::table.find(id)).set(change).execute(conn)?;
+    Ok(())
+}
+
 /// The state of the count, if it has begun.
 pub fn find_count(conn: &mut Connection, poll: &str) -> Result<Option<Count>> {
     Ok(paper_counts::table.find(poll).select(Count::as_select()).first(conn).optional()?)
@@ -254,6 +276,12 @@ pub fn save_count(conn: &mut Connection, count: &Count, exists: bool) -> Result<
 pub fn add_tally(conn: &mut Connection, tally: &Tally) -> Result<()> {
     diesel::insert_into(paper_tallies::table).values(tally).execute(conn)?;
     Ok(())
+}
+
+/// The last round in which anybody entered totals.
+pub fn find_last_round(conn: &mut Connection, poll: &str) -> Result<Option<i64>> {
+    let rows = paper_tallies::table.filter(paper_tallies::poll_id.eq(poll));
+    Ok(rows.select(diesel::dsl::max(paper_tallies::round)).first(conn)?)
 }
 
 /// The totals entered in a round, oldest first.

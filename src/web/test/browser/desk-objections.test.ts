@@ -5,18 +5,24 @@ import { sitDown } from './desk.ts';
 import { Program } from './program.ts';
 import { axeViolations, launch } from './site.ts';
 import { OWNERS, Stage } from './stage.ts';
+import { pressButton } from './story.ts';
+import { appointTellers, handOutPapers } from './tellers.ts';
+import { Voting } from './voting.ts';
 
 let browser: Browser;
 let program: Program;
 let stage: Stage;
+let voting: Voting;
 
 beforeAll(async () => {
   [browser, program] = await Promise.all([launch(), Program.start()]);
   stage = await Stage.new(program);
+  voting = new Voting(stage);
   await stage.publishRoll();
 });
 afterAll(async () => {
   await browser.close();
+  voting.close();
   program.stop();
 });
 
@@ -129,7 +135,7 @@ it('similar objections can be answered together', async () => {
   await close();
 });
 
-it('after the announcement, an answer states how much is disputed', async () => {
+it('after the announcement, an upheld objection names the flats that it affects', async () => {
   await stage.answer(2);
   await stage.waitFor('roll');
   await stage.step('open-nomination', {});
@@ -137,20 +143,22 @@ it('after the announcement, an answer states how much is disputed', async () => 
   await stage.publishCandidates();
   await stage.waitFor('candidates');
   await stage.announce();
+  await voting.prepare();
   await stage.object('我家少算了一间。');
 
   const { page, complaints, close } = await sitDown(browser, program, stage.chair, screen());
   await page.getByRole('button', { name: /看全文，答复/ }).click();
   const dialog = page.getByRole('dialog');
-  await dialog.getByLabel('不成立').check();
+  await dialog.getByLabel('成立', { exact: true }).check();
   await dialog.getByLabel('提的是什么').fill('某户面积');
-  await dialog.getByLabel('答复和理由').fill('与登记簿一致。');
-  await dialog.getByLabel('几个人').fill('一个');
-  await dialog.getByLabel('多少平方米').fill('89.567');
+  await dialog.getByLabel('答复和理由').fill('与登记簿不符。');
+  await dialog.getByLabel('某几户的票').check();
   await dialog.getByRole('button', { name: '公开答复' }).click();
-  await dialog.getByText('请填整数').waitFor();
-  await dialog.getByLabel('几个人').fill('1');
-  await dialog.getByLabel('多少平方米').fill('81.5');
+  await dialog.getByText('请至少加上一户').waitFor();
+
+  await dialog.getByLabel('是哪几户').fill('3-2-102');
+  await dialog.getByRole('button', { name: '加上' }).click();
+  await dialog.getByRole('button', { name: '去掉' }).waitFor();
   await dialog.getByRole('button', { name: '公开答复' }).click();
   await page.getByText('没有等答复的异议').waitFor();
   const { items } = await program.ok<{ items: { number: number; answer: object }[] }>(
@@ -158,7 +166,7 @@ it('after the announcement, an answer states how much is disputed', async () => 
     `/api/v1/public/polls/${stage.poll}/objections`,
   );
   expect(items.find(({ number }) => number === 6)?.answer).toMatchObject({
-    disputed: { people: 1, area_centi_m2: 8150 },
+    disputed: { people: 1, area_centi_m2: 8156 },
   });
   expect(complaints).toEqual([]);
   await close();
@@ -192,5 +200,37 @@ it('the chair prints a blank form, and enters an objection that came on paper', 
   );
   expect(items.filter(({ name }) => name.startsWith('欧'))).toMatchObject([{ about: 'roll' }]);
   expect(complaints).toEqual([]);
+  await close();
+});
+
+it('an owner who disowns an envelope gets a replacement, and the tellers are told to set the first aside', async () => {
+  await voting.opens();
+  const [issuer, receiver] = await appointTellers(stage);
+  const receive = (serial: string): Promise<unknown> =>
+    receiver.ok('POST', `${stage.path}/papers/return`, { body: { serial, envelope: 'sound' } });
+  const papers = await handOutPapers(stage, issuer, OWNERS.length + 1);
+  const disowned = papers.find(({ address }) => address.room === '102')?.serial ?? '';
+  await receive(disowned);
+  await stage.object('我没有投过票。', undefined, 'ballot');
+
+  const chair = await sitDown(browser, program, stage.chair, screen());
+  await chair.page.getByRole('row', { name: '不是本人投的票' }).getByRole('button').click();
+  await chair.page.getByLabel('成立', { exact: true }).check();
+  await chair.page.getByLabel('某几户的票').check();
+  await chair.page.getByRole('button', { name: /去掉.*102/ }).waitFor();
+  await chair.page.getByLabel('提的是什么').fill('信封不是本人交的');
+  await chair.page.getByLabel('答复和理由').fill('签名不符。');
+  await pressButton(chair.page, '公开答复');
+  await chair.page.getByText('答复已经公开').waitFor();
+  await chair.close();
+
+  const { page, close } = await sitDown(browser, program, issuer, `/c/${stage.community}/roll/3-2-102`);
+  await pressButton(page, '业主说不是本人投的，补发一张');
+  await pressButton(page, '确定补发');
+  const instruction = await page.getByText('请把编号').innerText();
+  await receive(/\w{4}-\w{4}/.exec(instruction)?.[0] ?? '');
+
+  await page.goto(`${program.url}/desk#/c/${stage.community}/p/${stage.poll}/count`);
+  expect(await page.getByText('请先挑出这些编号的').innerText()).toContain(disowned);
   await close();
 });

@@ -74,7 +74,7 @@ async fn download_bundle(call: Call, path: PathParams<PollPath>) -> Answer {
 
     let service = call.shared_service();
     let bundle_file = call.run_computation(move || -> Result<CachedFile> {
-        let record = get_or_build_record(&service, &poll.row.id)?;
+        let record = get_or_build_record(&service, &poll.row.id, counting::Edition::Current)?;
         let mut bundle = transaction::read(&service, |ctx| {
             let source = SheetContext::new(ctx, &service, &access, &poll)?;
             let mut bundle = build_bundle(ctx, &service, &source)?;
@@ -154,6 +154,11 @@ fn build_bundle(
         let path = format!("计票/纸质票计票单.{}", media.extension());
         bundle.add(&path, &bytes)?;
         bundle.append_uploads("纸质选票计票单", PictureSize::Scan, vec![path])?;
+    }
+    if let Some((media, bytes)) = paper::find_earlier_scan(ctx, poll)? {
+        let path = format!("计票/重新计票以前的计票单.{}", media.extension());
+        bundle.add(&path, &bytes)?;
+        bundle.append_uploads("重新计票以前的计票单", PictureSize::Scan, vec![path])?;
     }
     bundle.add("计票/表决票样张.html", render_sample_ballot(ctx, source)?.to_html().as_bytes())?;
 

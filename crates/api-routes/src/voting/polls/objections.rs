@@ -124,8 +124,8 @@ struct PublicObjection {
 struct ObjectionListItem {
     #[serde(flatten)]
     shown: PublicObjection,
-    /// Whether the objection came after the announcement. If so, the answer must state the people
-    /// and area it could affect.
+    /// Whether the objection came after the announcement. If so, the answer can name the voters
+    /// whose votes are in doubt.
     late: bool,
     /// Whether the objection is unanswered and the objector has added to its text.
     added_to: bool,
@@ -217,7 +217,11 @@ impl From<VoterCasts> for ObjectedVoter {
     }
 }
 
-/// An answer to an objection. All its fields are published.
+/// An answer to an objection. All its fields except `voters` are published.
+///
+/// If you omit both `voters` and `miscount`, an objection that was already upheld keeps them. A
+/// newly upheld objection to a ballot names its own flat, and one to the result admits a miscount
+/// if paper ballots were counted. After voting ends, a new answer can only add to them.
 #[derive(Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
 struct NewAnswer {
@@ -230,9 +234,16 @@ struct NewAnswer {
     /// The text of the answer, including its reasoning.
     #[schema(min_length = 1, max_length = 2000)]
     answer: String,
-    /// The largest number of people and the largest area that the objection could affect. Required
-    /// if the objection was submitted after the announcement, and not allowed otherwise.
+    /// The largest number of people and the largest area that the objection could affect. It is
+    /// allowed only if the objection was submitted after the announcement, and decides nothing. The
+    /// default is the weight of `voters`.
     disputed: Option<DisputedWeight>,
+    /// The numbers of the voters whose votes are in doubt. If they could change the outcome, the
+    /// result waits for a ruling.
+    #[schema(max_items = 1000)]
+    voters: Option<Vec<i64>>,
+    /// Whether the paper ballots were miscounted. If so, the result waits for a ruling.
+    miscount: Option<bool>,
 }
 
 /// One answer to several objections.
@@ -255,10 +266,12 @@ struct AnsweredObjections {
 }
 
 impl From<NewAnswer> for objections::Answer {
-    fn from(NewAnswer { decision, summary, answer, disputed }: NewAnswer) -> Self {
+    fn from(
+        NewAnswer { decision, summary, answer, disputed, voters, miscount }: NewAnswer,
+    ) -> Self {
         let disputed = disputed
             .map(|disputed| Weight { people: disputed.people, area: disputed.area_centi_m2 });
-        Self { decision, summary, answer, disputed }
+        Self { decision, summary, answer, disputed, voters, miscount }
     }
 }
 

@@ -534,6 +534,11 @@ actions! {
             "papers.begun_anew",
             ["重新计票", "Paper ballot count restarted"]
         ),
+        RulingProposed => ("ruling.proposed", ["提出处理决定", "Ruling proposed"]),
+        RulingConfirmed => ("ruling.confirmed", ["确认处理决定", "Ruling confirmed"]),
+        RulingWithdrawn => ("ruling.withdrawn", ["撤回提出的处理决定", "Proposed ruling withdrawn"]),
+        OrderScanned => ("ruling.scanned", ["上传撤销文书", "Annulment order uploaded"]),
+        LookedAtOrder => ("looked.order", ["查看撤销文书", "Annulment order viewed"]),
         ListDrafted => ("list.drafted", ["起草意见征集或记名表决", "Consultation drafted"]),
         ListChanged => (
             "list.changed",
@@ -596,6 +601,11 @@ actions! {
         BoxesInUse => (
             "papers.boxes_in_use",
             ["票箱留到截止后再取信封", "Chose to empty the ballot boxes after voting ends"]
+        ),
+        /// A voter's own paper ballot replaced an envelope that somebody else had handed in.
+        EnvelopeReplaced => (
+            "papers.envelope_replaced",
+            ["用补投的票换下冒投的信封", "Replaced an envelope that its voter disowned"]
         ),
         /// Somebody confirmed the time at which a ballot box was sealed.
         BoxSealConfirmed => (

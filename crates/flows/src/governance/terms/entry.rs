@@ -280,6 +280,10 @@ pub fn update_term(
     settings: Settings,
 ) -> Result<Submission> {
     let (law, today) = load_law_and_today(ctx, access.community())?;
+    // Only revoking the order can bring an annulled committee back.
+    if stored_term.term.is_annulled() {
+        return Err(Refusal::TermEnded.into());
+    }
     if stored_term.term.has_ended(today) && !may_edit_ended_term(access, &stored_term.term, today) {
         return Err(Refusal::TermEnded.into());
     }

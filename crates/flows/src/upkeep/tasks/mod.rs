@@ -30,6 +30,7 @@ mod polls;
 mod repeats;
 mod road;
 mod roll;
+mod rulings;
 mod running;
 mod seats;
 mod summary;
@@ -117,6 +118,7 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
     let mut failed_polls = Vec::new();
     for counted in &backlogs.polls {
         let is_recalled = recalls.contains(&counted.poll.row.id);
+        tasks.extend(rulings::list_ruling_tasks(ctx, &counted.access, &counted.poll)?);
         tasks.extend(polls::list_poll_tasks(ctx, counted, &open_duties, is_recalled)?);
 
         // These two tasks are community-level actions, so even a candidate or a member facing
@@ -323,7 +325,7 @@ fn list_all_duties(
 /// Builds the default task for a legal duty. `poll` is the id of the poll that the duty arises
 /// from.
 fn describe_duty(open_duty: &OpenDuty, poll: Option<&str>) -> Task {
-    let OpenDuty { duty, subject, about, due } = open_duty;
+    let OpenDuty { duty, subject, about, due, .. } = open_duty;
     // A duty that follows from a decision outlasts the poll, so its task is not attached to the
     // poll.
     let poll = poll.filter(|_| polls::is_about_result(*duty) || *duty == Duty::FirstMeeting);
@@ -344,12 +346,12 @@ fn describe_duty(open_duty: &OpenDuty, poll: Option<&str>) -> Task {
         return task;
     }
 
-    // Until the result is final there is no term, and the meeting is recorded with the poll's
-    // documents.
+    // Until the result is final there is no term, and the meeting is marked as done or recorded
+    // with the poll's documents.
     Task {
         hint: [
-            "不用等结果生效；打印《当选名单》，开完会手填分工、签字，先只传这一份",
-            "You do not need to wait for the final result. Print the list of elected members, write in their positions, then sign and upload it",
+            "现在就开，不要等结果生效。打印《当选名单》，会上手填分工、签字；开完会记为办好，名单可以以后再传",
+            "Meet now, without waiting for the final result. Write the positions on the printed list of elected members and sign it. Then mark this as done. You can upload the list later",
         ]
         .map(str::to_owned),
         button: ["去打印、上传", "Print and upload"],

@@ -20,6 +20,8 @@ mod form;
 mod hand_out;
 pub mod offline;
 mod receive;
+pub mod recount;
+mod replacement;
 pub mod seals;
 mod sheet;
 mod state;
@@ -28,8 +30,10 @@ pub use count::{CountRestart, Tally, list_areas, restart_count, submit_tally};
 pub use form::list_printable_papers;
 pub use hand_out::{IssuedPaper, PaperRequest, Recipients, create_stock, issue, record_handover};
 pub use receive::{EnvelopeVerdict, ReceivedPaper, Verdict, receive};
+pub(crate) use recount::has_counted_papers;
+pub(crate) use replacement::list_replacements;
 pub(crate) use sheet::load_logged_sheet;
-pub use sheet::{SheetData, is_ready, save_scan, scan, seal, sheet, totals};
+pub use sheet::{SheetData, find_earlier_scan, is_ready, save_scan, scan, seal, sheet, totals};
 pub use state::{
     PaperProgress, PaperState, PaperSummary, count_printed, list, list_by_voter, state,
 };

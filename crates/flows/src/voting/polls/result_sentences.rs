@@ -55,7 +55,20 @@ impl ItemTotals {
         if reading.verdict == Verdict::TooFewElected {
             self.reword_failed_election(&mut sentences);
         }
+        if reading.verdict == Verdict::Annulled {
+            sentences.outcome = format!("{}：表决结果已被撤销，不发生效力。", self.title);
+            sentences.options.clear();
+            sentences.comparison.clear();
+        }
         sentences
+    }
+
+    /// Rewords the sentence about the quorum for a result that comes with a warning. As signed, it
+    /// calls the vote valid (表决有效), which owners would take as the last word.
+    pub(crate) fn qualify_turnout(&mut self) {
+        if let Some(turnout) = self.sentences.get_mut(usize::from(self.has_extent)) {
+            turnout.zh = turnout.zh.replace("表决有效", "按已计入的票达到参与比例");
+        }
     }
 
     /// Rewords the result of an election that formed no committee. The signed sentences, which

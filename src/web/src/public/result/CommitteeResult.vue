@@ -14,13 +14,13 @@ import type { Committee, ResultPoll } from './shape.ts';
 import { outcomeOf } from './verdict.ts';
 import { areaNeeded, otherCandidates, peopleNeeded, seatsOf, STANDINGS, W } from './words.ts';
 
-const { item, number, poll, lot } = defineProps<{ item: Committee; number: number; poll: ResultPoll; lot: Schema<'TieLot'> | null }>();
+const { item, number, poll, lot } = defineProps<{ item: Committee; number: number; poll: ResultPoll; lot: Schema<'TieLot'> | null; isOnHold: boolean }>();
 const outcome = computed(() => outcomeOf(item, lot));
 const whole = computed(() => item.readings.by_rule.took_part);
 const ranked = computed(() => rankCandidates(item, poll.struck.map(({ candidate }) => candidate), lot));
 const seated = computed(() => ranked.value.filter(hasSeat).length);
 
-const TAGS: Partial<Record<Standing, string>> = { elected: 'tag solid', drawn: 'tag solid', alternate: 'tag good', tied: 'tag warn', struck: 'tag warn' };
+const TAGS: Partial<Record<Standing, string>> = { elected: 'tag solid', drawn: 'tag solid', alternate: 'tag good', tied: 'tag warn', tiedAlternate: 'tag warn', struck: 'tag warn' };
 /** On a phone, those who got nothing are folded away. */
 const isRest = ({ standing }: Ranked): boolean => seated.value > 0 && !TAGS[standing];
 const rest = computed(() => ranked.value.filter(isRest).length);
@@ -65,7 +65,8 @@ function photoOf(position: number): string | undefined {
           <span>{{ say(area(row.votes.area)) }}</span>
         </div>
         <div class="standing">
-          <span :class="TAGS[row.standing] ?? 'soft small'"><AppIcon v-if="row.standing === 'elected'" :icon="Check" />{{ say(STANDINGS[row.standing]) }}</span>
+          <span v-if="isOnHold && hasSeat(row)" class="tag warn">{{ say(W.provisional) }}</span>
+          <span v-else :class="TAGS[row.standing] ?? 'soft small'"><AppIcon v-if="row.standing === 'elected'" :icon="Check" />{{ say(STANDINGS[row.standing]) }}</span>
         </div>
       </li>
     </ol>
