@@ -5,6 +5,7 @@ import { NO_FACTS } from '../src/audit/disclosure/facts.ts';
 import { sourceOf, type Source } from '../src/audit/input.ts';
 import { auditRecord } from '../src/audit/record/audit.ts';
 import { compare } from '../src/audit/record/compare.ts';
+import { discloseRecord } from '../src/audit/record/disclosure.ts';
 import { holdExtract } from '../src/audit/record/extract.ts';
 import { CERTIFICATE, limitOf, MANIFEST, RULINGS } from '../src/audit/record/files.ts';
 import { isRecordValid, type RecordReport } from '../src/audit/record/report.ts';
@@ -161,4 +162,14 @@ it('a miscount that was admitted before the recount no longer applies', async ()
   const corrected = await audit(rollBack(1));
   expect(concludeAfter(corrected, { miscount: true })).toContain('the result matches');
   expect(concludeAfter(corrected, { miscount: true, corrections: 1 })).toContain('in doubt');
+});
+
+it('does not call an outcome safe while its totals may be miscounted', async () => {
+  const report = await audit(rollBack(0));
+  const doubts = { unreturned: { people: 1n, area: 6000n } };
+  const countAssurances = (miscount: boolean): number | undefined =>
+    discloseRecord(report, { ...NO_FACTS, doubts, miscount })?.lines.filter(({ en }) => en.includes('could not'))
+      .length;
+
+  expect([false, true].map(countAssurances)).toEqual([2, 0]);
 });

@@ -159,3 +159,14 @@ fn a_recount_that_moves_one_paper_exposes_a_voter_with_a_unique_area() {
     assert_eq!(count_exposed_by_recount(&areas, &before, &count(3, 240)), 0);
     assert_eq!(count_exposed_by_recount(&areas, &before, &count(3, 255)), 1);
 }
+
+#[test]
+fn an_outcome_is_not_called_safe_while_its_totals_may_be_miscounted() {
+    let poll = Poll::new(Kind::Matter, &[(11, FAVOUR, None), (1, FAVOUR, Some(Doubt::Challenged))]);
+
+    for miscount in [false, true] {
+        let disclosure = poll.disclose_with(Facts { miscount, ..poll.facts() }, &[]);
+        let is_called_safe = disclosure.lines.iter().any(|line| line.en.contains("could not"));
+        assert_eq!(is_called_safe, !miscount);
+    }
+}

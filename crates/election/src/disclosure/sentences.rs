@@ -31,8 +31,9 @@ const SUPERSEDED: Text = [
     "This result was later corrected or annulled. Download the record again.",
 ];
 const MISCOUNT: Text = [
-    "工作人员确认纸质选票数错了，这里的票数没有更正。",
-    "The staff admit that the paper ballots were miscounted. These totals are not corrected.",
+    "有工作人员答复异议时说纸质选票数错了，此后没有重新计票。",
+    "A staff member upheld an objection that paper ballots were miscounted. They have not \
+     been recounted since.",
 ];
 const COURT: Text = [
     "期限不足的，即使不影响结果，法院也可能应业主的请求撤销决定。",
@@ -138,12 +139,13 @@ fn describe_item(
     }
 
     let mut lines = Vec::new();
+    // Totals that may be miscounted cannot show that an outcome is safe.
     if item.could_change {
         lines.push(Line::warn([
             "未计入或有争议的选票可能改变结果。",
             "the uncounted or disputed ballots could change the outcome.",
         ]));
-    } else if facts.doubts.keys().any(|doubt| *doubt != Doubt::Replaced) {
+    } else if !facts.miscount && facts.doubts.keys().any(|doubt| *doubt != Doubt::Replaced) {
         lines.push(Line::note([
             "未计入或有争议的选票不会改变结果。",
             "the uncounted or disputed ballots could not change the outcome.",
@@ -155,7 +157,7 @@ fn describe_item(
             "没有投票的业主如果投了票，可能改变结果。",
             "the owners who did not vote could have changed the outcome.",
         ]));
-    } else if has_non_voters && may_have_lowered_turnout(facts) {
+    } else if !facts.miscount && has_non_voters && may_have_lowered_turnout(facts) {
         lines.push(Line::note([
             "没有投票的业主即使都投票，也不会改变结果。",
             "the owners who did not vote could not have changed the outcome.",

@@ -32,8 +32,8 @@ const SUPERSEDED = said(
   'This result was later corrected or annulled. Download the record again.',
 );
 const MISCOUNT = said(
-  '工作人员确认纸质选票数错了，这里的票数没有更正。',
-  'The staff admit that the paper ballots were miscounted. These totals are not corrected.',
+  '有工作人员答复异议时说纸质选票数错了，此后没有重新计票。',
+  'A staff member upheld an objection that paper ballots were miscounted. They have not been recounted since.',
 );
 const COURT = said(
   '期限不足的，即使不影响结果，法院也可能应业主的请求撤销决定。',
@@ -184,11 +184,13 @@ function describeItem(item: ItemDisclosure, result: ItemResult, facts: Facts, ha
   if (item.isAnnulled) return [warn(ANSWERS.annulled)];
 
   const lines: Line[] = [];
+  // Totals that may be miscounted cannot show that an outcome is safe.
   if (item.couldChange) lines.push(warn(ANSWERS.couldChange));
-  else if (listDoubts(facts).some(({ doubt }) => doubt !== 'replaced')) lines.push(note(ANSWERS.couldNotChange));
+  else if (!facts.miscount && listDoubts(facts).some(({ doubt }) => doubt !== 'replaced'))
+    lines.push(note(ANSWERS.couldNotChange));
 
   if (item.nonVotersCouldChange) lines.push(warn(ANSWERS.nonVotersCould));
-  else if (hasNonVoters && mayHaveLoweredTurnout(facts)) lines.push(note(ANSWERS.nonVotersCouldNot));
+  else if (!facts.miscount && hasNonVoters && mayHaveLoweredTurnout(facts)) lines.push(note(ANSWERS.nonVotersCouldNot));
 
   if (item.dependsOnInvalid) lines.push(warn(ANSWERS.dependsOnInvalid));
   if (lines.length > 0) lines.push(note(describeMargin(item.margin, result)));
