@@ -64,6 +64,16 @@ pub(crate) fn is_repeated(ctx: &mut Context<'_>, poll: &Poll, positions: &[usize
     Ok(poll::by_id(ctx.conn, &id)?.is_some_and(|row| row.state >= Phase::Announced))
 }
 
+/// Returns the id of the later poll that puts this item to a new vote.
+pub(crate) fn find_repeat_of_item(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    item: &AgendaItem,
+) -> Result<Option<String>> {
+    let Repeat::Begun(id) = find_repeat_of_items(ctx, poll, &[item])? else { return Ok(None) };
+    Ok(Some(id))
+}
+
 fn find_repeat_of_items(
     ctx: &mut Context<'_>,
     poll: &Poll,

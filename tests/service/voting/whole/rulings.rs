@@ -14,9 +14,16 @@ use crate::support::server::{PASSWORD, Person, Server};
 use crate::voting::casting::world::Open;
 use crate::voting::rulings::{annul, order, recount, revoke};
 
-/// Holds a paper election whose tellers swap the rows of 丁一, whom everybody chose, and 钱八, whom
-/// nobody did. Two members recount it. Returns the final poll and these members.
-fn elect_after_recount(server: &Server) -> (Open<'_>, [Person<'_>; 2]) {
+/// The winners if tellers swap the rows of 丁一, whom everybody chose, and 钱八, whom nobody did.
+const SWAPPED: &[&str] = &["张三", "李四", "王小明", "欧阳春", "钱八"];
+
+/// Holds a paper election whose tellers give all votes to `wrong_winners`. Two members recount it.
+/// Returns the poll and these members.
+fn elect_after_recount<'s>(
+    server: &'s Server,
+    wrong_winners: &'static [&'static str],
+    after_publication: impl FnOnce(&Open<'_>),
+) -> (Open<'s>, [Person<'s>; 2]) {
     let estate = Estate::new(server);
     let logins = estate.members.each_ref().map(|member| member.login.clone());
     let (poll, candidates) = announce_election(server, estate, &[]);
@@ -31,14 +38,14 @@ fn elect_after_recount(server: &Server) -> (Open<'_>, [Person<'_>; 2]) {
     voting.open.poll.comes_to("closed");
     desk.sign_in_again(&voting);
     let pile = json!({ "unused": 0, "valid": 12, "void": 0, "duplicate": 0 });
-    let wrong =
-        Choice { elects: &["张三", "李四", "王小明", "欧阳春", "钱八"], favours: true };
+    let wrong = Choice { elects: wrong_winners, favours: true };
     desk.count_and_seal(&voting, &pile, &voters, wrong);
     voting.open.count_comes_to("signing");
     voting.open.opens();
 
     let open = &voting.open;
     open.step("publish-result").ok(200);
+    after_publication(open);
     open.answer_with(open.raise_objection("result"), &json!({ "miscount": true })).ok(200);
     open.try_finalize().problem(409, "ruling_needed");
 
@@ -56,12 +63,12 @@ fn elect_after_recount(server: &Server) -> (Open<'_>, [Person<'_>; 2]) {
     desk.tellers = logins.map(|login| server.sign_in(&login, PASSWORD));
     open.rule(desk.tellers.each_ref(), &recount());
     desk.count_and_seal(&voting, &pile, &voters, Choice { elects: &NOMINEES[..5], favours: true });
-    open.try_finalize().ok(200);
     (voting.open, desk.tellers)
 }
 
 fn the_committee_follows_a_recount_an_order_and_its_revocation(server: &Server) {
-    let (open, members) = elect_after_recount(server);
+    let (open, members) = elect_after_recount(server, SWAPPED, |_| {});
+    open.try_finalize().ok(200);
     let [first, second] = &members;
     let read_term = || -> Value { terms::current(first, &open.poll.community) };
     let elected = read_term();
@@ -112,4 +119,19 @@ fn the_committee_follows_a_recount_an_order_and_its_revocation(server: &Server) 
     assert_eq!(open.withdraw_ruling(&supervisor, false_order).ok(200)["proposals"], json!([]));
 }
 
-stories!(the_committee_follows_a_recount_an_order_and_its_revocation);
+fn a_recount_that_decides_an_item_cancels_its_repeat(server: &Server) {
+    let mut repeat = Value::Null;
+    let (open, _) = elect_after_recount(server, &["张三"], |open| {
+        let path = format!("{}/begin-again", open.poll.path);
+        repeat = open.poll.chair.request("POST", &path).send().ok(201);
+    });
+
+    let id = repeat["id"].as_str().unwrap();
+    let path = format!("/api/v1/communities/{}/polls/{id}", open.poll.community);
+    assert_eq!(open.poll.chair.get(&path).ok(200)["state"], "cancelled");
+}
+
+stories!(
+    the_committee_follows_a_recount_an_order_and_its_revocation,
+    a_recount_that_decides_an_item_cancels_its_repeat,
+);

@@ -1,6 +1,7 @@
 //! Carries out confirmed rulings.
 
 use yepiao_assembly::course::Phase;
+use yepiao_election::package::AgendaItem;
 use yepiao_election::ruling::{Remedy, Ruling as Correction};
 use yepiao_store::voting::{objection, revote};
 
@@ -10,10 +11,11 @@ use crate::voting::polls::{self, Poll};
 use crate::voting::rulings::{
     Order, Ruling, RulingKind, RulingState, drop_outdated_proposals, find, list,
 };
-use crate::voting::{counting, disclosure, paper};
+use crate::voting::{counting, disclosure, paper, repeat};
 use crate::{Context, Fault, Result, reactions};
 
 const SECOND_ROUND_REASON: &str = "第一轮的结果已经更正，这一轮不再进行";
+const REPEAT_REASON: &str = "上一次表决的结果已经更正，有关事项已有决定，这次重新表决不再进行";
 
 pub(super) fn carry_out(
     ctx: &mut Context<'_>,
@@ -88,6 +90,7 @@ fn correct(
     let id = poll.row.id.clone();
     let people = ruling.authors()?;
     let before = counting::certified_result(ctx, &id)?;
+    let undecided_before: Vec<AgendaItem> = poll.list_undecided().cloned().collect();
 
     // The ruling is saved first, because the correction states the facts as they are after it.
     ruling.correction = Some(counting::list_corrections(ctx, &id)?.len());
@@ -105,7 +108,8 @@ fn correct(
     disclosure::log_if_changed(ctx, poll)?;
 
     let after = counting::certified_result(ctx, &id)?.result;
-    cancel_outdated_second_rounds(ctx, poll, [&before.result, &after], &people)
+    cancel_outdated_second_rounds(ctx, poll, [&before.result, &after], &people)?;
+    cancel_outdated_repeats(ctx, poll, &undecided_before, &people)
 }
 
 fn find_seat_tie(result: &SignedResult) -> Option<&Tie> {
@@ -130,10 +134,36 @@ fn cancel_outdated_second_rounds(
     }
 
     for id in outdated {
-        let mut second_round = polls::lock_as_system(ctx, &id)?;
-        if second_round.phase() < Phase::Counted {
-            polls::cancel_by_ruling(ctx, &mut second_round, people, SECOND_ROUND_REASON)?;
+        cancel_unless_counted(ctx, &id, people, SECOND_ROUND_REASON)?;
+    }
+    Ok(())
+}
+
+/// Cancels the repeat of any item that is now decided, so that two polls do not decide it.
+fn cancel_outdated_repeats(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    undecided_before: &[AgendaItem],
+    people: &TwoPeople,
+) -> Result<()> {
+    for item in undecided_before {
+        let is_decided = poll.list_undecided().all(|undecided| undecided != item);
+        if is_decided && let Some(id) = repeat::find_repeat_of_item(ctx, poll, item)? {
+            cancel_unless_counted(ctx, &id, people, REPEAT_REASON)?;
         }
+    }
+    Ok(())
+}
+
+fn cancel_unless_counted(
+    ctx: &mut Context<'_>,
+    id: &str,
+    people: &TwoPeople,
+    reason: &str,
+) -> Result<()> {
+    let mut poll = polls::lock_as_system(ctx, id)?;
+    if poll.phase() < Phase::Counted {
+        polls::cancel_by_ruling(ctx, &mut poll, people, reason)?;
     }
     Ok(())
 }
