@@ -48,7 +48,7 @@ pub fn read_totals(
     poll: &Poll,
     areas: &VoterAreas,
 ) -> Result<ByChannel<ChannelTotals>> {
-    let paper = match paper::totals(ctx, poll) {
+    let paper = match paper::load_totals_in_force(ctx, poll) {
         Ok(totals) => Some(ChannelTotals::from_papers(
             areas.paper.clone(),
             &totals.ballot_questions,

@@ -126,7 +126,25 @@ fn a_chair_cannot_stall_a_corrected_result_by_not_posting_it(server: &Server) {
     assert_eq!(desk.open.poll.state(), "final");
 }
 
+fn an_unfinished_recount_does_not_replace_the_first_count(server: &Server) {
+    let (desk, right) = publish_miscount(server);
+    let open = &desk.open;
+    let chair = &open.poll.chair;
+    let read = |rest: &str| chair.get(&format!("{}/{rest}", open.poll.path));
+    let secrecy = read("secrecy").ok(200);
+
+    open.rule(desk.tellers.each_ref(), &recount());
+    for counter in [chair, &desk.tellers[0]] {
+        open.enter_totals(counter, &right).ok(200);
+        assert_eq!(read("secrecy").ok(200), secrecy);
+    }
+
+    let minutes = read("sheets/minutes").text;
+    assert!(minutes.contains("重新计票还没有完成") && !minutes.contains("轮一致"), "{minutes}");
+}
+
 stories!(
+    an_unfinished_recount_does_not_replace_the_first_count,
     an_admitted_miscount_is_recounted_and_both_tallies_stay_readable,
     an_abandoned_recount_restores_the_first_count_and_a_disputed_one_allows_annulment,
     broken_seals_allow_annulment_without_a_recount,

@@ -149,7 +149,8 @@ fn build_bundle(
         bundle.add_folder(ctx, poll, folder, name, title)?;
     }
 
-    if paper::state(ctx, poll)?.scan.is_some() {
+    let paper_count = paper::state(ctx, poll)?;
+    if paper_count.scan.is_some() && !paper_count.is_recount {
         let (media, bytes) = paper::scan(ctx, poll)?;
         let path = format!("计票/纸质票计票单.{}", media.extension());
         bundle.add(&path, &bytes)?;

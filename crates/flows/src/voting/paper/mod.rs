@@ -32,8 +32,8 @@ pub use hand_out::{IssuedPaper, PaperRequest, Recipients, create_stock, issue, r
 pub use receive::{EnvelopeVerdict, ReceivedPaper, Verdict, receive};
 pub(crate) use recount::has_counted_papers;
 pub(crate) use replacement::list_replacements;
-pub(crate) use sheet::load_logged_sheet;
 pub use sheet::{SheetData, find_earlier_scan, is_ready, save_scan, scan, seal, sheet, totals};
+pub(crate) use sheet::{load_logged_sheet, load_totals_in_force};
 pub use state::{
     PaperProgress, PaperState, PaperSummary, count_printed, list, list_by_voter, state,
 };

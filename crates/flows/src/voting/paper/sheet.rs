@@ -60,6 +60,24 @@ pub struct SheetData {
 /// Returns the totals, or [`Refusal::PapersNotAgreed`] if the two tellers do not agree yet.
 pub fn totals(ctx: &mut Context<'_>, poll: &Poll) -> Result<SheetData> {
     let (_, tallies) = load_agreed_count(ctx, poll)?;
+    build_sheet_data(ctx, poll, &tallies)
+}
+
+/// Like [`totals`], but ignores a recount until its sheet is sealed.
+pub(crate) fn load_totals_in_force(ctx: &mut Context<'_>, poll: &Poll) -> Result<SheetData> {
+    let Some(first_count) = rulings::find_count_under_review(ctx, poll)? else {
+        return totals(ctx, poll);
+    };
+
+    let tallies = paper::tallies(ctx.conn, &poll.row.id, first_count.round)?;
+    build_sheet_data(ctx, poll, &tallies)
+}
+
+fn build_sheet_data(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    tallies: &[paper::Tally],
+) -> Result<SheetData> {
     let first = tallies.first().ok_or(Fault::Impossible("a counting without tallies"))?;
     let opened = opening::load_active_opening(ctx, poll)?;
     Ok(SheetData {

@@ -283,7 +283,9 @@ fn add_paper_count(
             restart.reason
         ));
     }
-    if let [first, second] = state.tellers.as_slice() {
+    if state.is_recount {
+        report.add_text("重新计票还没有完成，票数仍是原来的。");
+    } else if let [first, second] = state.tellers.as_slice() {
         report.add_text(format!(
             "{}、{}分别计票，第 {} 轮一致。",
             first.name, second.name, state.round
