@@ -106,8 +106,7 @@ pub(crate) fn years_later_only_the_result_is_left(
     let resume =
         json(&public("candidates"))["candidates"][0]["resume"].as_str().unwrap().to_owned();
     let credential = column("credential FROM ballots").remove(0);
-    let lasting =
-        ["result", "certificate.jws", "opening/opening.json", "log/checkpoint", "turnout", "steps"];
+    let lasting = ["result", "certificate.jws", "opening/opening.json", "turnout", "steps"];
     let read_lasting = || lasting.map(|rest| service.get(&public(rest)));
     let read_roll = || {
         ["content FROM roll_units", "phones FROM roll_contacts"]
@@ -115,6 +114,7 @@ pub(crate) fn years_later_only_the_result_is_left(
     };
 
     let before = read_lasting();
+    let old_checkpoint = service.get(&public("log/checkpoint"));
     let roll = read_roll();
     let record = service.get(&public("record"));
     let seen = read_public(service, &poll.id);
@@ -176,6 +176,13 @@ pub(crate) fn years_later_only_the_result_is_left(
         .map(|entry| entry["hash"].as_str().unwrap().parse().unwrap())
         .collect();
     assert_eq!(tree::root(&hashes), head.root);
+
+    // The log gains exactly one entry, which preserves the disclosure.
+    let (old_head, _) =
+        Checkpoint::open(&Note::parse(&old_checkpoint).unwrap(), &key, &[]).unwrap();
+    assert_eq!(tree::root(hashes.split_last().unwrap().1), old_head.root);
+    let last_entry = entries["items"].as_array().unwrap().last().unwrap().to_string();
+    assert!(last_entry.contains("yepiao/disclosure/v1"), "{last_entry}");
 
     let doctor = [
         "doctor",

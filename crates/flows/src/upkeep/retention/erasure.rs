@@ -31,7 +31,7 @@ use crate::governance::petitions::supervision::may_read_names;
 use crate::governance::{issues, lists, petitions, take_downs};
 use crate::owners::{claims, codes, identity_checks, rolls};
 use crate::upkeep::retention::unused_annexes;
-use crate::voting::{annexes, objections, polls};
+use crate::voting::{annexes, disclosure, objections, polls};
 use crate::{CommunityAccess, Context, Result};
 
 /// The erasure work that is due now in a community.
@@ -288,6 +288,9 @@ pub fn process_erasures(ctx: &mut Context<'_>, community: &str) -> Result<()> {
 
 fn erase_poll(ctx: &mut Context<'_>, id: &str) -> Result<()> {
     let mut poll = polls::lock_as_system(ctx, id)?;
+    // Releases up to 0.5.0 logged no doubts, and they cannot be worked out without the voters.
+    disclosure::log_if_changed(ctx, &poll)?;
+
     wipe::delete_personal_data(ctx.conn, &poll.row.community_id, id)?;
     objections::erase_objectors(ctx, &poll)?;
     poll.strip_candidate_details()?;
