@@ -62,4 +62,36 @@ fn the_record_and_the_printouts_state_shortened_periods(server: &Server) {
     open.assert_latest_checkpoint_verifies("final");
 }
 
-stories!(the_record_and_the_printouts_state_shortened_periods);
+fn a_notice_without_photos_is_counted_from_its_online_publication(server: &Server) {
+    let item = json!({ "type": "matter", "subject": "property_company", "title": "续聘" });
+    let mut poll = publish_roll(server, &write_roll(3), &item);
+    poll.wait(server, 2 * DAY);
+    let reasons = json!({ "roll": "名册没有变", "notice": "合同快到期", "vote_window": "户数少" });
+    let [opens, closes] = [5, 6].map(|days| later(poll.waited, days));
+    poll.wait(server, DAY / 2);
+    poll.step(
+        "announce",
+        &json!({ "opens": opens, "closes": closes, "override_reasons": reasons }),
+    );
+
+    let credentials = json!({ "made_by": "service", "because": "业主同意由系统制作" });
+    poll.chair.post(&format!("{}/voters", poll.path), &credentials).ok(201);
+    let trustees = make_key(server, &poll);
+    poll.notice();
+    poll.chair.post(&format!("{}/opening", poll.path), &json!({})).ok(201);
+
+    poll.wait(server, 4 * DAY + DAY / 2);
+    poll.step("open", &json!({ "override_reasons": reasons }));
+
+    let mut open = Open::after(server, poll, trustees, 1);
+    cast_all(&open, &[0; 3]);
+    open.ends(None);
+    open.opens();
+
+    assert_disclosed(&open, &["应满 15 天，实际历时 4 天", "无法确认贴了多久"]);
+}
+
+stories!(
+    the_record_and_the_printouts_state_shortened_periods,
+    a_notice_without_photos_is_counted_from_its_online_publication,
+);

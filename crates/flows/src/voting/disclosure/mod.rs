@@ -34,7 +34,9 @@ pub fn load(ctx: &mut Context<'_>, poll: &Poll) -> Result<Disclosure> {
     let facts = load_facts(ctx, poll)?;
     let mut disclosure = assess(ctx, poll, facts)?;
 
-    if let Some(line) = describe_other_objections(ctx, poll)? {
+    let posting = short_periods::describe_missing_posting(ctx, poll)?;
+    let objections = describe_other_objections(ctx, poll)?;
+    for line in posting.into_iter().chain(objections) {
         if disclosure.is_clean() {
             disclosure.lines.clear();
         }

@@ -3,9 +3,10 @@
 use yepiao_assembly::course::{LegalPeriod, Override};
 use yepiao_assembly::notice::Kind;
 use yepiao_assembly::plan::Planner;
-use yepiao_election::disclosure::{Period, ShortPeriod};
+use yepiao_election::disclosure::{Line, Period, ShortPeriod};
 use yepiao_election::rules::{self, DayUnit, Rules};
 use yepiao_election::time::DAY_MS;
+use yepiao_store::upkeep::erasure;
 
 use crate::voting::notices;
 use crate::voting::periods::{self, ActualPeriod};
@@ -23,14 +24,43 @@ pub(super) fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<ShortPeriod
     let mut short_periods = Vec::new();
     for actual in periods::list(ctx, poll)? {
         if let Some(waiver) = waivers.iter().rfind(|waiver| waiver.period == actual.period) {
-            short_periods.extend(check_length(ctx, poll, &actual, waiver)?);
+            short_periods.extend(check_length(poll, &actual, waiver)?);
         }
     }
     Ok(short_periods)
 }
 
+/// Warns if the notice period was waived and no posting was recorded. The law requires the notice
+/// on the boards, but all that is known then is how long it was online.
+pub(super) fn describe_missing_posting(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Line>> {
+    let waivers = poll.course.overrides();
+    let Some(waiver) = waivers.iter().rfind(|waiver| waiver.period == LegalPeriod::Notice) else {
+        return Ok(None);
+    };
+
+    // Erasure deletes the postings, so their absence says nothing afterwards.
+    if erasure::is_erased(ctx.conn, &poll.row.id)?
+        || notices::find_first_posting(ctx, poll, Kind::Meeting)?.is_some()
+    {
+        return Ok(None);
+    }
+
+    let reason = waiver.reason.replace('\n', " ");
+    Ok(Some(Line {
+        item: None,
+        warning: true,
+        is_ruling: false,
+        zh: format!(
+            "会议公告的张贴照片不全，无法确认贴了多久，公告期从网上发布算起。理由：“{reason}”"
+        ),
+        en: format!(
+            "Photos of the meeting notice are missing, so its time on the notice boards is \
+             unknown. The notice period is counted from online publication. Reason: “{reason}”"
+        ),
+    }))
+}
+
 fn check_length(
-    ctx: &mut Context<'_>,
     poll: &Poll,
     actual: &ActualPeriod,
     waiver: &Override,
@@ -42,10 +72,7 @@ fn check_length(
         return Ok(None);
     };
 
-    // The law requires the meeting notice on the boards, so online publication does not count.
-    let is_unposted = actual.period == LegalPeriod::Notice
-        && notices::find_first_posting(ctx, poll, Kind::Meeting)?.is_none();
-    let began = if is_unposted { ended } else { actual.began };
+    let began = actual.began;
     let length = ended.saturating_sub(began);
 
     let is_short = if actual.period == LegalPeriod::VoteWindow {
