@@ -11,6 +11,7 @@ use crate::governance::terms;
 use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::{PASSWORD, Person, Server};
+use crate::upkeep::tasks::freeze_notice;
 use crate::voting::casting::world::Open;
 use crate::voting::rulings::{annul, order, recount, revoke};
 
@@ -131,7 +132,17 @@ fn a_recount_that_decides_an_item_cancels_its_repeat(server: &Server) {
     assert_eq!(open.poll.chair.get(&path).ok(200)["state"], "cancelled");
 }
 
+fn the_corrected_notice_names_who_gained_and_lost_a_seat(server: &Server) {
+    let (open, _) = elect_after_recount(server, SWAPPED, |_| {});
+    let chair = &open.poll.chair;
+
+    let notice = chair.get(&freeze_notice(chair, &open.poll.path, "result")).text;
+    assert!(notice.contains("第 1 项：丁一改为当选；钱八不再当选。"), "{notice}");
+    assert!(!notice.contains("相比，第 2 项"), "{notice}");
+}
+
 stories!(
+    the_corrected_notice_names_who_gained_and_lost_a_seat,
     the_committee_follows_a_recount_an_order_and_its_revocation,
     a_recount_that_decides_an_item_cancels_its_repeat,
 );

@@ -8,7 +8,7 @@ use yepiao_assembly::notice::{self, Kind, Part};
 use yepiao_assembly::pasted::clean_line;
 use yepiao_crypto::hash::Digest;
 
-use crate::voting::notices::{Notice, page};
+use crate::voting::notices::{Notice, page, result_changes};
 use crate::voting::polls::Poll;
 use crate::voting::{counting, disclosure, rulings};
 use crate::{Context, Result};
@@ -96,8 +96,9 @@ fn write_lines(
 ) -> Result<Vec<String>> {
     // A quoted reason must not look like a placeholder, or the notice could never be frozen.
     let to_plain = |line: &String| clean_line(line).replace('【', "（").replace('】', "）");
-    let lines: Vec<String> =
-        disclosure::load_printed(ctx, poll)?.lines.iter().map(to_plain).collect();
+    let changes = result_changes::describe(ctx, poll)?;
+    let disclosed = disclosure::load_printed(ctx, poll)?.lines;
+    let lines: Vec<String> = changes.iter().chain(&disclosed).map(to_plain).collect();
 
     if let Some(matter) = find_part(text, Part::Matter) {
         let is_own = |line: &&str| !outdated.iter().chain(&lines).any(|added| added == line);
