@@ -136,7 +136,24 @@ fn the_chair_cannot_cancel_alone_once_voting_has_ended(server: &Server) {
     open.record(RecordStage::Cancelled);
 }
 
+fn a_member_invited_by_the_operator_answers_what_the_chair_ignores(server: &Server) {
+    let mut desk = count_phone_votes(server, &[0; 3], 0);
+    desk.open.step("publish-result").ok(200);
+    let objection = desk.open.raise_objection("result");
+    wait(&mut desk, 45 * DAY);
+    wait_for_round(&[server], &[Job::Scheduler]);
+    let open = &desk.open;
+    assert_eq!(open.poll.state(), "published");
+
+    let member = open.sign_in_operator().add_staff(&open.poll.community, "member");
+    let path = format!("{}/objections/{objection}/answer", open.poll.path);
+    let answer = json!({ "decision": "rejected", "summary": "对结果有异议", "answer": "已核对" });
+    member.put(&path, "\"1\"", &answer).ok(200);
+    open.poll.comes_to("final");
+}
+
 stories!(
+    a_member_invited_by_the_operator_answers_what_the_chair_ignores,
     a_result_that_voided_ballots_decided_waits_until_two_people_let_it_stand,
     an_annulled_item_is_undecided_and_can_be_repeated,
     only_named_voters_who_could_change_the_outcome_hold_up_a_result,
