@@ -159,6 +159,8 @@ pub(crate) fn years_later_only_the_result_is_left(
         assert!([200, 403, 404, 410].contains(&status), "{rest}: {status}");
     }
 
+    assert_eq!(poll.chair.try_get(&poll.path("rulings")).status_code, 410);
+
     // The service checks the certificate's signature whenever it gives the result.
     assert_eq!((read_lasting(), read_roll()), (before, roll));
     assert_eq!(json(&public("result"))["record_digest"], Digest::of(&record).to_string());
