@@ -18,6 +18,7 @@ pub mod polls;
 pub mod receipts;
 pub mod requests;
 pub mod rolls;
+pub mod rulings;
 pub mod shares;
 pub mod staff_codes;
 pub mod take_downs;

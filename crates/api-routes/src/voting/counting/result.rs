@@ -9,6 +9,7 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::agenda::ExtentPart;
 use yepiao_api::views::disclosure::ResultDisclosure;
+use yepiao_api::views::rulings::ResultRuling;
 use yepiao_api::{
     Answer, Call, PathParams, PendingAnswer, PublicPollPath, QueryParams, Result, Router,
     add_routes, to_rfc3339,
@@ -22,7 +23,6 @@ use yepiao_flows::voting::polls::signed_result::parse_payload;
 use yepiao_flows::voting::rulings::{self, Awaited};
 
 use crate::voting::counting::EditionQuery;
-use crate::voting::rulings::ResultRuling;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, show_result, download_certificate);

@@ -2,9 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_api::to_rfc3339;
+use yepiao_api::views::rulings::{AnnulmentOrder, ResultRuling};
 use yepiao_flows::Refusal;
-use yepiao_flows::voting::rulings::{self, Awaited, RulingKind, RulingState};
+use yepiao_flows::voting::rulings::{self, Awaited, RulingKind};
 
 /// A proposed ruling. All its fields are published once it is confirmed.
 #[derive(Deserialize, ToSchema)]
@@ -33,79 +33,12 @@ pub(super) struct NewRuling {
     revokes: Option<i64>,
 }
 
-/// The document with which a court or an authority annulled a decision.
-#[derive(Serialize, Deserialize, ToSchema)]
-#[serde(deny_unknown_fields)]
-struct AnnulmentOrder {
-    #[schema(min_length = 1, max_length = 100, example = "朝阳区人民法院")]
-    issuer: String,
-    /// The document's reference number.
-    #[schema(min_length = 1, max_length = 100)]
-    number: String,
-}
-
 impl From<NewRuling> for rulings::Proposal {
     fn from(new: NewRuling) -> Self {
         let NewRuling { kind, reason, items, witnesses, seals_broken, order, revokes } = new;
         let order =
             order.map(|AnnulmentOrder { issuer, number }| rulings::Order { issuer, number });
         Self { kind, reason, items, witnesses, seals_broken, order, revokes }
-    }
-}
-
-/// A ruling on a poll's result.
-#[derive(Serialize, ToSchema)]
-pub(crate) struct ResultRuling {
-    number: i64,
-    kind: RulingKind,
-    state: RulingState,
-    reason: String,
-    /// The positions of the items that the ruling annuls, starting at 0.
-    items: Vec<usize>,
-    /// The people who saw that the seals were intact before a recount.
-    witnesses: Vec<String>,
-    /// Whether broken seals made a recount impossible.
-    seals_broken: bool,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
-    order: Option<AnnulmentOrder>,
-    /// The number of the ruling that this one revokes.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
-    revokes: Option<i64>,
-    /// The proposer's name at the time.
-    proposed_by: String,
-    #[schema(format = DateTime)]
-    proposed_at: String,
-    /// The second person's name at the time.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false)]
-    confirmed_by: Option<String>,
-    #[serde(skip_serializing_if = "Option::is_none")]
-    #[schema(nullable = false, format = DateTime)]
-    confirmed_at: Option<String>,
-}
-
-impl From<rulings::Ruling> for ResultRuling {
-    fn from(ruling: rulings::Ruling) -> Self {
-        let rulings::Proposal { kind, reason, items, witnesses, seals_broken, order, revokes } =
-            ruling.proposal;
-        let confirmation = ruling.confirmation.as_ref();
-        Self {
-            number: ruling.number,
-            kind,
-            state: ruling.state,
-            reason,
-            items,
-            witnesses,
-            seals_broken,
-            order: order.map(|rulings::Order { issuer, number }| AnnulmentOrder { issuer, number }),
-            revokes,
-            proposed_by: ruling.proposed_by.name().to_owned(),
-            proposed_at: to_rfc3339(ruling.proposed_at),
-            confirmed_by: confirmation.map(|confirmation| confirmation.by.name().to_owned()),
-            confirmed_at: confirmation.map(|confirmation| to_rfc3339(confirmation.at)),
-        }
     }
 }
 

@@ -1,0 +1,74 @@
+//! A ruling, as the public result and the staff's overview show it.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_flows::voting::rulings::{self, RulingKind, RulingState};
+
+use crate::state::clock::to_rfc3339;
+
+/// The document with which a court or an authority annulled a decision.
+#[derive(Serialize, Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+pub struct AnnulmentOrder {
+    #[schema(min_length = 1, max_length = 100, example = "朝阳区人民法院")]
+    pub issuer: String,
+    /// The document's reference number.
+    #[schema(min_length = 1, max_length = 100)]
+    pub number: String,
+}
+
+/// A ruling on a poll's result.
+#[derive(Serialize, ToSchema)]
+pub struct ResultRuling {
+    number: i64,
+    kind: RulingKind,
+    state: RulingState,
+    reason: String,
+    /// The positions of the items that the ruling annuls, starting at 0.
+    items: Vec<usize>,
+    /// The people who saw that the seals were intact before a recount.
+    witnesses: Vec<String>,
+    /// Whether broken seals made a recount impossible.
+    seals_broken: bool,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    order: Option<AnnulmentOrder>,
+    /// The number of the ruling that this one revokes.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    revokes: Option<i64>,
+    /// The proposer's name at the time.
+    proposed_by: String,
+    #[schema(format = DateTime)]
+    proposed_at: String,
+    /// The second person's name at the time.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    confirmed_by: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
+    confirmed_at: Option<String>,
+}
+
+impl From<rulings::Ruling> for ResultRuling {
+    fn from(ruling: rulings::Ruling) -> Self {
+        let rulings::Proposal { kind, reason, items, witnesses, seals_broken, order, revokes } =
+            ruling.proposal;
+        let confirmation = ruling.confirmation.as_ref();
+        Self {
+            number: ruling.number,
+            kind,
+            state: ruling.state,
+            reason,
+            items,
+            witnesses,
+            seals_broken,
+            order: order.map(|rulings::Order { issuer, number }| AnnulmentOrder { issuer, number }),
+            revokes,
+            proposed_by: ruling.proposed_by.name().to_owned(),
+            proposed_at: to_rfc3339(ruling.proposed_at),
+            confirmed_by: confirmation.map(|confirmation| confirmation.by.name().to_owned()),
+            confirmed_at: confirmation.map(|confirmation| to_rfc3339(confirmation.at)),
+        }
+    }
+}
