@@ -101,7 +101,7 @@ check_times() {
 # run_part NAME: runs a part, an area or a file of browser tests.
 run_part() {
   case $1 in
-    build) build_tests ;;
+    build) build_tests all ;;
     quick) check_quickly ;;
     lint) check_sources ;;
     clients) check_clients ;;

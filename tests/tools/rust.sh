@@ -6,14 +6,18 @@ compile_program() { plain cargo build --locked --message-format json-render-diag
 # This is the build of the README's first command.
 build_program() { once "building the program" compile_program; }
 
-# cargo_test ARGUMENT…: integration tests often wait, so twice as many as there are cores run at once.
+# cargo_test ARGUMENT…: integration tests often wait, so twice as many as there are cores run at once. The routes have no unit tests,
+# but `--lib` would compile them a second time anyway.
 cargo_test() {
-  TMPDIR=$databases RUST_TEST_THREADS=${RUST_TEST_THREADS:-$(($(nproc) * 2))} cargo test --locked --workspace --no-fail-fast "$@"
+  TMPDIR=$databases RUST_TEST_THREADS=${RUST_TEST_THREADS:-$(($(nproc) * 2))} \
+    cargo test --locked --workspace --exclude yepiao-api-routes --no-fail-fast "$@"
 }
 
-compile_tests() {
+compile_tests() { # LIST TARGET…
+  local list=$1
+  shift
   touch "$scratch/before-compiling"
-  plain cargo_test --no-run || return
+  plain cargo_test --no-run "$@" || return
 
   if [ -n "$(find "$built/debug/deps" -name 'libyepiao*.rlib' -newer "$scratch/before-compiling")" ]; then
     echo "A library was compiled again for the tests. If a dev-dependency turns on a feature of a dependency, name that feature under" \
@@ -22,12 +26,16 @@ compile_tests() {
   fi
 
   # `--list` omits the reasons for ignoring tests. `--bench` prints them, and runs no test either.
-  cargo_test --tests -- --bench 2>&1 | tests/tools/list-tests > "$scratch/rust-tests"
+  cargo_test "$@" -- --bench 2>&1 | tests/tools/list-tests > "$scratch/list-$list"
 }
 
+# build_tests quick|all: the quick part needs only the suites from which select-tests takes its tests.
 build_tests() {
+  local targets=(--tests)
+  [ "$1" != quick ] || targets=(--lib --test=election --test=service)
+
   build_program
-  once "building the tests" compile_tests
+  once "building the tests: $1" compile_tests "$1" "${targets[@]}"
 }
 
 # Writes the variables that link the program against glibc 2.28.
@@ -68,10 +76,11 @@ count_tests() {
 
 # run_rust_tests NAME [RUNNER]: runs the tests of a part or an area, and counts those whose conditions are not met as skipped.
 run_rust_tests() {
-  local selected=$scratch/selected-$1 names targets
-  build_tests
+  local selected=$scratch/selected-$1 list=all names targets
+  [ "$1" != quick ] || list=quick
+  build_tests "$list"
 
-  tests/tools/select-tests "$1" < "$scratch/rust-tests" > "$selected"
+  tests/tools/select-tests "$1" < "$scratch/list-$list" > "$selected"
   [ -s "$selected" ] || { step "Rust tests of $1 exist" false; return; }
 
   mapfile -t targets < <(cut -f 1 "$selected" | sort -u | sed 's/^unit$/--lib/; t; s/^/--test=/')
