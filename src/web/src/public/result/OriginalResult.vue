@@ -1,18 +1,17 @@
 <script setup lang="ts">
 /** Keeps the first signed tally readable after a ruling has superseded it. */
 import { History } from 'lucide';
-import { json } from '../../base/api.ts';
+import { fetchJson } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FiguresTable from './FiguresTable.vue';
 import { T } from './ruling-words.ts';
-import type { Result } from './shape.ts';
 import { electedOf } from './verdict.ts';
 
 const { poll } = defineProps<{ poll: string }>();
-const original = ask(() => json<Result>(`polls/${poll}/result?original=true`));
+const original = ask(() => fetchJson(`polls/${poll}/result?original=true`));
 </script>
 
 <template>
