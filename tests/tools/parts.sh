@@ -113,7 +113,7 @@ run_part() {
       run_rust_tests sqlite
       step "examples in rustdoc" count_tests cargo_test --doc
       ;;
-    postgres*)
+    postgres* | archives)
       find_tools
       run_rust_tests "$1"
       ;;
