@@ -170,8 +170,8 @@ paths:
               example:
                 items:
                 - address: 青竹路1号
-                  created_at: "2026-06-01T01:01:04.672Z"
-                  id: 019e80b2-d720-744c-ba3b-c306ac473543
+                  created_at: "2026-06-01T01:00:48.723Z"
+                  id: 019e80b2-98d3-75d0-8100-13afb0b0e4e7
                   name: 青竹园小区
                   rules: national
                   time_zone: Asia/Shanghai
@@ -229,8 +229,8 @@ paths:
                 $ref: "#/components/schemas/Community"
               example:
                 address: 青竹路1号
-                created_at: "2026-06-01T01:01:04.672Z"
-                id: 019e80b2-d720-744c-ba3b-c306ac473543
+                created_at: "2026-06-01T01:00:48.723Z"
+                id: 019e80b2-98d3-75d0-8100-13afb0b0e4e7
                 name: 青竹园小区
                 rules: national
                 time_zone: Asia/Shanghai
@@ -1241,10 +1241,10 @@ paths:
               example:
                 items:
                 - basis: certificate
-                  created_at: "2026-06-01T01:01:06.034Z"
-                  id: 019e80b2-dc72-78a3-9871-409708ee7411
+                  created_at: "2026-06-01T01:00:49.144Z"
+                  id: 019e80b2-9a78-7324-99ea-6add4bd4e3f2
                   is_phone_change: false
-                  number: 229HXKAD
+                  number: V1NEED2Z
                   state: open
                   unit:
                     building: "1"
@@ -1311,7 +1311,7 @@ paths:
               $ref: "#/components/schemas/Confirmation"
             example:
               answer: 已登记。
-              base: 019e80b2-dc33-7168-aa41-86832a50b844
+              base: 019e80b2-9a5e-7ec1-b9f0-90794c5d2ceb
               becomes: replaces
               id_number: "990104196009010262"
         required: true
@@ -1328,12 +1328,12 @@ paths:
                 $ref: "#/components/schemas/Claim"
               example:
                 basis: certificate
-                created_at: "2026-06-01T01:01:06.034Z"
-                decided_at: "2026-06-01T01:01:06.286Z"
-                id: 019e80b2-dc72-78a3-9871-409708ee7411
+                created_at: "2026-06-01T01:00:49.144Z"
+                decided_at: "2026-06-01T01:00:49.253Z"
+                id: 019e80b2-9a78-7324-99ea-6add4bd4e3f2
                 is_phone_change: false
-                number: 229HXKAD
-                roll: 019e80b2-dd6e-73c7-a21a-268145e6729b
+                number: V1NEED2Z
+                roll: 019e80b2-9ae5-7baa-a85d-11b8925797ec
                 state: confirmed
                 unit:
                   building: "1"
@@ -1466,13 +1466,13 @@ paths:
                 $ref: "#/components/schemas/LookedAt"
               example:
                 area_centi_m2: 8900
-                base: 019e80b2-dc33-7168-aa41-86832a50b844
+                base: 019e80b2-9a5e-7ec1-b9f0-90794c5d2ceb
                 claim:
                   basis: certificate
-                  created_at: "2026-06-01T01:01:06.034Z"
-                  id: 019e80b2-dc72-78a3-9871-409708ee7411
+                  created_at: "2026-06-01T01:00:49.144Z"
+                  id: 019e80b2-9a78-7324-99ea-6add4bd4e3f2
                   is_phone_change: false
-                  number: 229HXKAD
+                  number: V1NEED2Z
                   state: open
                   unit:
                     building: "1"
@@ -1484,9 +1484,9 @@ paths:
                   phone: "19900000008"
                 files:
                 - bytes: 629
-                  created_at: "2026-06-01T01:01:06.079Z"
+                  created_at: "2026-06-01T01:00:49.168Z"
                   digest: 001100387a3dab57376a3b26393b8e3e7ffceef4f8e81e3285034499569603f7
-                  id: 019e80b2-dc9f-7388-b0ab-f2aa4f7ded38
+                  id: 019e80b2-9a90-7a4b-9767-da627c6cf621
                   media: image/jpeg
                 is_name_on_roll: false
                 is_owner_unknown: false
@@ -2141,9 +2141,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Link"
               example:
-                expires_at: "2026-06-08T01:01:04.775Z"
-                id: 019e80b2-d787-70fe-ac8e-6e682f3e1c29
-                link: http://127.0.0.1:35421/invite#Dw2GPBqyarPdeCT26y-F4O0wrw0vgAKu52GmqoPNbYA
+                expires_at: "2026-06-08T01:00:48.746Z"
+                id: 019e80b2-98ea-7bb6-a42b-7b9a9face9de
+                link: http://127.0.0.1:35105/invite#8ixbleMfVn7JHbmfUy-mjMPeEmm_3PfjlzoyQpUjnAU
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -5246,10 +5246,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/Poll"
               example:
-                community: 019e80b2-d720-744c-ba3b-c306ac473543
+                community: 019e80b2-98d3-75d0-8100-13afb0b0e4e7
                 convener: preparatory_group
-                created_at: "2026-06-01T01:01:06.389Z"
-                id: F3JeMzXTWDXzZTZ6Bdg5kR
+                created_at: "2026-06-01T01:00:49.292Z"
+                id: rqDcW8Ec8RysNxe2Jhg7jM
                 items:
                 - alternates: 0
                   candidates: []
@@ -5336,10 +5336,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/Poll"
               example:
-                community: 019e80b2-d720-744c-ba3b-c306ac473543
+                community: 019e80b2-98d3-75d0-8100-13afb0b0e4e7
                 convener: preparatory_group
-                created_at: "2026-06-01T01:01:06.389Z"
-                id: F3JeMzXTWDXzZTZ6Bdg5kR
+                created_at: "2026-06-01T01:00:49.292Z"
+                id: rqDcW8Ec8RysNxe2Jhg7jM
                 items:
                 - alternates: 0
                   candidates: []
@@ -5483,8 +5483,8 @@ paths:
             schema:
               $ref: "#/components/schemas/Announcement"
             example:
-              closes: "2026-07-16T01:01:12Z"
-              opens: "2026-07-08T01:01:12Z"
+              closes: "2026-07-16T01:00:53Z"
+              opens: "2026-07-08T01:00:53Z"
         required: true
       responses:
         "200":
@@ -5500,11 +5500,11 @@ paths:
               example:
                 candidates:
                   digest: 337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be
-                  published_at: "2026-06-11T01:01:11.382Z"
-                community: 019e80b2-d720-744c-ba3b-c306ac473543
+                  published_at: "2026-06-11T01:00:53.049Z"
+                community: 019e80b2-98d3-75d0-8100-13afb0b0e4e7
                 convener: preparatory_group
-                created_at: "2026-06-01T01:01:06.389Z"
-                id: F3JeMzXTWDXzZTZ6Bdg5kR
+                created_at: "2026-06-01T01:00:49.292Z"
+                id: rqDcW8Ec8RysNxe2Jhg7jM
                 items:
                 - alternates: 0
                   candidates:
@@ -5558,13 +5558,13 @@ paths:
                   vote: up_to_seats
                 late: []
                 meeting:
-                  announced_at: "2026-06-21T01:01:12.575Z"
-                  closes: "2026-07-16T01:01:12Z"
-                  opens: "2026-07-08T01:01:12Z"
-                  package: 9076c36bd32f0fd1e18c733bef34a377d6b1835401ecb0d24e749d04f69e9d4a
+                  announced_at: "2026-06-21T01:00:53.373Z"
+                  closes: "2026-07-16T01:00:53Z"
+                  opens: "2026-07-08T01:00:53Z"
+                  package: 321c2fd50146a1c2b9a264a2b03e09561cb3ed09c49b80784b4cc6094c9a0e02
                 overrides: []
                 periods:
-                - began: "2026-06-01T01:01:06.712Z"
+                - began: "2026-06-01T01:00:49.462Z"
                   ends: "2026-06-08T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-06-08"
@@ -5573,7 +5573,7 @@ paths:
                     zh: 名册公示期
                   period: roll
                   waits_for_notice: false
-                - began: "2026-06-11T01:01:11.896Z"
+                - began: "2026-06-11T01:00:53.207Z"
                   ends: "2026-06-18T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-06-18"
@@ -5582,7 +5582,7 @@ paths:
                     zh: 候选人公示期
                   period: candidates
                   waits_for_notice: false
-                - began: "2026-06-21T01:01:12.575Z"
+                - began: "2026-06-21T01:00:53.373Z"
                   ends: "2026-07-06T16:00:00Z"
                   lacks_photos: true
                   last_day: "2026-07-06"
@@ -5591,8 +5591,8 @@ paths:
                     zh: 会议公告期
                   period: notice
                   waits_for_notice: false
-                - began: "2026-07-08T01:01:12Z"
-                  ends: "2026-07-16T01:01:12Z"
+                - began: "2026-07-08T01:00:53Z"
+                  ends: "2026-07-16T01:00:53Z"
                   lacks_photos: false
                   last_day: "2026-07-16"
                   name:
@@ -5601,9 +5601,9 @@ paths:
                   period: vote_window
                   waits_for_notice: false
                 roll:
-                  digest: 1a2ecc2db48d43e2d9e11dbf8d35fdd3e29a7aaad627e575add3b80734e958cd
+                  digest: 2c0dba1d7efa235097cf95794575291f157d98dc73845dbed86349806004fb69
                   masked_digest: 200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757
-                  published_at: "2026-06-01T01:01:06.47Z"
+                  published_at: "2026-06-01T01:00:49.334Z"
                 round: 1
                 rules:
                   digest: 38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582
@@ -8359,9 +8359,9 @@ paths:
                 $ref: "#/components/schemas/NominationLookedAt"
               example:
                 nomination:
-                  created_at: "2026-06-11T01:01:07.634Z"
-                  id: 019eb432-7ab2-732f-84df-fe7f99866715
-                  number: KN9QNAFR
+                  created_at: "2026-06-11T01:00:50.249Z"
+                  id: 019eb432-36c9-72d7-8285-7066eef639ce
+                  number: 3VK537QC
                   origin: self_nominated
                   standing: in_review
                   version: 1
@@ -8861,9 +8861,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Nomination"
               example:
-                created_at: "2026-06-11T01:01:07.634Z"
-                id: 019eb432-7ab2-732f-84df-fe7f99866715
-                number: KN9QNAFR
+                created_at: "2026-06-11T01:00:50.249Z"
+                id: 019eb432-36c9-72d7-8285-7066eef639ce
+                number: 3VK537QC
                 origin: self_nominated
                 standing: in_review
                 version: 2
@@ -9157,8 +9157,8 @@ paths:
                 $ref: "#/components/schemas/Notice"
               example:
                 corrected_by: []
-                created_at: "2026-06-01T01:01:06.552Z"
-                id: 019e80b2-de78-774b-969f-4ef473d86f12
+                created_at: "2026-06-01T01:00:49.366Z"
+                id: 019e80b2-9b56-7003-84d9-2dc5cfde81d7
                 kind: roll
                 missing:
                 - code: part_unfinished
@@ -9179,7 +9179,7 @@ paths:
                 - part: time_window
                   text: 公示期：2026年6月1日 至 2026年6月8日 24:00。晚贴出的，贴好以后仍要公示满 7 天。
                 - part: place_and_way
-                  text: 附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:35421 。
+                  text: 附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:35105 。
                 - part: objections
                   text: 有异议的，请在2026年6月8日 24:00 前（晚贴出的，到公示期满）向筹备组书面提出，或者在网上提出。受理人：【请填写】；地点：【请填写】；电话：【请填写】。每一条异议都会答复。
                 - part: annexes
@@ -9190,7 +9190,7 @@ paths:
                   text: 2026年6月1日
                 places:
                 - 1栋公告栏
-                poll: F3JeMzXTWDXzZTZ6Bdg5kR
+                poll: rqDcW8Ec8RysNxe2Jhg7jM
                 warnings: []
                 window:
                   from: "2026-06-01"
@@ -9346,7 +9346,7 @@ paths:
               - part: time_window
                 text: 公示期：2026年6月1日 至 2026年6月8日 24:00。晚贴出的，贴好以后仍要公示满 7 天。
               - part: place_and_way
-                text: 附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:35421 。
+                text: 附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:35105 。
               - part: objections
                 text: 有异议的，请在2026年6月8日 24:00 前（晚贴出的，到公示期满）向筹备组书面提出，或者在网上提出。受理人：北门活动室；地点：北门活动室；电话：北门活动室。每一条异议都会答复。
               - part: annexes
@@ -9374,8 +9374,8 @@ paths:
                 $ref: "#/components/schemas/Notice"
               example:
                 corrected_by: []
-                created_at: "2026-06-01T01:01:06.552Z"
-                id: 019e80b2-de78-774b-969f-4ef473d86f12
+                created_at: "2026-06-01T01:00:49.366Z"
+                id: 019e80b2-9b56-7003-84d9-2dc5cfde81d7
                 kind: roll
                 missing: []
                 names:
@@ -9392,7 +9392,7 @@ paths:
                 - part: time_window
                   text: 公示期：2026年6月1日 至 2026年6月8日 24:00。晚贴出的，贴好以后仍要公示满 7 天。
                 - part: place_and_way
-                  text: 附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:35421 。
+                  text: 附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:35105 。
                 - part: objections
                   text: 有异议的，请在2026年6月8日 24:00 前（晚贴出的，到公示期满）向筹备组书面提出，或者在网上提出。受理人：北门活动室；地点：北门活动室；电话：北门活动室。每一条异议都会答复。
                 - part: annexes
@@ -9403,7 +9403,7 @@ paths:
                   text: 2026年6月1日
                 places:
                 - 1栋公告栏
-                poll: F3JeMzXTWDXzZTZ6Bdg5kR
+                poll: rqDcW8Ec8RysNxe2Jhg7jM
                 warnings: []
                 window:
                   from: "2026-06-01"
@@ -9545,14 +9545,14 @@ paths:
                 $ref: "#/components/schemas/Notice"
               example:
                 corrected_by: []
-                created_at: "2026-06-01T01:01:06.552Z"
-                digest: 3cd1e4a5b01dcfcc7425314e758d08481ba5a5ce1758d7843e50ff34250d9e22
-                frozen_at: "2026-06-01T01:01:06.647Z"
+                created_at: "2026-06-01T01:00:49.366Z"
+                digest: 30c1e732dc0b6baf7a7eb69a5d7714f7ab3b2d6b945e313d0e525a28e1f42112
+                frozen_at: "2026-06-01T01:00:49.436Z"
                 hung:
                   interrupted: []
                   missing:
                   - 1栋公告栏
-                id: 019e80b2-de78-774b-969f-4ef473d86f12
+                id: 019e80b2-9b56-7003-84d9-2dc5cfde81d7
                 kind: roll
                 missing: []
                 names:
@@ -9569,7 +9569,7 @@ paths:
                 - part: time_window
                   text: 公示期：2026年6月1日 至 2026年6月8日 24:00。晚贴出的，贴好以后仍要公示满 7 天。
                 - part: place_and_way
-                  text: 附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:35421 。
+                  text: 附件随本公告张贴，也可以扫下方的二维码查看，网址 127.0.0.1:35105 。
                 - part: objections
                   text: 有异议的，请在2026年6月8日 24:00 前（晚贴出的，到公示期满）向筹备组书面提出，或者在网上提出。受理人：北门活动室；地点：北门活动室；电话：北门活动室。每一条异议都会答复。
                 - part: annexes
@@ -9580,7 +9580,7 @@ paths:
                   text: 2026年6月1日
                 places:
                 - 1栋公告栏
-                poll: F3JeMzXTWDXzZTZ6Bdg5kR
+                poll: rqDcW8Ec8RysNxe2Jhg7jM
                 warnings: []
                 window:
                   from: "2026-06-01"
@@ -9799,12 +9799,12 @@ paths:
               schema:
                 $ref: "#/components/schemas/Posting"
               example:
-                at: "2026-06-01T01:01:06.712Z"
-                id: 019e80b2-df27-798b-8dbb-11b41046e954
+                at: "2026-06-01T01:00:49.462Z"
+                id: 019e80b2-9bbe-7349-b0d7-f51ef50b673b
                 photo: 001100387a3dab57376a3b26393b8e3e7ffceef4f8e81e3285034499569603f7
                 place: 1栋公告栏
-                recorded_at: "2026-06-01T01:01:06.727Z"
-                recorded_by: 019e80b2-d897-7d47-8fa2-ecc93b0fc305
+                recorded_at: "2026-06-01T01:00:49.47Z"
+                recorded_by: 019e80b2-993d-77a8-8204-484b198e0c27
                 seen: hangs
         "400":
           $ref: "#/components/responses/BadRequest"
@@ -10506,10 +10506,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/Poll"
               example:
-                community: 019e80b2-d720-744c-ba3b-c306ac473543
+                community: 019e80b2-98d3-75d0-8100-13afb0b0e4e7
                 convener: preparatory_group
-                created_at: "2026-06-01T01:01:06.389Z"
-                id: F3JeMzXTWDXzZTZ6Bdg5kR
+                created_at: "2026-06-01T01:00:49.292Z"
+                id: rqDcW8Ec8RysNxe2Jhg7jM
                 items:
                 - alternates: 0
                   candidates: []
@@ -10522,7 +10522,7 @@ paths:
                 late: []
                 overrides: []
                 periods:
-                - began: "2026-06-01T01:01:06.712Z"
+                - began: "2026-06-01T01:00:49.462Z"
                   ends: "2026-06-08T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-06-08"
@@ -10532,9 +10532,9 @@ paths:
                   period: roll
                   waits_for_notice: false
                 roll:
-                  digest: 1a2ecc2db48d43e2d9e11dbf8d35fdd3e29a7aaad627e575add3b80734e958cd
+                  digest: 2c0dba1d7efa235097cf95794575291f157d98dc73845dbed86349806004fb69
                   masked_digest: 200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757
-                  published_at: "2026-06-01T01:01:06.47Z"
+                  published_at: "2026-06-01T01:00:49.334Z"
                 round: 1
                 rules:
                   digest: 38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582
@@ -10695,12 +10695,12 @@ paths:
               schema:
                 $ref: "#/components/schemas/OpeningShown"
               example:
-                digest: 77ff5fdb92a381236d43c0071f3d8ed652e7dbf97e3657b161110999ed93ae07
+                digest: 8efee908b937945767c37f5836e0a631bc96441ef9d9fd7c4a2b0245335653c9
                 due:
                 - action: open
-                  at: "2026-07-08T01:01:12Z"
-                phi: bcovvPrp4l3xqlj7sSJcHqyvFaFYgcsJkFWpXB8AJ4I
-                prepared_at: "2026-06-21T01:01:15.691Z"
+                  at: "2026-07-08T01:00:53Z"
+                phi: GQvIhgyJxEEtqo32+uaoY4woThAJaYK4Fdvy7uQJszQ
+                prepared_at: "2026-06-21T01:00:54.505Z"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -12119,11 +12119,11 @@ paths:
               example:
                 candidates:
                   digest: 337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be
-                  published_at: "2026-06-11T01:01:11.382Z"
-                community: 019e80b2-d720-744c-ba3b-c306ac473543
+                  published_at: "2026-06-11T01:00:53.049Z"
+                community: 019e80b2-98d3-75d0-8100-13afb0b0e4e7
                 convener: preparatory_group
-                created_at: "2026-06-01T01:01:06.389Z"
-                id: F3JeMzXTWDXzZTZ6Bdg5kR
+                created_at: "2026-06-01T01:00:49.292Z"
+                id: rqDcW8Ec8RysNxe2Jhg7jM
                 items:
                 - alternates: 0
                   candidates:
@@ -12178,7 +12178,7 @@ paths:
                 late: []
                 overrides: []
                 periods:
-                - began: "2026-06-01T01:01:06.712Z"
+                - began: "2026-06-01T01:00:49.462Z"
                   ends: "2026-06-08T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-06-08"
@@ -12187,7 +12187,7 @@ paths:
                     zh: 名册公示期
                   period: roll
                   waits_for_notice: false
-                - began: "2026-06-11T01:01:11.382Z"
+                - began: "2026-06-11T01:00:53.049Z"
                   ends: "2026-06-18T16:00:00Z"
                   lacks_photos: true
                   last_day: "2026-06-18"
@@ -12197,9 +12197,9 @@ paths:
                   period: candidates
                   waits_for_notice: false
                 roll:
-                  digest: 1a2ecc2db48d43e2d9e11dbf8d35fdd3e29a7aaad627e575add3b80734e958cd
+                  digest: 2c0dba1d7efa235097cf95794575291f157d98dc73845dbed86349806004fb69
                   masked_digest: 200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757
-                  published_at: "2026-06-01T01:01:06.47Z"
+                  published_at: "2026-06-01T01:00:49.334Z"
                 round: 1
                 rules:
                   digest: 38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582
@@ -12332,11 +12332,11 @@ paths:
               example:
                 candidates:
                   digest: 337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be
-                  published_at: "2026-06-11T01:01:11.382Z"
-                community: 019e80b2-d720-744c-ba3b-c306ac473543
+                  published_at: "2026-06-11T01:00:53.049Z"
+                community: 019e80b2-98d3-75d0-8100-13afb0b0e4e7
                 convener: preparatory_group
-                created_at: "2026-06-01T01:01:06.389Z"
-                id: F3JeMzXTWDXzZTZ6Bdg5kR
+                created_at: "2026-06-01T01:00:49.292Z"
+                id: rqDcW8Ec8RysNxe2Jhg7jM
                 items:
                 - alternates: 0
                   candidates:
@@ -12390,13 +12390,13 @@ paths:
                   vote: up_to_seats
                 late: []
                 meeting:
-                  announced_at: "2026-06-21T01:01:12.575Z"
-                  closes: "2026-07-16T01:01:12Z"
-                  opens: "2026-07-08T01:01:12Z"
-                  package: 9076c36bd32f0fd1e18c733bef34a377d6b1835401ecb0d24e749d04f69e9d4a
+                  announced_at: "2026-06-21T01:00:53.373Z"
+                  closes: "2026-07-16T01:00:53Z"
+                  opens: "2026-07-08T01:00:53Z"
+                  package: 321c2fd50146a1c2b9a264a2b03e09561cb3ed09c49b80784b4cc6094c9a0e02
                 overrides: []
                 periods:
-                - began: "2026-06-01T01:01:06.712Z"
+                - began: "2026-06-01T01:00:49.462Z"
                   ends: "2026-06-08T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-06-08"
@@ -12405,7 +12405,7 @@ paths:
                     zh: 名册公示期
                   period: roll
                   waits_for_notice: false
-                - began: "2026-06-11T01:01:11.896Z"
+                - began: "2026-06-11T01:00:53.207Z"
                   ends: "2026-06-18T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-06-18"
@@ -12414,7 +12414,7 @@ paths:
                     zh: 候选人公示期
                   period: candidates
                   waits_for_notice: false
-                - began: "2026-06-21T01:01:13.046Z"
+                - began: "2026-06-21T01:00:53.595Z"
                   ends: "2026-07-06T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-07-06"
@@ -12423,8 +12423,8 @@ paths:
                     zh: 会议公告期
                   period: notice
                   waits_for_notice: false
-                - began: "2026-07-08T01:01:12Z"
-                  ends: "2026-07-16T01:01:12Z"
+                - began: "2026-07-08T01:00:53Z"
+                  ends: "2026-07-16T01:00:53Z"
                   lacks_photos: false
                   last_day: "2026-07-16"
                   name:
@@ -12432,7 +12432,7 @@ paths:
                     zh: 投票期
                   period: vote_window
                   waits_for_notice: false
-                - began: "2026-07-16T01:01:29.642Z"
+                - began: "2026-07-16T01:01:04.465Z"
                   ends: "2026-07-20T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-07-20"
@@ -12441,7 +12441,7 @@ paths:
                     zh: 结果公布期限
                   period: result_publish
                   waits_for_notice: false
-                - began: "2026-07-16T01:01:30.358Z"
+                - began: "2026-07-16T01:01:04.914Z"
                   ends: "2026-07-23T16:00:00Z"
                   lacks_photos: true
                   last_day: "2026-07-23"
@@ -12450,7 +12450,7 @@ paths:
                     zh: 结果公示期
                   period: result_comment
                   waits_for_notice: false
-                - began: "2026-07-16T01:01:29.642Z"
+                - began: "2026-07-16T01:01:04.465Z"
                   ends: "2026-08-17T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-08-17"
@@ -12460,9 +12460,9 @@ paths:
                   period: filing
                   waits_for_notice: false
                 roll:
-                  digest: 1a2ecc2db48d43e2d9e11dbf8d35fdd3e29a7aaad627e575add3b80734e958cd
+                  digest: 2c0dba1d7efa235097cf95794575291f157d98dc73845dbed86349806004fb69
                   masked_digest: 200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757
-                  published_at: "2026-06-01T01:01:06.47Z"
+                  published_at: "2026-06-01T01:00:49.334Z"
                 round: 1
                 rules:
                   digest: 38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582
@@ -12627,7 +12627,7 @@ paths:
             schema:
               $ref: "#/components/schemas/Publication"
             example:
-              roll_version: 019e80b2-dd6e-73c7-a21a-268145e6729b
+              roll_version: 019e80b2-9ae5-7baa-a85d-11b8925797ec
         required: true
       responses:
         "200":
@@ -12641,10 +12641,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/Poll"
               example:
-                community: 019e80b2-d720-744c-ba3b-c306ac473543
+                community: 019e80b2-98d3-75d0-8100-13afb0b0e4e7
                 convener: preparatory_group
-                created_at: "2026-06-01T01:01:06.389Z"
-                id: F3JeMzXTWDXzZTZ6Bdg5kR
+                created_at: "2026-06-01T01:00:49.292Z"
+                id: rqDcW8Ec8RysNxe2Jhg7jM
                 items:
                 - alternates: 0
                   candidates: []
@@ -12657,7 +12657,7 @@ paths:
                 late: []
                 overrides: []
                 periods:
-                - began: "2026-06-01T01:01:06.47Z"
+                - began: "2026-06-01T01:00:49.334Z"
                   ends: "2026-06-08T16:00:00Z"
                   lacks_photos: true
                   last_day: "2026-06-08"
@@ -12667,9 +12667,9 @@ paths:
                   period: roll
                   waits_for_notice: false
                 roll:
-                  digest: 1a2ecc2db48d43e2d9e11dbf8d35fdd3e29a7aaad627e575add3b80734e958cd
+                  digest: 2c0dba1d7efa235097cf95794575291f157d98dc73845dbed86349806004fb69
                   masked_digest: 200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757
-                  published_at: "2026-06-01T01:01:06.47Z"
+                  published_at: "2026-06-01T01:00:49.334Z"
                 round: 1
                 rules:
                   digest: 38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582
@@ -14081,67 +14081,67 @@ paths:
                 slips:
                 - area: 7050
                   building: "1"
-                  link: http://127.0.0.1:35421/v/F3JeMzXTWDXzZTZ6Bdg5kR#S2UXX-YZ1r58-mWSnP-rJ11Gh.WM5FA14W
+                  link: http://127.0.0.1:35105/v/rqDcW8Ec8RysNxe2Jhg7jM#3uAm5-KBmrtC-AweB3-YBpyUx.MB7V5GRW
                   name: 丁**
                   number: 1
                   room: 1-1-101
-                  serial: WM5F-A14W
+                  serial: MB7V-5GRW
                   stair: "1"
                 - area: 8900
                   building: "1"
-                  link: http://127.0.0.1:35421/v/F3JeMzXTWDXzZTZ6Bdg5kR#CAu1H-eHNREh-5mqUn-xuUmCv.Y0G7Q3EX
+                  link: http://127.0.0.1:35105/v/rqDcW8Ec8RysNxe2Jhg7jM#JL6HZ-gSDxqw-G3DBW-Qn8VRS.QSDPWW4Q
                   name: 王**
                   number: 2
                   room: 1-1-102
-                  serial: Y0G7-Q3EX
+                  serial: QSDP-WW4Q
                   stair: "1"
                 - area: 7050
                   building: "1"
-                  link: http://127.0.0.1:35421/v/F3JeMzXTWDXzZTZ6Bdg5kR#YgHnj-3FF2D7-5D9Qp-1p9QHi.KW6198KJ
+                  link: http://127.0.0.1:35105/v/rqDcW8Ec8RysNxe2Jhg7jM#m5tSV-Sur6nS-SLvbj-AvSqTu.YXR2AQD9
                   name: 叶**
                   number: 3
                   room: 1-1-201
-                  serial: KW61-98KJ
+                  serial: YXR2-AQD9
                   stair: "1"
                 - area: 8900
                   building: "1"
-                  link: http://127.0.0.1:35421/v/F3JeMzXTWDXzZTZ6Bdg5kR#k5amD-62m1qi-SxbsJ-9vTGbu.NPV4JG1Z
+                  link: http://127.0.0.1:35105/v/rqDcW8Ec8RysNxe2Jhg7jM#mjX6u-5BxEa2-o93R1-6EBrPK.410XNR21
                   name: 刘**
                   number: 4
                   room: 1-1-202
-                  serial: NPV4-JG1Z
+                  serial: 410X-NR21
                   stair: "1"
                 - area: 7050
                   building: "1"
-                  link: http://127.0.0.1:35421/v/F3JeMzXTWDXzZTZ6Bdg5kR#Mrng4-QwcNYr-EU1Yp-fBfeNn.EQ58ZVDV
+                  link: http://127.0.0.1:35105/v/rqDcW8Ec8RysNxe2Jhg7jM#aaBP7-uJayo7-sbzsf-Y7B784.FCZFRAMW
                   name: 李**
                   number: 5
                   room: 1-1-301
-                  serial: EQ58-ZVDV
+                  serial: FCZF-RAMW
                   stair: "1"
                 - area: 8900
                   building: "1"
-                  link: http://127.0.0.1:35421/v/F3JeMzXTWDXzZTZ6Bdg5kR#tFW7o-HYjNZJ-n9cS3-zAVRm5.7MK1GRBQ
+                  link: http://127.0.0.1:35105/v/rqDcW8Ec8RysNxe2Jhg7jM#1c7HC-bB6UYR-CSzA4-iHRbDP.G7FB9ND5
                   name: 陈**
                   number: 6
                   room: 1-1-302
-                  serial: 7MK1-GRBQ
+                  serial: G7FB-9ND5
                   stair: "1"
                 - area: 7050
                   building: "1"
-                  link: http://127.0.0.1:35421/v/F3JeMzXTWDXzZTZ6Bdg5kR#JYi6E-nF6Piw-QLimZ-wuQbFz.EHRA2PAD
+                  link: http://127.0.0.1:35105/v/rqDcW8Ec8RysNxe2Jhg7jM#8Kw2C-fwub38-XnJip-xQR3k3.9Z330Z1P
                   name: 林**
                   number: 7
                   room: 1-1-401
-                  serial: EHRA-2PAD
+                  serial: 9Z33-0Z1P
                   stair: "1"
                 - area: 8900
                   building: "1"
-                  link: http://127.0.0.1:35421/v/F3JeMzXTWDXzZTZ6Bdg5kR#TynZu-xFvAri-XjttX-jzkhFz.5WGAWZ9S
+                  link: http://127.0.0.1:35105/v/rqDcW8Ec8RysNxe2Jhg7jM#hjF2A-Wg1FxS-Uvc4B-KTu6oE.ZP975KNE
                   name: 赵**
                   number: 8
                   room: 1-1-402
-                  serial: 5WGA-WZ9S
+                  serial: ZP97-5KNE
                   stair: "1"
         "400":
           $ref: "#/components/responses/BadRequest"
@@ -14968,13 +14968,13 @@ paths:
                 $ref: "#/components/schemas/TrusteeLinks"
               example:
                 links:
-                - link: http://127.0.0.1:35421/trustee#-7ELoYLP-QmTxxxmihNMKUGdlr2j-Q0KRohzt_tystg
+                - link: http://127.0.0.1:35105/trustee#GQthBDwRdVuc4EEGS_B1-lkC8fMjGuPWRac-Devy9gE
                   name: 街道办事处
                   place: 1
-                - link: http://127.0.0.1:35421/trustee#MyxrNwWEAT1T9ynNXfEHo_Z_F8ijzhESElRgUNGOOCs
+                - link: http://127.0.0.1:35105/trustee#hAnYSNgh5709qrzcc9gUh1tH15x0UrNN-yF7o2j3Tlw
                   name: 社区居民委员会
                   place: 2
-                - link: http://127.0.0.1:35421/trustee#9qDA27wbZX4exH4TWgYDrYtj0cXHYi8m9Ot25rHA-mM
+                - link: http://127.0.0.1:35105/trustee#BfrVr810wcWc7o0TZu-x5gtza89yJ6Uk-oayDvarVUA
                   name: 业主代表
                   place: 3
         "400":
@@ -15682,9 +15682,9 @@ paths:
               example:
                 because: 业主同意由系统制作
                 changed_phones: 1
-                frozen_at: "2026-06-21T01:01:15.576Z"
+                frozen_at: "2026-06-21T01:00:54.474Z"
                 made_by: service
-                roll_version: 019e80b2-dd6e-73c7-a21a-268145e6729b
+                roll_version: 019e80b2-9ae5-7baa-a85d-11b8925797ec
                 voters: 8
                 waiting: 0
         "400":
@@ -16505,11 +16505,11 @@ paths:
               schema:
                 $ref: "#/components/schemas/RollImport"
               example:
-                base: 019e80b2-dd6e-73c7-a21a-268145e6729b
-                begun_at: "2026-07-16T01:01:32.356Z"
-                begun_by: 019e80b2-d897-7d47-8fa2-ecc93b0fc305
+                base: 019e80b2-9ae5-7baa-a85d-11b8925797ec
+                begun_at: "2026-07-16T01:01:05.869Z"
+                begun_by: 019e80b2-993d-77a8-8204-484b198e0c27
                 file_digest: 9637e8320d85c5d9b613284702198f63fd7820aebf7c572b3550fae07acc1484
-                id: 019f6871-6f44-790e-95c1-ec2f0c24c61e
+                id: 019f6871-07cd-794e-acd5-a0dbcc81fe3b
                 state: open
         "400":
           $ref: "#/components/responses/BadRequest"
@@ -16715,10 +16715,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/RollImport"
               example:
-                begun_at: "2026-06-01T01:01:05.868Z"
-                begun_by: 019e80b2-d897-7d47-8fa2-ecc93b0fc305
+                begun_at: "2026-06-01T01:00:49.077Z"
+                begun_by: 019e80b2-993d-77a8-8204-484b198e0c27
                 file_digest: 7b343f3d6e4fbd45ceb232bd810235ce9aa05d2264cd1b1c09ff550a31a2ceaa
-                id: 019e80b2-dbcc-7446-a6a8-b04cc9979d9b
+                id: 019e80b2-9a35-725c-ba4a-632fb701bce2
                 state: open
         "400":
           $ref: "#/components/responses/BadRequest"
@@ -18038,10 +18038,10 @@ paths:
               example:
                 changed: true
                 version:
-                  digest: fa843d6ed5cee74e05623d71a1d08d6bbd0eeedc5b30028c6dbccc952d529573
-                  id: 019e80b2-dc33-7168-aa41-86832a50b844
-                  made_at: "2026-06-01T01:01:05.979Z"
-                  made_by: 019e80b2-d897-7d47-8fa2-ecc93b0fc305
+                  digest: 1767932053e5c28bbc50174177f4b7c278c8b720c816d696da954e135d681d6c
+                  id: 019e80b2-9a5e-7ec1-b9f0-90794c5d2ceb
+                  made_at: "2026-06-01T01:00:49.124Z"
+                  made_by: 019e80b2-993d-77a8-8204-484b198e0c27
                   masked_digest: 3646f298133c8a46e0bf09ba226f1781ef9cf953997e52125ab078ce59a1a7a1
                   number: 1
                   origin: import
@@ -21028,8 +21028,8 @@ paths:
             example:
               login: operator
               name: 钱运维
-              password: ud-RsXI0UGFKv9DCGx98xmIt
-              secret: PRPqV96ruQ4FbuagnqRtD0Q2NFpHArtKmbCC8y4ciow
+              password: ne21oukzynPfbfyUAeB4hm7H
+              secret: bUeUB5IYR_yivzvg_nw2P534u6X6BQGi5epGdGrsxjQ
         required: true
       responses:
         "201":
@@ -21039,7 +21039,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Accepted"
               example:
-                account: 019e80b2-d5da-7d4b-830e-9f687aadaa8a
+                account: 019e80b2-985d-723f-aba1-c6d5784177e0
         "400":
           $ref: "#/components/responses/BadRequest"
         "409":
@@ -22686,9 +22686,9 @@ paths:
                 $ref: "#/components/schemas/KeptFile"
               example:
                 bytes: 629
-                created_at: "2026-06-01T01:01:06.079Z"
+                created_at: "2026-06-01T01:00:49.168Z"
                 digest: 001100387a3dab57376a3b26393b8e3e7ffceef4f8e81e3285034499569603f7
-                id: 019e80b2-dc9f-7388-b0ab-f2aa4f7ded38
+                id: 019e80b2-9a90-7a4b-9767-da627c6cf621
                 media: image/jpeg
         "400":
           $ref: "#/components/responses/BadRequest"
@@ -23501,8 +23501,8 @@ paths:
               schema:
                 $ref: "#/components/schemas/ClaimMade"
               example:
-                number: 229H-XKAD
-                secret: pTfBje1_doOoj4KsIMRWgI64KL8o80UflYoZ5hHDtGQ
+                number: V1NE-ED2Z
+                secret: eMWtv3uSqgrF7B1-vKsq09ZWBVcQs1G21OkuVDtvgP8
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -26495,13 +26495,14 @@ paths:
               example:
                 candidates:
                   digest: 337d670c99de3629a370d7087cbcf25d26971bf177cac9e0ba0bbbfaef70e4be
-                  published_at: "2026-06-11T01:01:11.382Z"
+                  published_at: "2026-06-11T01:00:53.049Z"
                 changed_phones: 1
-                community: 019e80b2-d720-744c-ba3b-c306ac473543
+                community: 019e80b2-98d3-75d0-8100-13afb0b0e4e7
                 community_name: 青竹园小区
                 convener: preparatory_group
-                created_at: "2026-06-01T01:01:06.389Z"
-                id: F3JeMzXTWDXzZTZ6Bdg5kR
+                created_at: "2026-06-01T01:00:49.292Z"
+                id: rqDcW8Ec8RysNxe2Jhg7jM
+                identity_checks: 0
                 items:
                 - alternates: 0
                   candidates:
@@ -26555,13 +26556,13 @@ paths:
                   vote: up_to_seats
                 late: []
                 meeting:
-                  announced_at: "2026-06-21T01:01:12.575Z"
-                  closes: "2026-07-16T01:01:12Z"
-                  opens: "2026-07-08T01:01:12Z"
-                  package: 9076c36bd32f0fd1e18c733bef34a377d6b1835401ecb0d24e749d04f69e9d4a
+                  announced_at: "2026-06-21T01:00:53.373Z"
+                  closes: "2026-07-16T01:00:53Z"
+                  opens: "2026-07-08T01:00:53Z"
+                  package: 321c2fd50146a1c2b9a264a2b03e09561cb3ed09c49b80784b4cc6094c9a0e02
                 overrides: []
                 periods:
-                - began: "2026-06-01T01:01:06.712Z"
+                - began: "2026-06-01T01:00:49.462Z"
                   ends: "2026-06-08T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-06-08"
@@ -26570,7 +26571,7 @@ paths:
                     zh: 名册公示期
                   period: roll
                   waits_for_notice: false
-                - began: "2026-06-11T01:01:11.896Z"
+                - began: "2026-06-11T01:00:53.207Z"
                   ends: "2026-06-18T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-06-18"
@@ -26579,7 +26580,7 @@ paths:
                     zh: 候选人公示期
                   period: candidates
                   waits_for_notice: false
-                - began: "2026-06-21T01:01:13.046Z"
+                - began: "2026-06-21T01:00:53.595Z"
                   ends: "2026-07-06T16:00:00Z"
                   lacks_photos: false
                   last_day: "2026-07-06"
@@ -26588,8 +26589,8 @@ paths:
                     zh: 会议公告期
                   period: notice
                   waits_for_notice: false
-                - began: "2026-07-08T01:01:12Z"
-                  ends: "2026-07-16T01:01:12Z"
+                - began: "2026-07-08T01:00:53Z"
+                  ends: "2026-07-16T01:00:53Z"
                   lacks_photos: false
                   last_day: "2026-07-16"
                   name:
@@ -26599,9 +26600,9 @@ paths:
                   waits_for_notice: false
                 record_access: public
                 roll:
-                  digest: 1a2ecc2db48d43e2d9e11dbf8d35fdd3e29a7aaad627e575add3b80734e958cd
+                  digest: 2c0dba1d7efa235097cf95794575291f157d98dc73845dbed86349806004fb69
                   masked_digest: 200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757
-                  published_at: "2026-06-01T01:01:06.47Z"
+                  published_at: "2026-06-01T01:00:49.334Z"
                 round: 1
                 rules:
                   digest: 38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582
@@ -26773,8 +26774,8 @@ paths:
             schema:
               $ref: "#/components/schemas/NewBallot"
             example:
-              ballot: "{\"election_uuid\":\"F3JeMzXTWDXzZTZ6Bdg5kR\",\"election_hash\":\"bcovvPrp4l3xqlj7sSJcHqyvFaFYgcsJkFWpXB8AJ4I\",\"credential\":\"5fa7a6a171bf9e8ab1797d0e35e8adb874b3b5913aa131d44220de8e0b339c09\",\"answers\":[{\"choices\":[{\"alpha\":\"591f7bafa89dd02bd71b8d1071e11eb6439ddeb94e0e1162fede27ab523ae107\",\"beta\":\"589617a80ce9a2039618ec8687bd691583ccd8bc9be1ad964c152b9e28b93a54\"},{\"alpha\":\"03d630b1a0d64c9b7caea90e410bb664467bcc26d8515698e5714f2bbf579ca8\",\"beta\":\"96ac741a9f58b560c09bc490358f76c979f38c47cd6c631e608f7e9707fd2c88\"},{\"alpha\":\"5ff1998ed550d2197b51ba49b1f1c3a326cb4d403ba547b3b35d5ccd54288886\",\"beta\":\"e96e44333050dd7ee0affa58a5ba2ca2caac5eaed78e4d103fae80b002b5893d\"},{\"alpha\":\"12c7ceb9d602982633db2d15eaa9f6880a7377b9e43423a3f8cb40b283d2ecfc\",\"beta\":\"82109e3e459dd0596d881e6d06252aeee0cde969062ebcc851a2eb8d2ccf6e43\"},{\"alpha\":\"f610b8de62e47082d9d0b9178994d860a3d2bba6571bd4e11fb270a113733004\",\"beta\":\"950486a970764408e9a4e98176c5e931abcd235cada927cb641520e503cc91a3\"},{\"alpha\":\"97d0b69f7ca2645d585ac97819fd38c48a589476193174fbe7aa3602d81bf318\",\"beta\":\"191ecdacaefc3a99ab4cfe6854a3a74d9c3d7af890a52a7341b31b809c689d9e\"},{\"alpha\":\"7bd1925dabd4d98e7958d68eece308e7a53dccfa087543abba33d569ceb8ce36\",\"beta\":\"47a69e113f5d997495037ba99eab69c0bd5edda2bfebcb4a46e5c1764e347bb5\"}],\"individual_proofs\":[[{\"challenge\":\"1514596459842390979829152750075081149739217151182464696120255735519445388750\",\"response\":\"338289886032085945956403954455003865286627207547022975063269756456710447766\"},{\"challenge\":\"932537395498387714774511450356010683823931880696161750918965110768986406425\",\"response\":\"7191765987383365881370481588547006636244619104872706161468948631591047102499\"}],[{\"challenge\":\"6269758386934768137057539327312367423509968640423947527683888300815552412587\",\"response\":\"5167177639234551566932144947173335631290296216278798637134311079167383236446\"},{\"challenge\":\"6460563094392957146713174297099893718757040935517367530188805165021095000033\",\"response\":\"1533098108549377725191577877298969462679668274918885144726358844398711026926\"}],[{\"challenge\":\"1841561044510615355977705648897818080973836452339132166322092385399391270966\",\"response\":\"5549959743619461126518238947973197995127275060390537578583198235585077411849\"},{\"challenge\":\"3026060755941100715315092606936607872456171677791547243123800382177994584984\",\"response\":\"369411856427783198897861812983899569677005799176178013952103055889567964657\"}],[{\"challenge\":\"301639116452229799556441474828257227564765812475102848383446206835445630555\",\"response\":\"6426770959301382680486745374875848034933815606628979951569083155304328825870\"},{\"challenge\":\"168848960675017060020371592003423232114479883672638811080165897838531655583\",\"response\":\"6429987168457651937774123909165789451663410322998753971217702765238437646813\"}],[{\"challenge\":\"2490367656784400775588250868289020539345864457853103552248663190043201686147\",\"response\":\"2167159561685128010763788253295978138714542098947562805265889083188761287422\"},{\"challenge\":\"6109698759062948035635901895714685264372376606360259817892797684647304018602\",\"response\":\"5162205801842795402121826055501751802831065958477586136548998956859572661609\"}],[{\"challenge\":\"6066554422424974815354062231809153919899584458364303839894660790924227898185\",\"response\":\"4568593365310005254944545917864784976520315914019707736301125783890252423458\"},{\"challenge\":\"156919240803291270408086834279278722319593670519615266567635782971648059433\",\"response\":\"2188938056195994290489985775881110483295426399676314656852354560348618220974\"}],[{\"challenge\":\"6733727995690663126149705780909648291038954847903698774374164255542313075096\",\"response\":\"3302598856572824931779286948069109693771563565474352850108434515274540423871\"},{\"challenge\":\"1734097543190601947375222310676101067180413834872021390879306421984788301139\",\"response\":\"6122117630861774092972607346163426710403746561634639595550609366086639202779\"}]],\"overall_proof\":[{\"challenge\":\"1027366208669545866506338755613483238754019790159859491395023810902318012300\",\"response\":\"5746330394480901287947116244311636760763461796324312787419779870242077144500\"},{\"challenge\":\"4291527661761579996019945179971796936676820826004864382035504022518138733843\",\"response\":\"3215139206624800502298523040717602575518858677493218187074011635183588659270\"},{\"challenge\":\"986918989265729779882934483245952543685785142364772727596350408169499407045\",\"response\":\"753368057054719121004850057262605313551312500933107604644199643442321558157\"},{\"challenge\":\"3536574048304975199567355933424938459472719439707793114285100468951204964489\",\"response\":\"6569944363125283967501319995036816560245100149754995970856510209327242761202\"},{\"challenge\":\"4112472689532806682000153416583464003673429688353870004678440772545673740482\",\"response\":\"4161646541423463927000358320876110620538691719362183578389244426133579327025\"},{\"challenge\":\"7185692557769743349670326204044783957349408997478190828257552881707689311057\",\"response\":\"2878023699062233127870607455195912088013945199643973484591101614829924131835\"}],\"blank_proof\":[{\"challenge\":\"3178513375704354273447584049365769798838051669540380574050438730078029683551\",\"response\":\"1537169154307951222545705609730485148640568983503918326498031875850647394386\"},{\"challenge\":\"807502255507754654280757609330478310278026260264898265620533925843915212056\",\"response\":\"1179049520403651705037095433033912986184693040892001773417541040944169527229\"}]}],\"signature\":{\"hash\":\"R2juea2en10eFrA1/7VhJzZMD6aEGap6GEOUdFMNWOs\",\"proof\":{\"challenge\":\"1879228227551450639303410063131737513552143424353424522388745403169063516703\",\"response\":\"5649355301977684795036581955118279786152638189635829875178596379400263932518\"}}}"
-              hints: iq8CMbKrXb+2V7N/S9KZWLzlVU3ZwCvrMjV8O9hXlb7HJyBjsEBVvY3DJIvsKVTzUr5ItD/TZjiF3NYbm+8Yw0GuRBRULZlUI9nqNOQeaiwbCvGA2waAtQ6hSKDA9DFgTlOaPeDwRL3gePbUHNxOc0y5k4BonK34/C10VdaXO9Cfk1VaBEohjWYDRxMLT7/VEURoCP1wdzTo4S66q9CqZrrLxLiJNtj8FrG36ezklrzI0Z0szskHnVuDhVW1bVHkoiYfVPiQbyRclXU9AkVWsvJH8Q+jcVehPcBNRZ+tfSqpSWLRK3Cha2oHtqNvyQ+hubTv73QPhmxtVkda0wQcJ9mSCFEqD9w4LId9alis0/HYev0dtxSC1u4cY3cKIMgJbjYjC2OcFSI1SR9jPg3ItXC7snE9tPvOX0fctu+Gcmr8FW7IjtXZyNT8ROWKj6C8prY3VTtnuCqcc5YfPWP6BMe27yLQ54Z8+6sQBnpbCwhcgL3TDFeXv371yTMm0q18rH0FOA+mxJsQV54s+tNI6/Nzb464bn2XAcdgbFPzDB0ohhqnUJCIx56AJRkWWtaoLwB2+CnmRWVwrJUfMkBgLW27J9YlQCrUKmXMhBxlFv+T5JH5rRmrXCxV2VcyaVhq05pkufOIIdb4s8Y0FwEWPq4qiUHDACEN7oUJp68TIDfPxE6zPloFpHfmRLaf5ZUYHU1967goGAl3eudh97xBg9dh1OXZMaSrPcqlYec9v5ZQrP306kggcfjKD1ifqW4uOe7gp0NhyBMBieiZ16poZhlW9xdKqNAY9BlQfKti90lKXhZHkjrRk2khXPRGypDh5PE3QeX4ZRBKtRbqOoZjEHydb30WVk7BI4QIDnmTWD0PBfsrKZnR9IUZuKxVayi4WjGlrIdAs9x892cdyLKxIhivhX2xYIE+uWmXVK9xi3swBILkpHz3X+H6Ez/tZCE/WuE/xKSG1x1my22eRk8UeAsTR3yITzu62726PjsNrD0xqQNSPr5koKu7yyGO1fpYifzcaYJtwq61ZhCNVR+F3tporji9lBNG/nhdRb/bseOgbMFsoixEUPuXvuQcG1wd2jYnf/ESp8cafrWKZoK7vUDWCkHH7uywcZoyq2A7ILO8sHbNPqdGQ5Loon5k7XJkZkML1i0aGXPCp9MUOjCDKkIMGmJsulWVw1BOTLINN8J3OX6jNxZSQmvTJ10+2vSdDJkWUavkeLOXLzsNoisYGmO07wW22GyWFR8NKuNb6k7lyd7c04qE7GwwEhVcQtBB+29v0Dvs510MNQcJop0VG8yuBVjHJ++mktl2kP2IW1lW8pk5P8EIlPFdN2Kln1ys+UEGVMvpqf+mYSKgripHT53RQ9/EKYZchZNFBdlftKtQJ1oLV8Riata81cucNyBC8z4N68nORYxtRfecPkCf2cuf6OchmESVxQrp/YNd+dqNq90RlOjG9BBD4rL2s7xrtjV6pR4SrN3sh5xupBcg1vpkCztibk6xJOwVTvJ/3NiSGlyFLA1r25p4gNGtRryPofukBLPgCV7GHlcFp73EIgjFp5emWqaLpuT5ufRNyUv6J3Xool5uCHeYXoKh7XHBUqdTcypFp1QXXV8n7L9PMqMKDeGXPQwJvnLrc2HHBuHeH0GppF1rlvVoOb3azdmmNf2XFlxFdf15eEVYsuD30i1VQBT1ruJnod1vNKCynmythSHE2w7G7V74XgZwZzvGn31OG0TFheNzh2TtYIaaZQEendu/M6o00PZEV2wxh2kGxT+fm6YdlzishipH0FBFv9rBjo1tveWF3XiNAuxnidltawzRSiLwh997vqq/xv9GsvjmynwblL5ZWjPCwZl0xib5jBL1k4YuyMsMthFKPx+PPG66tIxlo0kCr2oHGA4uRK+d/v3Ij9OYaCKhJv4VAP5dIsjtjse68lHKNs3Rr7O16ehxwM/C/fNsezcm10tTvDGOzd/S1nt6AzmLAOiwTVrKDdslD6eDMEIn+vV4EwnPTByDa8jgJ+J0bct34q+Guz/e2rRBK2LpZ7tSB78qe/h9Bq0zovlI+PCmiaLcCUkjhoFRw72rNax34bx8yNrWKTbYk6rP9HUlDa3Hru5v9jpuh7RHRZuksC7WeNbpeNUevJKu+C00+ib64rg/KGdCBKBbbGHCZhJFuHoiyILCzrXRL0Bx+SCzCFOnyEYgnKGWRI9/xYEyBtvcv2aAV5nrZ9DxqEicE/sxvyORML5qJiQUkPPrWs6FjLNcgkPZjdsWYp13cimoqvfVzxEk/3fPvZHc/LvGpyIoWRcLfiaFt8RUA02LBdTMYp0ffK612GYHbHEiSztIkJNi2ckPX5TlX3k5ukrTZF/aAQoGdm4390ZNxnr8CAXb4pyKvitZa3ygtVK3+IySz4MS5hmKxWroxmwVUHTvuc+R44vk3z8ygQh84sqaAYLE6LzImwpL5Y/vSJbwXpUbZEU8LSK9tNA=
+              ballot: "{\"election_uuid\":\"rqDcW8Ec8RysNxe2Jhg7jM\",\"election_hash\":\"GQvIhgyJxEEtqo32+uaoY4woThAJaYK4Fdvy7uQJszQ\",\"credential\":\"e106d2292633546d30d7e01867e2f19f75b5a822c2459698e5c412fb07be2f2d\",\"answers\":[{\"choices\":[{\"alpha\":\"3a77c9294e6f909aa4f162297e89e611d1de2be23b660b6fad849ae69dc5b491\",\"beta\":\"8e4755504549cced893f559c41804cc9901b2c425650929d9b3143452ea8c7b8\"},{\"alpha\":\"cd49d6dbf001c8c019de1d3328c515ac8802c15e513d4adb45a71978438bf8db\",\"beta\":\"531eae284664bef70d84238e626439badff92d8e26bf16126f3385249a985f26\"},{\"alpha\":\"f14a319fd53a3352787c69c511d8625c18b871136ad273c503c868eac583d988\",\"beta\":\"05ee375597a6e5d9e2bc70aa62874c042fe8aee20b61848044e5ae8fd550c907\"},{\"alpha\":\"41b5e6a02dffa6694e7108e22591f89c7f2e6af3fd99c8589ef250a38c9ba57f\",\"beta\":\"9bbaaf96ecb87f68d023117e25b49f89dabfe5145672d68ed86c42eed3c152f7\"},{\"alpha\":\"3e746ba2236046991be1dcedd1ef5c87206efd4ceeaa168ac98de8eb09376962\",\"beta\":\"021c84a5b07f65a3c4340a881b75a657046b509e3bfa836648274c27ec2a67de\"},{\"alpha\":\"62e242c1e557320ee0c5a09a65234467aa3e46825400602d008eb12b65eaf9e0\",\"beta\":\"3b2d759bc047b07a097948ef06334a729a68500af2bb825e1d9c8e2c1cd2a419\"},{\"alpha\":\"60242dacd52aea1190477696815cce0609e729694f9cdaf0febfb9f4bc7e3de8\",\"beta\":\"c28fbcfba33b083f9cc704181e5e02df66d10e18b60c837e481a8bbfbe236206\"}],\"individual_proofs\":[[{\"challenge\":\"697031591095445689206784491723041877680895310009696983704079060304737881191\",\"response\":\"5273482341180096712986057946558153498713633482979443987469585817568596081838\"},{\"challenge\":\"6018480818963396850778231998011130063835535353951528900312218895706121166031\",\"response\":\"5496669202800540978432644858500638276245435975286223018510410175926557174657\"}],[{\"challenge\":\"222178080594599111751519773339471800507034944742677110010168446044317085181\",\"response\":\"5964971930735088192442792032846548953617484552263098078186368429392776415346\"},{\"challenge\":\"6578156469021398523111467455187150570735525206619000532002888734186384324324\",\"response\":\"6275790393736560545898666109004812270700844083529801841575176391590496600618\"}],[{\"challenge\":\"6831740216175452830965386265278032644012295321461324878253812225042343062104\",\"response\":\"2207104124055711447742142931032426601092286187361189359760345839976697093543\"},{\"challenge\":\"3762880971402608605942549230347710546937635179504040474578231869457698140598\",\"response\":\"5182075174199921952282734205908946754829618121953589322841352561617722521198\"}],[{\"challenge\":\"5657163521614802970884848545634180434708439423016341079599685658876737569296\",\"response\":\"242483850307507054122296895301215365455785545475147496353861901889877125142\"},{\"challenge\":\"2157597137492144106304601332532364952957937934836236895102369855387986312751\",\"response\":\"605115309725399486659793772938218727233838142523258721278461621548446358994\"}],[{\"challenge\":\"4510316065569949857514987963091571909369417371259940437468115990400393794529\",\"response\":\"7178769620631977516097286967289639724588619659357155414405554315539645494337\"},{\"challenge\":\"5343672399560567088202040332069543644971766990219118318992386059538948088216\",\"response\":\"5978305484906929003679297620802642171888738340618818177461795282910134918970\"}],[{\"challenge\":\"3852596539208294041058678732702178331736978167437318124798738939674364572956\",\"response\":\"5507058850478571829702868827042035539381387162982952668492916183537281439982\"},{\"challenge\":\"1545161956769603278152443301214739031800961726058780784611453261490826405095\",\"response\":\"4456016618739344213047524558902512564287410642414082201894884176533119761599\"}],[{\"challenge\":\"5133027418788940983088691362249905814813159164241681714397067168250403876518\",\"response\":\"1708308627877645007368562891598584455289673929811438700800878019959533522767\"},{\"challenge\":\"1479818029625667442244030871447734410834875467779136993569081849388620326572\",\"response\":\"1708598801822263810944041214983340311244285013872326045683399301441526096185\"}]],\"overall_proof\":[{\"challenge\":\"2661189456371288363621836181973745570648399694329125180681892297330398323849\",\"response\":\"6919729230733989554432741078363197471368043758925716057237520773422089196889\"},{\"challenge\":\"5411439322543385957228778860605277166886299750602342898222152322345638942887\",\"response\":\"4415722280413284625388252228521846728182023933307140598899035631354157993032\"},{\"challenge\":\"1362809427710041487869765784711497623131691971144697223171149941016250216017\",\"response\":\"2246069882547661046157670250314877111000694906677160477531574468513526266935\"},{\"challenge\":\"2480282248067808693765798660669631303789066838039164645584648853812696168635\",\"response\":\"569444444302287064028305581861979757198963257666172409618246577395986672752\"},{\"challenge\":\"427122974432738527850849605091855152115729096499217191986959638015991761673\",\"response\":\"1201055643011917598646805507696426697169383163504784616007205390469405541191\"},{\"challenge\":\"7095947664433450599019653339358396458842648506533895980733243873145366932243\",\"response\":\"2994236664140156969450722955308759535287151960646465663480617032636462203491\"}],\"blank_proof\":[{\"challenge\":\"7174038086161827127199865628627822354662690623440190474741050673137880136392\",\"response\":\"3182308571578894842810272410361371288958894741181676523098597434574869102930\"},{\"challenge\":\"744754476868609472721056455442129899734119874455096431758209203003179709912\",\"response\":\"5900375408965627460759855529724457589107608563737059823808220268044636783746\"}]}],\"signature\":{\"hash\":\"zD3OsOYh29RfbDDamej9Fu9rftEb1HaBMek6XdeFygg\",\"proof\":{\"challenge\":\"2258017704962285790628454998831705063610823045988451792732520134648393353326\",\"response\":\"2028289843671540068433629502769178230505266373958862904414542986741227206981\"}}}"
+              hints: M3230zWM/ovo2nSk9z9NQKlDausfzYEV05VGRRL/i1398OGixN+vOF2ReLPx43j24/NRhg17102WzGdtEguDZC1YGnvbVvdBS8dCTaySrAG0iHGyXnylWxDjSjAbC7J8QtOk1wNlzr92JB2Q2eewA8G7pomoZ7xb0AIGlmLSkgn3tNaUzTpmPdTxcFQi8UOR45uXVrTNPGPtc3j0FJJ12Sy4S+MQournPArtXsLgJMoNdQjVoj1wvtmnJTNJJFaNm/ObbfR0UbOboSyzPBF85aPzoa//B7KeCKLHCezaIzKuh5qYU+L29SutQyPdp8o9uuS2RVFOghbwpC4rKy7QAVY9ZcO9jBiRZ5JIkOtfDDWMawRhdn997KgoqGRyhApFgCjW2XAcOqGKpalVUCKNNVLMQEnUgnS8cxFUtxvea8amah+hveqEdWR4Sk/6La6jcr5+dB4Hgozw7Z5YlWNdIAwSPMjz8QUsoDTMnQOtVctWvspargZUQfGJyo4YHsY8cA0deH2F32hRzgTvRxli9h4T3X706kRgtHgYC/Rj4AhQvRMWB0n8bNZiu2R/42/Z0zvOYuqB2CMJjOL+Dovd6TNe6LLe/7HOBjfZIXaG7eQrgi0/MuOC4+XOemt8SVVtSfmyk/PpVddq57mt862ZyzZgSKIMV2dTt9BARJp3IhgK+uhuqlE/Wd4Eyzg8j5aPDYIzEeY6SFhzP/mxhSDtid9la3lLCHtLsdMtdwEK03iKU4/F0N8/Lzzf0E8ZDQ9WywS5zcNE9wFNZh+YDWLUJECDtMPrCM/8IwhmwfewFoSTiEC7EHdvS9+lOhB3+NZDGvzg+VHuOgOudBp6CvGzoYTana9CwVqlLCh0s7GYLJe8b9J3JZfnfJS7CYPCBR61zBhUfSgNEyEqmWUMugjqpNTuudLqn38M494qvXP05cYex045DVI8M/d1nfvLVQl3b2m1p6UWB6/U28upcZjEWdsFmbCcfCDlZgiHGtvt9T3K787f/nI6gMRPnZLptYnSiSeFRejg7hqoZ6MiunK7iWDyzGfJph2ennngJIaZ+MWvmIbH63v1yC35vKKzqdahmquLvmKw5Or9PEZgoYJr9lJ1mWmEyTFV88uA4j21ac1XdBVIZtMs3XbtLknFEM0Ie28RKaEWRWDrmfhU5OAHLJIGtcWTJxRL6VYNoZDdecOCMJWfcBRE4ixstbK+AjJxF9HKTc0Y1YFQYmh24LLxzxHvgaveU+6/xlEw4ijPi2pGUSwmqXZHWcucxFmjr6uhsHM3g/sfS9j4cWMiJIDpteUEpkOUCdqmx6X/AhNLmf7f+racHqPM+USC0/Smz3sFCzRQrrpRHCYZ7Rg6wLk70WL8unTfnMlepUcXI8wb9qQOhFr8g+cqduabAprMCCEl+6MiuZc/3hLAoaVCpWlyl7abhsI2c+/XnKHYvTcBQ8gtGyI2u4djZ5jZdXkWbcdatTjByObyNUrn44nNYOaDSAh3IXIQjQTltH98WJmq94Fv5fHIYLjnfa+9ZxnhE1C5nmLOxpzaCSJuQ4ycmTm/4ZZFHOQ/rOEvb14Q3nRTukaTRGBOVNNcazKj6s9oUgdXA2TqbuSLz3z6G749aFEZjmjHRudpCNw+XU4dT9jwKFrhYolx/HecCPQKs3KqQBpbRhXxKL5I19/Ng6W15cyQ6fl6mD1YpDmZ4Qk8qStyDwvfm4FvC7/eoB1sGziEy34N5VqtZR1MeOs3XR/xehQ880SCjTl8ptgn97Jy1HKHG3gwa2zglTQm6c3n31Tj4Eao8Pli8joLM7cNtlzCAZTBCofy+16yr7bnpzPTdj/A3QnJezJz3g/1WSdBo23Gq2hd1HzTytatfgVuELOhOtky8CXUKdAd3Su/7BrjGqPkYiCqW9m/0h7PlhZytpB188Nc7RVGsXgOzEUBfPZrY84Bfp99ihNT02GSperG4aoGG5+lMjMQHPo02A5aoVvi5Q71McR5569ZdClSrgocR+KpRb01UOmbn8ttfjSCUrcHVngxlkj89PpBaewlLAKDFPH+WBmV23d78iaDWCnheKUfND56sLk0uCdR6BvEkm/N0U7ncE896fi8YcBGmguCf7eg+Pgm4GHktj3HH+OKb/kxuNHTYWP1GaIvAZoC6dBAdAHQBWF5sbTlfjK2Rlb7TP2Rpk6QBFiKWYOfBVrIM4e8DhKkhCiwOxccowsBtlt2LlslxCjLBDSPm2lAMHIwLOt6Sv0Y8a7Gxqe/NO7zJ+L086gcm5U8s2UM60aKgitxTZeki2KSvLS9k+m2NKbGqeC+3+0onrVqSpD49jtSmO8PV1Cppiw6uvrsNSUWpor9cn3rB7H05KtUCF1Hh19xvEYIjBMSQWIXzI0N7cHqWBtou/SMt1f+XWEtq28Qg2kgCFGZvQmmIfiKJZ2YdujliIP5HGtF6OpIYpiAiSmwtXGwXY83I+83kgnpyaFXUpsKkEU=
         required: true
       responses:
         "201":
@@ -26786,16 +26787,16 @@ paths:
               example:
                 receipt: |
                   yepiao/receipt/v1
-                  127.0.0.1:35421/F3JeMzXTWDXzZTZ6Bdg5kR
-                  bcovvPrp4l3xqlj7sSJcHqyvFaFYgcsJkFWpXB8AJ4I
+                  127.0.0.1:35105/rqDcW8Ec8RysNxe2Jhg7jM
+                  GQvIhgyJxEEtqo32+uaoY4woThAJaYK4Fdvy7uQJszQ
                   1
-                  4b0a8379bf52015895b03d3ee8b5f561fced58499f58f5c471b59b36eb90f181
-                  yfkWQ0ejz3/cek76FkFijS643YYkHzHSPA85rgJfbRc
-                  1783472477202
-                  {"credential":"5fa7a6a171bf9e8ab1797d0e35e8adb874b3b5913aa131d44220de8e0b339c09","index":1,"nonce":"3749fc5d2d021711d8ded895856585d0","sha256":"c9f9164347a3cf7fdc7a4efa1641628d2eb8dd86241f31d23c0f39ae025f6d17","time":1783472477202,"type":"ballot"}
+                  f068edc2eb4309f329a59f2d8783b9fc76e42dbb183f7d97bb154675114b43b4
+                  awLKumHEv4dD0NSNgnb7RRWceIcvZmKe55Y46pXiAlw
+                  1783472456025
+                  {"credential":"e106d2292633546d30d7e01867e2f19f75b5a822c2459698e5c412fb07be2f2d","index":1,"nonce":"2c8896155dcbfc8e419750e914b7cd18","sha256":"6b02caba61c4bf8743d0d48d8276fb45159c78872f66629ee79638ea95e2025c","time":1783472456025,"type":"ballot"}
 
-                  — 127.0.0.1:35421/F3JeMzXTWDXzZTZ6Bdg5kR T6/015Re5/Bj0+9JbYNenYplgfJsLdyXF0uYuncuIzLEGxI63x4LLrwMusLHgIIHgcKi6brxUvOeT+Utw7CINSY1PwY=
-                tracker: yfkWQ0ejz3/cek76FkFijS643YYkHzHSPA85rgJfbRc
+                  — 127.0.0.1:35105/rqDcW8Ec8RysNxe2Jhg7jM JeAGSX/+sXP0jzJ5+txVlez31zolOoHlSoSYTrT/d9Hh9NVzuWAyrrWPw0ewI1SU+qRVCpmzAjxwy6GGy6iN5i+k1gE=
+                tracker: awLKumHEv4dD0NSNgnb7RRWceIcvZmKe55Y46pXiAlw
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -27015,12 +27016,12 @@ paths:
             schema:
               $ref: "#/components/schemas/NewSession"
             example:
-              credential: 5fa7a6a171bf9e8ab1797d0e35e8adb874b3b5913aa131d44220de8e0b339c09
-              nonce: 0000019f3f4026fd2310c32ce2704c8605adeb72555b9a33239fcf5fd8251181
+              credential: e106d2292633546d30d7e01867e2f19f75b5a822c2459698e5c412fb07be2f2d
+              nonce: 0000019f3f3fd3c279e264f2ca2076c1537b6902b521e945d23af7f7c70020c0
               proof:
-                challenge: "3466272531369200134610643395748194284164439996152899102051506609654981193079"
-                response: "2849106160055310309327140777668658157864201286085550711246377299457477305383"
-              serial: WM5FA14W
+                challenge: "5728603283722941730767396064827897190855673439056327913106275913607134726321"
+                response: "1804083618494006291631007240890025631391412370869375200728008792276238711911"
+              serial: MB7V5GRW
         required: true
       responses:
         "201":
@@ -27030,14 +27031,14 @@ paths:
               schema:
                 $ref: "#/components/schemas/CastSession"
               example:
-                expires_at: "2026-07-08T01:31:16.786Z"
+                expires_at: "2026-07-08T01:30:55.442Z"
                 levels:
                 - sms
                 - witness
-                pairing: "1824"
+                pairing: "0542"
                 paper_requested: false
                 revote: "no"
-                session: X5UrrI81D8e2UGQo25n7ZcsrY08lU72uh8zn0R5beVs
+                session: e2aNQjk_oRQ_AIEbjL-BMPCtR4PVVas6Xjau3Hka8po
                 voter:
                   area: 7050
                   building: "1"
@@ -27167,7 +27168,7 @@ paths:
             schema:
               $ref: "#/components/schemas/TheSession"
             example:
-              session: X5UrrI81D8e2UGQo25n7ZcsrY08lU72uh8zn0R5beVs
+              session: e2aNQjk_oRQ_AIEbjL-BMPCtR4PVVas6Xjau3Hka8po
         required: true
       responses:
         "201":
@@ -27177,10 +27178,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/CastCodeSent"
               example:
-                challenge: 8F48HzSYROO2b7OpBu8L03PVMryzWK--Ueo1Bv2UEBw
-                expires_at: "2026-07-08T01:11:16.862Z"
+                challenge: I3IAfqcB9q-6MN51_fnOfL87G__DYnFBeNYz4Pjn_ZA
+                expires_at: "2026-07-08T01:10:55.484Z"
                 phone: 199****0001
-                sends_at: "2026-07-08T01:01:16.862Z"
+                sends_at: "2026-07-08T01:00:55.484Z"
                 wait_seconds: 0
         "400":
           $ref: "#/components/responses/BadRequest"
@@ -27276,10 +27277,10 @@ paths:
             schema:
               $ref: "#/components/schemas/SecondFactor"
             example:
-              challenge: 8F48HzSYROO2b7OpBu8L03PVMryzWK--Ueo1Bv2UEBw
+              challenge: I3IAfqcB9q-6MN51_fnOfL87G__DYnFBeNYz4Pjn_ZA
               level: sms
-              session: X5UrrI81D8e2UGQo25n7ZcsrY08lU72uh8zn0R5beVs
-              typed: "486549"
+              session: e2aNQjk_oRQ_AIEbjL-BMPCtR4PVVas6Xjau3Hka8po
+              typed: "387568"
         required: true
       responses:
         "200":
@@ -27289,10 +27290,10 @@ paths:
               schema:
                 $ref: "#/components/schemas/CastToken"
               example:
-                access_token: eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDEifQ.eyJhdWQiOiJjYXN0Iiwic3ViIjoiNWZhN2E2YTE3MWJmOWU4YWIxNzk3ZDBlMzVlOGFkYjg3NGIzYjU5MTNhYTEzMWQ0NDIyMGRlOGUwYjMzOWMwOSIsInBvbGwiOiJGM0plTXpYVFdEWHpaVFo2QmRnNWtSIiwic2lkIjoiNTQ4MGMzZmY1Mjk1OGEwOGE1Nzc0MGRkMjA4NmYyMGI2OGNjZWQzZTY3Y2EyNTkzZjY1MjEzOWE1ZDNkMzA3NiIsInNsaXAiOiIwMTllZTdiMi0zMWI4LTdmZGQtYjVlMC02ZjE4Njc0MzUyMGMiLCJsZXZlbCI6InNtcyIsImlhdCI6MTc4MzQ3MjQ3NywiZXhwIjoxNzgzNDczMDc3fQ.6ZcUa3d-EQm7cvlY3K2pmPGu9WlwtA9igxdwvwG0yl2ZuLPh75UjBMpcnjoqaiu0zDscYEt5lo4flG1cEbewAQ
-                expires_at: "2026-07-08T01:11:17Z"
+                access_token: eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDIifQ.eyJhdWQiOiJjYXN0Iiwic3ViIjoiZTEwNmQyMjkyNjMzNTQ2ZDMwZDdlMDE4NjdlMmYxOWY3NWI1YTgyMmMyNDU5Njk4ZTVjNDEyZmIwN2JlMmYyZCIsInBvbGwiOiJycURjVzhFYzhSeXNOeGUySmhnN2pNIiwic2lkIjoiOTlmYTJjYjQzZmEyZTY5Y2E4OGNiMDkzM2U1MDBiNWU4YmExNWI4NzljNjZhYzk1NzU1MTg0NjU0OTc3YzUwOCIsInNsaXAiOiIwMTllZTdiMS1kZjRhLTdmMzktYTRjYS0zNDU0NTQwYjBhNzciLCJsZXZlbCI6InNtcyIsImlhdCI6MTc4MzQ3MjQ1NSwiZXhwIjoxNzgzNDczMDU1fQ.CjT0kegUi22A7_Y838FiVrtkbOBjV5sJUC4PHYrAMhupNUSUJ-r1ZRyixEnecacCP4LdZFnJ_NzJdg0uZ2guCA
+                expires_at: "2026-07-08T01:10:55Z"
                 level: sms
-                renewable_until: "2026-07-08T01:41:17.029Z"
+                renewable_until: "2026-07-08T01:40:55.974Z"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -27596,7 +27597,7 @@ paths:
             text/plain:
               schema:
                 type: string
-              example: eyJhbGciOiJFZERTQSIsImtpZCI6IllQM3FSRnAtNkZFU3JuQ1h4Mlhxc3VxSGdfN0pINkVvNy1LOWY5YlhnQWsiLCJ0eXAiOiJ5ZXBpYW8tY2VydGlmaWNhdGUtdjErandzIn0.eyJjaGVja3BvaW50Ijp7InJvb3QiOiI5MTk3OWU4OTU1ZmQ3YzI4NGRkYjIxOWMyZTA3OGRkODdiY2QwYzQyNWY3MTNhMjA1ZTViODY5ZjUzYzJmN2RiIiwic2l6ZSI6MTF9LCJmaWxlcyI6eyJhcmVhLmJlbCI6IjcwMDE2YmFhZDQyOWZkNjU0YjUwZDg3ZmVkMGUzNjBiMzAxNGYyMmRlNWE1MTFhZmZjZWE5YTY5M2I2NDhjZDkiLCJiYWxsb3RzLmpzb25sIjoiYzM3NDQwNTFmMTMzNGM0NzMwMjBiNzgyYjg1YTRmMzQ2NDZiODg5MjNlODY5MmU3ODE3NzFlZjQzZWMyNjU3YiIsImNhc3QuanNvbmwiOiJhNWI1MWQ5NGIzZjQyNGYwNzIzMzZhYmFhYjkzNzJkM2E4OGI0OTc0YjNmNGE4NDJmNjg4NzFkMjJjMjcwYmZjIiwiY2hlY2twb2ludCI6IjYzMDQ3MDM4YmJlMzljZmJmOGE3ZmUyNGJjZjc5MjAxODFlMjI0MDQ2ZjI2MTY0NmNjMWRlNzJlOTc0YWM3NWMiLCJjbG9zaW5nLmpzb24iOiIwM2JiOTZiMjFiMGY5MzZkNmE0NmViNGI1YzRiZTUyZDI5MmU0NTc3YjI0NzJjNGVkZGMxYmVhZjZiZDkwZDUzIiwibG9nLmpzb25sIjoiZWQ5ODRiZWRkMTNlNWY2ZWIxYzk5Mzk0ZDlhOTU4NGRjYWRjODdmYWNkMjhlZTBhMzRmZGNkZjU3Mjk0YzM4MyIsIm9wZW5pbmcuanNvbiI6Ijc3ZmY1ZmRiOTJhMzgxMjM2ZDQzYzAwNzFmM2Q4ZWQ2NTJlN2RiZjk3ZTM2NTdiMTYxMTEwOTk5ZWQ5M2FlMDciLCJwYWNrYWdlLmpzb24iOiI5MDc2YzM2YmQzMmYwZmQxZTE4YzczM2JlZjM0YTM3N2Q2YjE4MzU0MDFlY2IwZDI0ZTc0OWQwNGY2OWU5ZDRhIiwicGFwZXIuanNvbiI6IjQ2MWEyYTNhNDVlM2U4MWZiYzU1MDk3OGViOWNiMTYxMzNiOTA5YjAwZWY3NmQ3ZDExOGQ3MjE1ZGJjNjM0ZjkiLCJwZW9wbGUuYmVsIjoiZTg5Yzg2YmE1ZThjYjhkZTI2YTlhYjQzMzQ3ZmZhZmY0ZjNkMDUzZmIxOTQ4MGFjNjQ1ZDEzYTE4NTIyMmUyNSIsInJvbGwuanNvbiI6IjIwMGU0ZjkzYWRlNGQwZDlkNzQ4N2RhZjcwOWZiZDMyOGNkMDczYTg4ZWUzN2ZhZGI2MmY1NmJlZDIwZWY3NTciLCJydWxlcy50b21sIjoiMzhmYTI0ZmU5MzQyMzlkNjNiMzEzOWJkMTY2ZGU3MGE4YzBjZWNmODAwZjViNTA5YTM0MjgxMjVjZDM3NDU4MiIsInN0cm9uZy8xLmpzb24iOiI2YTE2MDk5YjUxYTQwZTZlZDZjNjI2YjA5MGUwZmI1NTQwYWQ5ODA2NDgyYTY5ZDUyOWQ3ZmYxODEzNzMyNzAwIiwic3Ryb25nLzMuanNvbiI6ImZhMzliMDc0MjFmMjM2ODZlYmQ5NWNmNTliYzYxNTI1ZGMzYjI2MjZiNGI1NTYyOTA2YTAzM2VlZDY0NDMyY2MiLCJ0dXJub3V0Lmpzb24iOiJkY2I4YjhmOTdjNzQyOTFmYjliNjVkZWMzNTkyMDcxYjcyOGJhMTc5ZTZhMmIxZjdjZDE4YmFiNTc3ZTA4ZWY0In0sIml0ZW1zIjpbeyJhbHRlcm5hdGVfcGxhY2VzIjowLCJhbHRlcm5hdGVzIjpbXSwiZWFjaCI6ZmFsc2UsImVsZWN0ZWQiOlt7Im5hbWUiOiLkuIHmlofljY4iLCJwb3NpdGlvbiI6MH0seyJuYW1lIjoi546L56eA5YWwIiwicG9zaXRpb24iOjF9LHsibmFtZSI6IuWPtuW7uuWbvSIsInBvc2l0aW9uIjoyfSx7Im5hbWUiOiLliJjmoYLoi7EiLCJwb3NpdGlvbiI6M30seyJuYW1lIjoi5p2O5b-X5by6IiwicG9zaXRpb24iOjR9XSwibGVhc3QiOjUsIm9wdGlvbnMiOlt7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLkuIHmlofljY4iLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLnjovnp4DlhbAiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLlj7blu7rlm70iLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLliJjmoYLoi7EiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLmnY7lv5flvLoiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwiZWxlY3Ryb25pYyI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJuYW1lIjoi6LW15bCP5piOIiwicGFwZXIiOnsiYXJlYSI6MCwicGVvcGxlIjowfX1dLCJyZWFkaW5ncyI6eyJieV9ydWxlIjp7ImFsdGVybmF0ZXMiOltdLCJhcHByb3ZhbHMiOlt7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjp0cnVlLCJzdGFuZGluZyI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9fSx7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjpmYWxzZSwic3RhbmRpbmciOnsiYXJlYSI6ImJlbG93IiwicGVvcGxlIjoiYmVsb3cifX1dLCJlbGVjdGVkIjpbMCwxLDIsMyw0XSwicGFydGljaXBhdGlvbiI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9LCJ0aWVzIjpbXSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9LCJ2ZXJkaWN0IjoiY29tcGxldGUifSwib3RoZXJ3aXNlIjp7ImFsdGVybmF0ZXMiOltdLCJhcHByb3ZhbHMiOlt7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjp0cnVlLCJzdGFuZGluZyI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9fSx7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjpmYWxzZSwic3RhbmRpbmciOnsiYXJlYSI6ImJlbG93IiwicGVvcGxlIjoiYmVsb3cifX1dLCJlbGVjdGVkIjpbMCwxLDIsMyw0XSwicGFydGljaXBhdGlvbiI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9LCJ0aWVzIjpbXSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9LCJ2ZXJkaWN0IjoiY29tcGxldGUifX0sInNlYXRzIjo1LCJzZW50ZW5jZXMiOlt7ImVuIjoiNyBvd25lcnMgd2l0aCA1NDkuMDAgbcKyIHRvb2sgcGFydCBvZiA4IG93bmVycyB3aXRoIDYzOC4wMCBtwrIsIGJvdGggbW9yZSB0aGFuIHR3byB0aGlyZHM6IHRoZSB2b3RlIGlzIHZhbGlkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLlj4LliqDooajlhrPnmoTkuJrkuLsgNyDkurrjgIHpnaLnp68gNTQ5LjAwIOOOoe-8iOWFqOS9kyA4IOS6uuOAgemdouenryA2MzguMDAg446h77yJ77yM6YO96LaF6L-H5LiJ5YiG5LmL5LqM77yM6KGo5Yaz5pyJ5pWI77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IjUgZWxlY3RlZCBmb3IgNSBzZWF0cy4iLCJ6aCI6IuW6lOmAiSA1IOS6uu-8jOW9k-mAiSA1IOS6uuOAgiJ9LHsiZW4iOiLkuIHmlofljY46IDcgb3duZXJzIHdpdGggNTQ5LjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbW9yZSB0aGFuIGhhbGYgb2YgdGhvc2Ugd2hvIHRvb2sgcGFydDogZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi5LiB5paH5Y2O5b6X5YiwIDcg5Lq644CB6Z2i56evIDU0OS4wMCDjjqHlkIzmhI_vvIzpg73ov4fljYrmlbDvvIzlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifSx7ImVuIjoi546L56eA5YWwOiA3IG93bmVycyB3aXRoIDU0OS4wMCBtwrIgaW4gZmF2b3VyLCBib3RoIG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IGVsZWN0ZWQgKENpdmlsIENvZGUsIGFydGljbGUgMjc4KS4iLCJ6aCI6IueOi-engOWFsOW-l-WIsCA3IOS6uuOAgemdouenryA1NDkuMDAg446h5ZCM5oSP77yM6YO96L-H5Y2K5pWw77yM5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IuWPtuW7uuWbvTogNyBvd25lcnMgd2l0aCA1NDkuMDAgbcKyIGluIGZhdm91ciwgYm90aCBtb3JlIHRoYW4gaGFsZiBvZiB0aG9zZSB3aG8gdG9vayBwYXJ0OiBlbGVjdGVkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLlj7blu7rlm73lvpfliLAgNyDkurrjgIHpnaLnp68gNTQ5LjAwIOOOoeWQjOaEj--8jOmDvei_h-WNiuaVsO-8jOW9k-mAie-8iOawkeazleWFuOesrOS6jOeZvuS4g-WNgeWFq-adoe-8ieOAgiJ9LHsiZW4iOiLliJjmoYLoi7E6IDcgb3duZXJzIHdpdGggNTQ5LjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbW9yZSB0aGFuIGhhbGYgb2YgdGhvc2Ugd2hvIHRvb2sgcGFydDogZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi5YiY5qGC6Iux5b6X5YiwIDcg5Lq644CB6Z2i56evIDU0OS4wMCDjjqHlkIzmhI_vvIzpg73ov4fljYrmlbDvvIzlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifSx7ImVuIjoi5p2O5b-X5by6OiA3IG93bmVycyB3aXRoIDU0OS4wMCBtwrIgaW4gZmF2b3VyLCBib3RoIG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IGVsZWN0ZWQgKENpdmlsIENvZGUsIGFydGljbGUgMjc4KS4iLCJ6aCI6IuadjuW_l-W8uuW-l-WIsCA3IOS6uuOAgemdouenryA1NDkuMDAg446h5ZCM5oSP77yM6YO96L-H5Y2K5pWw77yM5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6Iui1teWwj-aYjjogMCBvd25lcnMgd2l0aCAwLjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbm90IG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IG5vdCBlbGVjdGVkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLotbXlsI_mmI7lvpfliLAgMCDkurrjgIHpnaLnp68gMC4wMCDjjqHlkIzmhI_vvIzpg73mnKrov4fljYrmlbDvvIzmnKrlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifV0sInRpdGxlIjoi6YCJ5Li-5Lia5Li75aeU5ZGY5Lya5aeU5ZGYIiwidHVybm91dCI6eyJib3RoIjp7ImJsYW5rIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImludmFsaWQiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwidG90YWwiOnsiYXJlYSI6NjM4MDAsInBlb3BsZSI6OH0sInZhbGlkIjp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9fSwiZWxlY3Ryb25pYyI6eyJibGFuayI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJpbnZhbGlkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sInRvdGFsIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9LCJ2YWxpZCI6eyJhcmVhIjo1NDkwMCwicGVvcGxlIjo3fX0sInBhcGVyIjp7ImJsYW5rIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImludmFsaWQiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwidG90YWwiOnsiYXJlYSI6NjM4MDAsInBlb3BsZSI6OH0sInZhbGlkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH19fSwidHlwZSI6ImNvbW1pdHRlZSJ9XSwib3JpZ2luIjoiMTI3LjAuMC4xOjM1NDIxL0YzSmVNelhUV0RYelpUWjZCZGc1a1IiLCJwYXJ0aWNpcGF0aW9uIjp7ImFzc2lzdGVkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVudGl0bGVkIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9LCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJ0b29rX3BhcnQiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N319LCJwaGkiOiJiY292dlBycDRsM3hxbGo3c1NKY0hxeXZGYUZZZ2NzSmtGV3BYQjhBSjRJIiwicm9sbCI6eyJwYXJraW5nX2NvdW50cyI6ZmFsc2UsIndpdGhfcGFya2luZyI6eyJhcmVhIjo2MzgwMCwicGVvcGxlIjo4fSwid2l0aG91dF9wYXJraW5nIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9fSwicnVsZXMiOiIzOGZhMjRmZTkzNDIzOWQ2M2IzMTM5YmQxNjZkZTcwYThjMGNlY2Y4MDBmNWI1MDlhMzQyODEyNWNkMzc0NTgyIiwidXVpZCI6IkYzSmVNelhUV0RYelpUWjZCZGc1a1IifQ.uWN3U77Gey9eieZeFvlJbmRm-QIndRooJqir-YVj9qPzYAh3DFni37Io8z7giiBrXoxDHtW0JDbcvuiQM9bLAg
+              example: eyJhbGciOiJFZERTQSIsImtpZCI6IlU2Sng4NUoyYzEzejNXaURwVkQwOUNBSWk4WTRwS0diazQxdTNYX0dPejQiLCJ0eXAiOiJ5ZXBpYW8tY2VydGlmaWNhdGUtdjErandzIn0.eyJjaGVja3BvaW50Ijp7InJvb3QiOiIxZDBiZTdmZjM2NjZmMGYxM2U3MTZjZWI1NTI2OWMzZjliZWY5OWUwMTA2NDU3OTMxNmUyOTRiNzFhZGZhYzY1Iiwic2l6ZSI6MTJ9LCJmaWxlcyI6eyJhcmVhLmJlbCI6IjZjMGU1OTRlYjhiMjY3Yzk5MDgxNTBjNmMxNzA1OTgyNjJkYTAzOTIzNzBlYjZjNWY5OTY3ZGIwMmQzNzcwMDEiLCJiYWxsb3RzLmpzb25sIjoiN2M0ZDk4NzkzNDI3NWQzMDAzZjkzOWJmZmY3ODVjYzRiZjIyZTdjZjNlNWY0MzM2YWYxMWMyM2ZkYWQ2MWQ0YyIsImNhc3QuanNvbmwiOiJiOWNkNTY1ZjJiNzZkNTJjNGZhOWE0NTI5YzY3YjYzNmVjYjcxYWUyOWYyNjE0NGI3YmQ1ZDg0ZWI3MmI4NGIwIiwiY2hlY2twb2ludCI6IjQ2YWYxNTZkMGNkMWIzYjJjZjg1MTdmNzM0MmMyNTNlZTFiMGM2ZGY4NjFlYzE2Nzc3NzM4NmRkOGU0ZmU3MDIiLCJjbG9zaW5nLmpzb24iOiI3ZjA3OTJjMmU4MzVmYTM0N2NiZjU1YmFkYzZiMDE3NWJhOWJhMWYyNDZlZjY4OTgyN2ZiODhjNjg2YzQ3YmM4IiwibG9nLmpzb25sIjoiMjBmM2I0ZmMyOWM4YjZjMDAwY2FkNzYxNzhhMTlmYjRkOTdiOTBmZDc2OWMwOTNlYTFkZGMwMmM1Zjg1ODlmNyIsIm9wZW5pbmcuanNvbiI6IjhlZmVlOTA4YjkzNzk0NTc2N2MzN2Y1ODM2ZTBhNjMxYmM5NjQ0MWVmOWQ5ZmQ3YzRhMmIwMjQ1MzM1NjUzYzkiLCJwYWNrYWdlLmpzb24iOiIzMjFjMmZkNTAxNDZhMWMyYjlhMjY0YTJiMDNlMDk1NjFjYjNlZDA5YzQ5YjgwNzg0YjRjYzYwOTRjOWEwZTAyIiwicGFwZXIuanNvbiI6IjM1N2FmYjk5OGMxZjViNDZkNmZmMmVmYTBhNzFlYzkxY2ZlNjQ0YjA0ZTFlYTlmNWU5MzMzODNhYTgxODM1OTkiLCJwZW9wbGUuYmVsIjoiZGU5NzhhNTRhZTNjZDUwYzc1Zjk1Yzc0NWMyOWRmOGQxNTdmNzQyMTkwZWVkNDRhYjQxNzNiZTcyOTYxM2MxMSIsInJvbGwuanNvbiI6IjIwMGU0ZjkzYWRlNGQwZDlkNzQ4N2RhZjcwOWZiZDMyOGNkMDczYTg4ZWUzN2ZhZGI2MmY1NmJlZDIwZWY3NTciLCJydWxlcy50b21sIjoiMzhmYTI0ZmU5MzQyMzlkNjNiMzEzOWJkMTY2ZGU3MGE4YzBjZWNmODAwZjViNTA5YTM0MjgxMjVjZDM3NDU4MiIsInN0cm9uZy8xLmpzb24iOiI0ZDk5YzVlM2ZlYzI2NDdkMzJlNDlkNGIwYzU4NGEzMzAyMjE4ZjRmMGIzMGQyMTNlODNiNGEyNTNhNzQyNWVkIiwic3Ryb25nLzMuanNvbiI6IjJiNzE2MDljMDY2ZmY0MWJmOTY0OTViOWI0OTMzOTBiNTM1ZDBkNjcwMTdiZWVkNDA5ZjQyYjQyZjE4NDc5YmYiLCJ0dXJub3V0Lmpzb24iOiJkY2I4YjhmOTdjNzQyOTFmYjliNjVkZWMzNTkyMDcxYjcyOGJhMTc5ZTZhMmIxZjdjZDE4YmFiNTc3ZTA4ZWY0In0sIml0ZW1zIjpbeyJhbHRlcm5hdGVfcGxhY2VzIjowLCJhbHRlcm5hdGVzIjpbXSwiZWFjaCI6ZmFsc2UsImVsZWN0ZWQiOlt7Im5hbWUiOiLkuIHmlofljY4iLCJwb3NpdGlvbiI6MH0seyJuYW1lIjoi546L56eA5YWwIiwicG9zaXRpb24iOjF9LHsibmFtZSI6IuWPtuW7uuWbvSIsInBvc2l0aW9uIjoyfSx7Im5hbWUiOiLliJjmoYLoi7EiLCJwb3NpdGlvbiI6M30seyJuYW1lIjoi5p2O5b-X5by6IiwicG9zaXRpb24iOjR9XSwibGVhc3QiOjUsIm9wdGlvbnMiOlt7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLkuIHmlofljY4iLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLnjovnp4DlhbAiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLlj7blu7rlm70iLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLliJjmoYLoi7EiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sIm5hbWUiOiLmnY7lv5flvLoiLCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9fSx7ImJvdGgiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwiZWxlY3Ryb25pYyI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJuYW1lIjoi6LW15bCP5piOIiwicGFwZXIiOnsiYXJlYSI6MCwicGVvcGxlIjowfX1dLCJyZWFkaW5ncyI6eyJieV9ydWxlIjp7ImFsdGVybmF0ZXMiOltdLCJhcHByb3ZhbHMiOlt7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjp0cnVlLCJzdGFuZGluZyI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9fSx7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjpmYWxzZSwic3RhbmRpbmciOnsiYXJlYSI6ImJlbG93IiwicGVvcGxlIjoiYmVsb3cifX1dLCJlbGVjdGVkIjpbMCwxLDIsMyw0XSwicGFydGljaXBhdGlvbiI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9LCJ0aWVzIjpbXSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9LCJ2ZXJkaWN0IjoiY29tcGxldGUifSwib3RoZXJ3aXNlIjp7ImFsdGVybmF0ZXMiOltdLCJhcHByb3ZhbHMiOlt7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjp0cnVlLCJzdGFuZGluZyI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9fSx7ImNhcnJpZWQiOnRydWUsInN0YW5kaW5nIjp7ImFyZWEiOiJhYm92ZSIsInBlb3BsZSI6ImFib3ZlIn19LHsiY2FycmllZCI6dHJ1ZSwic3RhbmRpbmciOnsiYXJlYSI6ImFib3ZlIiwicGVvcGxlIjoiYWJvdmUifX0seyJjYXJyaWVkIjpmYWxzZSwic3RhbmRpbmciOnsiYXJlYSI6ImJlbG93IiwicGVvcGxlIjoiYmVsb3cifX1dLCJlbGVjdGVkIjpbMCwxLDIsMyw0XSwicGFydGljaXBhdGlvbiI6eyJhcmVhIjoiYWJvdmUiLCJwZW9wbGUiOiJhYm92ZSJ9LCJ0aWVzIjpbXSwidG9va19wYXJ0Ijp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9LCJ2ZXJkaWN0IjoiY29tcGxldGUifX0sInNlYXRzIjo1LCJzZW50ZW5jZXMiOlt7ImVuIjoiNyBvd25lcnMgd2l0aCA1NDkuMDAgbcKyIHRvb2sgcGFydCBvZiA4IG93bmVycyB3aXRoIDYzOC4wMCBtwrIsIGJvdGggbW9yZSB0aGFuIHR3byB0aGlyZHM6IHRoZSB2b3RlIGlzIHZhbGlkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLlj4LliqDooajlhrPnmoTkuJrkuLsgNyDkurrjgIHpnaLnp68gNTQ5LjAwIOOOoe-8iOWFqOS9kyA4IOS6uuOAgemdouenryA2MzguMDAg446h77yJ77yM6YO96LaF6L-H5LiJ5YiG5LmL5LqM77yM6KGo5Yaz5pyJ5pWI77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IjUgZWxlY3RlZCBmb3IgNSBzZWF0cy4iLCJ6aCI6IuW6lOmAiSA1IOS6uu-8jOW9k-mAiSA1IOS6uuOAgiJ9LHsiZW4iOiLkuIHmlofljY46IDcgb3duZXJzIHdpdGggNTQ5LjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbW9yZSB0aGFuIGhhbGYgb2YgdGhvc2Ugd2hvIHRvb2sgcGFydDogZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi5LiB5paH5Y2O5b6X5YiwIDcg5Lq644CB6Z2i56evIDU0OS4wMCDjjqHlkIzmhI_vvIzpg73ov4fljYrmlbDvvIzlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifSx7ImVuIjoi546L56eA5YWwOiA3IG93bmVycyB3aXRoIDU0OS4wMCBtwrIgaW4gZmF2b3VyLCBib3RoIG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IGVsZWN0ZWQgKENpdmlsIENvZGUsIGFydGljbGUgMjc4KS4iLCJ6aCI6IueOi-engOWFsOW-l-WIsCA3IOS6uuOAgemdouenryA1NDkuMDAg446h5ZCM5oSP77yM6YO96L-H5Y2K5pWw77yM5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6IuWPtuW7uuWbvTogNyBvd25lcnMgd2l0aCA1NDkuMDAgbcKyIGluIGZhdm91ciwgYm90aCBtb3JlIHRoYW4gaGFsZiBvZiB0aG9zZSB3aG8gdG9vayBwYXJ0OiBlbGVjdGVkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLlj7blu7rlm73lvpfliLAgNyDkurrjgIHpnaLnp68gNTQ5LjAwIOOOoeWQjOaEj--8jOmDvei_h-WNiuaVsO-8jOW9k-mAie-8iOawkeazleWFuOesrOS6jOeZvuS4g-WNgeWFq-adoe-8ieOAgiJ9LHsiZW4iOiLliJjmoYLoi7E6IDcgb3duZXJzIHdpdGggNTQ5LjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbW9yZSB0aGFuIGhhbGYgb2YgdGhvc2Ugd2hvIHRvb2sgcGFydDogZWxlY3RlZCAoQ2l2aWwgQ29kZSwgYXJ0aWNsZSAyNzgpLiIsInpoIjoi5YiY5qGC6Iux5b6X5YiwIDcg5Lq644CB6Z2i56evIDU0OS4wMCDjjqHlkIzmhI_vvIzpg73ov4fljYrmlbDvvIzlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifSx7ImVuIjoi5p2O5b-X5by6OiA3IG93bmVycyB3aXRoIDU0OS4wMCBtwrIgaW4gZmF2b3VyLCBib3RoIG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IGVsZWN0ZWQgKENpdmlsIENvZGUsIGFydGljbGUgMjc4KS4iLCJ6aCI6IuadjuW_l-W8uuW-l-WIsCA3IOS6uuOAgemdouenryA1NDkuMDAg446h5ZCM5oSP77yM6YO96L-H5Y2K5pWw77yM5b2T6YCJ77yI5rCR5rOV5YW456ys5LqM55m-5LiD5Y2B5YWr5p2h77yJ44CCIn0seyJlbiI6Iui1teWwj-aYjjogMCBvd25lcnMgd2l0aCAwLjAwIG3CsiBpbiBmYXZvdXIsIGJvdGggbm90IG1vcmUgdGhhbiBoYWxmIG9mIHRob3NlIHdobyB0b29rIHBhcnQ6IG5vdCBlbGVjdGVkIChDaXZpbCBDb2RlLCBhcnRpY2xlIDI3OCkuIiwiemgiOiLotbXlsI_mmI7lvpfliLAgMCDkurrjgIHpnaLnp68gMC4wMCDjjqHlkIzmhI_vvIzpg73mnKrov4fljYrmlbDvvIzmnKrlvZPpgInvvIjmsJHms5XlhbjnrKzkuoznmb7kuIPljYHlhavmnaHvvInjgIIifV0sInRpdGxlIjoi6YCJ5Li-5Lia5Li75aeU5ZGY5Lya5aeU5ZGYIiwidHVybm91dCI6eyJib3RoIjp7ImJsYW5rIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImludmFsaWQiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwidG90YWwiOnsiYXJlYSI6NjM4MDAsInBlb3BsZSI6OH0sInZhbGlkIjp7ImFyZWEiOjU0OTAwLCJwZW9wbGUiOjd9fSwiZWxlY3Ryb25pYyI6eyJibGFuayI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJpbnZhbGlkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sInRvdGFsIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9LCJ2YWxpZCI6eyJhcmVhIjo1NDkwMCwicGVvcGxlIjo3fX0sInBhcGVyIjp7ImJsYW5rIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImludmFsaWQiOnsiYXJlYSI6MCwicGVvcGxlIjowfSwidG90YWwiOnsiYXJlYSI6NjM4MDAsInBlb3BsZSI6OH0sInZhbGlkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH19fSwidHlwZSI6ImNvbW1pdHRlZSJ9XSwib3JpZ2luIjoiMTI3LjAuMC4xOjM1MTA1L3JxRGNXOEVjOFJ5c054ZTJKaGc3ak0iLCJwYXJ0aWNpcGF0aW9uIjp7ImFzc2lzdGVkIjp7ImFyZWEiOjAsInBlb3BsZSI6MH0sImVsZWN0cm9uaWMiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N30sImVudGl0bGVkIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9LCJwYXBlciI6eyJhcmVhIjowLCJwZW9wbGUiOjB9LCJ0b29rX3BhcnQiOnsiYXJlYSI6NTQ5MDAsInBlb3BsZSI6N319LCJwaGkiOiJHUXZJaGd5SnhFRXRxbzMyK3Vhb1k0d29UaEFKYVlLNEZkdnk3dVFKc3pRIiwicm9sbCI6eyJwYXJraW5nX2NvdW50cyI6ZmFsc2UsIndpdGhfcGFya2luZyI6eyJhcmVhIjo2MzgwMCwicGVvcGxlIjo4fSwid2l0aG91dF9wYXJraW5nIjp7ImFyZWEiOjYzODAwLCJwZW9wbGUiOjh9fSwicnVsZXMiOiIzOGZhMjRmZTkzNDIzOWQ2M2IzMTM5YmQxNjZkZTcwYThjMGNlY2Y4MDBmNWI1MDlhMzQyODEyNWNkMzc0NTgyIiwidXVpZCI6InJxRGNXOEVjOFJ5c054ZTJKaGc3ak0ifQ.WiprzE0BjLMy8rCfww3RY2GArMGMYYFFoTMf1pD1g2GNhu4Tuc2Dpwgovl28h141W9ddgggYW-IROCWmFbplDQ
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
@@ -27672,8 +27673,8 @@ paths:
               schema:
                 $ref: "#/components/schemas/Challenge"
               example:
-                expires_at: "2026-07-08T01:03:16.733Z"
-                nonce: 0000019f3f4026fd2310c32ce2704c8605adeb72555b9a33239fcf5fd8251181
+                expires_at: "2026-07-08T01:02:55.426Z"
+                nonce: 0000019f3f3fd3c279e264f2ca2076c1537b6902b521e945d23af7f7c70020c0
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
@@ -27731,7 +27732,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/CountShown"
               example:
-                poll: F3JeMzXTWDXzZTZ6Bdg5kR
+                poll: rqDcW8Ec8RysNxe2Jhg7jM
                 stage: voting
                 threshold: 2
                 title: 青竹园小区第一次业主大会会议
@@ -27782,10 +27783,10 @@ paths:
                 keys:
                 - alg: EdDSA
                   crv: Ed25519
-                  kid: YP3qRFp-6FESrnCXx2XqsuqHg_7JH6Eo7-K9f9bXgAk
+                  kid: U6Jx85J2c13z3WiDpVD09CAIi8Y4pKGbk41u3X_GOz4
                   kty: OKP
                   use: sig
-                  x: KCDrBa1EudDVI_WGhVOGvM-zBjaB5_XMjKAzRGpcZAk
+                  x: KEOPqPxRVMGb3TxwyHyxgmfuULTw824NRJmuE-ZmzfQ
         "404":
           $ref: "#/components/responses/NotFound"
         "429":
@@ -27816,11 +27817,11 @@ paths:
               schema:
                 type: string
               example: |
-                127.0.0.1:35421/F3JeMzXTWDXzZTZ6Bdg5kR
+                127.0.0.1:35105/rqDcW8Ec8RysNxe2Jhg7jM
                 2
-                4mooQIg99ViirzxqC6bQoTSjU/EGbwWlCy3F6/Q0kI0=
+                h+VsDXRc5Iks6i79YrFY5ExW6cjmQgXQ76toZsL3l18=
 
-                — 127.0.0.1:35421/F3JeMzXTWDXzZTZ6Bdg5kR l2wpOIfYj/5k0tXl20TPhSwIpOcT2z8LZDgd5R7IqSNU2DadpSxBeQ++XfmebLG5og2AfmHLXyGi6XfD31+e+vjavwY=
+                — 127.0.0.1:35105/rqDcW8Ec8RysNxe2Jhg7jM IeaOfxrLSgnk/IQrVJo4vL7cfLpTvdhaV3jSnXiwfwI80oJGYFvmu3qbkg9vK/mWjLM/lQEyI0oOgVZkieR7nk83VAY=
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
@@ -28021,9 +28022,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Proof"
               example:
-                leaf: 4b0a8379bf52015895b03d3ee8b5f561fced58499f58f5c471b59b36eb90f181
+                leaf: f068edc2eb4309f329a59f2d8783b9fc76e42dbb183f7d97bb154675114b43b4
                 proof:
-                - 32a8a8a4e67258a29211530cacc8912a512f15ff7b2bffc29bd7cce240491614
+                - 36444a039c4a2e5445b269000e13f523f0472c4bf4edf9f09b6312e8491cce94
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
@@ -28154,8 +28155,8 @@ paths:
             schema:
               $ref: "#/components/schemas/SelfNomination"
             example:
-              challenge: tcec0ba_te0ddTx7LYKcge1t9ZDwEHqxcbOjtV9UQoQ
-              code: "989774"
+              challenge: el3RZScdXqOw9315qscXB0qOqOrAddLIgLZU5uxqJSU
+              code: "473854"
               form:
                 birth:
                   month: 5
@@ -28188,9 +28189,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/NominationMade"
               example:
-                id: 019eb432-7ab2-732f-84df-fe7f99866715
-                number: KN9Q-NAFR
-                secret: 4DHIlKALhlnRBeccoRGThx7XUAxYlgLaXZq3ZDqPJqE
+                id: 019eb432-36c9-72d7-8285-7066eef639ce
+                number: 3VK5-37QC
+                secret: dpszQtpW4PKl6R1trwC_lnZ3YATej2KUDKaYPMuU-tA
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
@@ -28291,9 +28292,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/CodeSent"
               example:
-                again_at: "2026-06-11T01:02:07.14Z"
-                challenge: tcec0ba_te0ddTx7LYKcge1t9ZDwEHqxcbOjtV9UQoQ
-                expires_at: "2026-06-11T01:11:07.14Z"
+                again_at: "2026-06-11T01:01:49.596Z"
+                challenge: el3RZScdXqOw9315qscXB0qOqOrAddLIgLZU5uxqJSU
+                expires_at: "2026-06-11T01:10:49.596Z"
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
@@ -28951,11 +28952,11 @@ paths:
             application/json:
               schema: {}
               example:
-                credential_authority: yepiao/opening/v1:77ff5fdb92a381236d43c0071f3d8ed652e7dbf97e3657b161110999ed93ae07
+                credential_authority: yepiao/opening/v1:8efee908b937945767c37f5836e0a631bc96441ef9d9fd7c4a2b0245335653c9
                 description: ""
                 group: Ed25519
                 name: 青竹园小区第一次业主大会会议
-                public_key: 40221a0e4cb6a781dbadf6d591a0f77557f6a61baccfdc215bf2c84d432dfd3c
+                public_key: fa6efb38f63c3d87f25c0d23e97da38ac1ff298a36a6c2a46065f605800daa21
                 questions:
                 - answers:
                   - 丁文华
@@ -28968,7 +28969,7 @@ paths:
                   max: 5
                   min: 1
                   question: 选举业主委员会委员
-                uuid: F3JeMzXTWDXzZTZ6Bdg5kR
+                uuid: rqDcW8Ec8RysNxe2Jhg7jM
                 version: 1
         "401":
           description: |-
@@ -29487,26 +29488,27 @@ paths:
               schema:
                 $ref: "#/components/schemas/PollResult"
               example:
-                certificate_digest: eedaef0b518e10370e06d94f4c3e6e6ecbcee67eacbc4a0544dd018e95e6d1be
+                annulled: []
+                certificate_digest: 878ab43675105b793e12cc66e6f449e8c78bee81bc56ea67b20f7d57db931fbc
                 certified:
                   checkpoint:
-                    root: 91979e8955fd7c284ddb219c2e078dd87bcd0c425f713a205e5b869f53c2f7db
-                    size: 11
+                    root: 1d0be7ff3666f0f13e716ceb55269c3f9bef99e01064579316e294b71adfac65
+                    size: 12
                   files:
-                    area.bel: 70016baad429fd654b50d87fed0e360b3014f22de5a511affcea9a693b648cd9
-                    ballots.jsonl: c3744051f1334c473020b782b85a4f34646b88923e8692e781771ef43ec2657b
-                    cast.jsonl: a5b51d94b3f424f072336abaab9372d3a88b4974b3f4a842f68871d22c270bfc
-                    checkpoint: 63047038bbe39cfbf8a7fe24bcf7920181e224046f261646cc1de72e974ac75c
-                    closing.json: 03bb96b21b0f936d6a46eb4b5c4be52d292e4577b2472c4eddc1beaf6bd90d53
-                    log.jsonl: ed984bedd13e5f6eb1c99394d9a9584dcadc87facd28ee0a34fdcdf57294c383
-                    opening.json: 77ff5fdb92a381236d43c0071f3d8ed652e7dbf97e3657b161110999ed93ae07
-                    package.json: 9076c36bd32f0fd1e18c733bef34a377d6b1835401ecb0d24e749d04f69e9d4a
-                    paper.json: 461a2a3a45e3e81fbc550978eb9cb16133b909b00ef76d7d118d7215dbc634f9
-                    people.bel: e89c86ba5e8cb8de26a9ab43347ffaff4f3d053fb19480ac645d13a185222e25
+                    area.bel: 6c0e594eb8b267c9908150c6c170598262da0392370eb6c5f9967db02d377001
+                    ballots.jsonl: 7c4d987934275d3003f939bfff785cc4bf22e7cf3e5f4336af11c23fdad61d4c
+                    cast.jsonl: b9cd565f2b76d52c4fa9a4529c67b636ecb71ae29f26144b7bd5d84eb72b84b0
+                    checkpoint: 46af156d0cd1b3b2cf8517f7342c253ee1b0c6df861ec167777386dd8e4fe702
+                    closing.json: 7f0792c2e835fa347cbf55badc6b0175ba9ba1f246ef689827fb88c686c47bc8
+                    log.jsonl: 20f3b4fc29c8b6c000cad76178a19fb4d97b90fd769c093ea1ddc02c5f8589f7
+                    opening.json: 8efee908b937945767c37f5836e0a631bc96441ef9d9fd7c4a2b0245335653c9
+                    package.json: 321c2fd50146a1c2b9a264a2b03e09561cb3ed09c49b80784b4cc6094c9a0e02
+                    paper.json: 357afb998c1f5b46d6ff2efa0a71ec91cfe644b04e1ea9f5e933383aa8183599
+                    people.bel: de978a54ae3cd50c75f95c745c29df8d157f742190eed44ab4173be729613c11
                     roll.json: 200e4f93ade4d0d9d7487daf709fbd328cd073a88ee37fadb62f56bed20ef757
                     rules.toml: 38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582
-                    strong/1.json: 6a16099b51a40e6ed6c626b090e0fb5540ad9806482a69d529d7ff1813732700
-                    strong/3.json: fa39b07421f23686ebd95cf59bc61525dc3b2626b4b5562906a033eed64432cc
+                    strong/1.json: 4d99c5e3fec2647d32e49d4b0c584a3302218f4f0b30d213e83b4a253a7425ed
+                    strong/3.json: 2b71609c066ff41bf96495b9b493390b535d0d67017beed409f42b42f18479bf
                     turnout.json: dcb8b8f97c74291fb9b65dec3592071b728ba179e6a2b1f7cd18bab577e08ef4
                   items:
                   - alternate_places: 0
@@ -29728,7 +29730,7 @@ paths:
                           area: 0
                           people: 0
                     type: committee
-                  origin: 127.0.0.1:35421/F3JeMzXTWDXzZTZ6Bdg5kR
+                  origin: 127.0.0.1:35105/rqDcW8Ec8RysNxe2Jhg7jM
                   participation:
                     assisted:
                       area: 0
@@ -29745,7 +29747,7 @@ paths:
                     took_part:
                       area: 54900
                       people: 7
-                  phi: bcovvPrp4l3xqlj7sSJcHqyvFaFYgcsJkFWpXB8AJ4I
+                  phi: GQvIhgyJxEEtqo32+uaoY4woThAJaYK4Fdvy7uQJszQ
                   roll:
                     parking_counts: false
                     with_parking:
@@ -29756,11 +29758,19 @@ paths:
                       people: 8
                   rules: 38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582
                 comments_until: "2026-07-23T16:00:00Z"
-                counted_at: "2026-07-16T01:01:29.642Z"
+                counted_at: "2026-07-16T01:01:04.465Z"
+                disclosure:
+                  clean: true
+                  could_change: false
+                  items_in_doubt: []
+                  lines:
+                  - en: No ballots are uncounted or disputed, and no legal period was shortened.
+                    zh: 没有未计入或有争议的选票，各项期限没有缩短。
                 objections_unanswered: 0
-                poll: F3JeMzXTWDXzZTZ6Bdg5kR
-                published_at: "2026-07-16T01:01:30.358Z"
-                record_digest: bb65a76ff35165c97b3fe8d2c664a3e8bb2cca87232bb79f0e360f334ceb3571
+                poll: rqDcW8Ec8RysNxe2Jhg7jM
+                published_at: "2026-07-16T01:01:04.914Z"
+                record_digest: 6670108fa135baae64132648da8fd55599271241ab6e41cf622c04c2230350f2
+                rulings: []
                 state: published
                 title: 青竹园小区第一次业主大会会议
         "400":
@@ -30651,8 +30661,8 @@ paths:
             schema:
               $ref: "#/components/schemas/HandedIn"
             example:
-              message: "{\"message\":\"{\\\"context\\\":{\\\"group\\\":\\\"Ed25519\\\",\\\"size\\\":3,\\\"threshold\\\":2,\\\"index\\\":1},\\\"verification\\\":\\\"33cc5754a812fc93cb02175b3777c6c67d1f6df33b9114c5b26c36c68cbac803\\\",\\\"encryption\\\":\\\"25838eb885313589877f361845280135972203599921e4134bc0fdeeeb9af9c4\\\"}\",\"signature\":{\"challenge\":\"1408670392496067378212013007984906200952478597895026450638236236839215492697\",\"response\":\"2794854060821276364592106187973765815641622307737790714291540215331014425589\"}}"
-              secret: -7ELoYLP-QmTxxxmihNMKUGdlr2j-Q0KRohzt_tystg
+              message: "{\"message\":\"{\\\"context\\\":{\\\"group\\\":\\\"Ed25519\\\",\\\"size\\\":3,\\\"threshold\\\":2,\\\"index\\\":1},\\\"verification\\\":\\\"2ef36f2489eab404c96fb92ef03c471934f32333a8098494c74911efc4bd54cd\\\",\\\"encryption\\\":\\\"25dc1f34e4623349ed3b14cdd40f895e158734fe0ec77d501f7fd535da2cb041\\\"}\",\"signature\":{\"challenge\":\"4930092907109646601960835790532140433399219845844673061233106810997660118526\",\"response\":\"4877102695273519033264877216076471461101392219480995429145537815840321078337\"}}"
+              secret: GQthBDwRdVuc4EEGS_B1-lkC8fMjGuPWRac-Devy9gE
               step: 1
         required: true
       responses:
@@ -30664,10 +30674,10 @@ paths:
                 $ref: "#/components/schemas/TrusteeView"
               example:
                 place: 1
-                poll: F3JeMzXTWDXzZTZ6Bdg5kR
+                poll: rqDcW8Ec8RysNxe2Jhg7jM
                 table:
                   messages:
-                  - message: "{\"message\":\"{\\\"context\\\":{\\\"group\\\":\\\"Ed25519\\\",\\\"size\\\":3,\\\"threshold\\\":2,\\\"index\\\":1},\\\"verification\\\":\\\"33cc5754a812fc93cb02175b3777c6c67d1f6df33b9114c5b26c36c68cbac803\\\",\\\"encryption\\\":\\\"25838eb885313589877f361845280135972203599921e4134bc0fdeeeb9af9c4\\\"}\",\"signature\":{\"challenge\":\"1408670392496067378212013007984906200952478597895026450638236236839215492697\",\"response\":\"2794854060821276364592106187973765815641622307737790714291540215331014425589\"}}"
+                  - message: "{\"message\":\"{\\\"context\\\":{\\\"group\\\":\\\"Ed25519\\\",\\\"size\\\":3,\\\"threshold\\\":2,\\\"index\\\":1},\\\"verification\\\":\\\"2ef36f2489eab404c96fb92ef03c471934f32333a8098494c74911efc4bd54cd\\\",\\\"encryption\\\":\\\"25dc1f34e4623349ed3b14cdd40f895e158734fe0ec77d501f7fd535da2cb041\\\"}\",\"signature\":{\"challenge\":\"4930092907109646601960835790532140433399219845844673061233106810997660118526\",\"response\":\"4877102695273519033264877216076471461101392219480995429145537815840321078337\"}}"
                     place: 1
                     step: 1
                   threshold: 2
@@ -30739,8 +30749,8 @@ paths:
             schema:
               $ref: "#/components/schemas/ShareGiven"
             example:
-              secret: -7ELoYLP-QmTxxxmihNMKUGdlr2j-Q0KRohzt_tystg
-              share: "{\"statement\":\"yepiao/close/v1|bcovvPrp4l3xqlj7sSJcHqyvFaFYgcsJkFWpXB8AJ4I|11|91979e8955fd7c284ddb219c2e078dd87bcd0c425f713a205e5b869f53c2f7db|03453eab0b90ecea2b39b87a33f9994f8b9202847bec1f738f776bd0ed9c9412|a13e7a17572fdd62726eb371490c4f4bc25a5aad187af9bd13766d1d6505007f\",\"owner\":1,\"people\":{\"decryption_factors\":[[\"fe5ff1e99cdab5698b876a4ff073cf06e635fc4a1a716d27aca44d62dfc934ce\",\"badccb37c72d6c8a9f9ec2ac1a75bbc1ffa1148a9d60354b069a2122878ff34f\",\"0488ab131b80a4fc9e2299ce575d4f9cab9d1f4f554888af57b3759760759345\",\"936ad03db97c01a67dffd6f5ba2cbbc2da0b6a62a8c3bd2fc40363eec6646d2c\",\"91f64e241b531380b9bd23fb770b6e069e99e41340aaafc0e91869ed9a18e818\",\"7327fc28d44fe15d48390c7d6a0922ae00efacd6a6a1713f481e78c36488d098\",\"2b400428739fc3bbea0a41030bd116fe498c8ebb227d2a96b7c6d85fdf85b112\"]],\"decryption_proofs\":[[{\"challenge\":\"292917382740069070789431654922042965399833798309213561275274595477494869117\",\"response\":\"6338033250343596343898986534790260475704113323836891729322483687051068442190\"},{\"challenge\":\"3169961521662049802519666444603282032800754163097582049399243143604099117960\",\"response\":\"5590389053891429915771856145414268006976112130989165266457595944917534796634\"},{\"challenge\":\"3691196931223227868964002075424822874965118401541540654075610364235316351426\",\"response\":\"5947221777689806986137767095514926300381160852307084004771525186285245068724\"},{\"challenge\":\"6031100989600409885173469332578416041395164823352353801741703059217814984855\",\"response\":\"6099869608998459727458920115876686402676001677675954843533182142347671713967\"},{\"challenge\":\"2752660565415979197078932935360411129572980324261809179353554708323070557324\",\"response\":\"5269084553023640313771004034951354035724313777223854152067131067068680649231\"},{\"challenge\":\"6630525058012287116556821023913206346619954777738097921859721083636437406056\",\"response\":\"4120409533401885410340359134199963707293196374153132191052513828881267496696\"},{\"challenge\":\"6154782442321259225202278630133908808395955621161295463365308821807853877009\",\"response\":\"1598956892323482741342965668343549886195565465351801379534612487972063586475\"}]]},\"area\":{\"decryption_factors\":[[\"664cefd93499851c8a31d0db114a08b216dd009e147f9c24a06f52f880e8705f\",\"6d9e3c2c934d81f7439363d31d0276ee241d3026f33257dfadbd923d1088ffd3\",\"ba1d36cafb0d68b76f28ec8eb0a9d117dee2696a6a7b120589d316eab795eebc\",\"ca76ac48edd4d4613cdfc814fcf11e99614e17b0683f912abd697fd2ceca6aba\",\"0af9ae6d36b7113a38b8d7dcf79e8f947255c9c0c736a9ffb6bc6a8be2fe782d\",\"28451e928c125024160a38ce04810195794e5d7948fc395d2e011444aba81e6c\",\"ff84c3fb81d4d4a3f4e615eaaa97a1ee31142116fa154fe1d994a146a1c42a1e\"]],\"decryption_proofs\":[[{\"challenge\":\"2022503545930442774008910169710442170479105362690629409870629876533733676931\",\"response\":\"6826113349186002659186695720468540196790809057931835142080038368203180882270\"},{\"challenge\":\"2723529145992798190024684183541355497280591718421190124643127005595703766104\",\"response\":\"441297255790415655653437802755429078539112711780166275919003570432337900804\"},{\"challenge\":\"4820588590778459281741202665097387075868579419597798228123327484273464877662\",\"response\":\"6953904382825510739335442123181306884143651930388277955010085749936732788083\"},{\"challenge\":\"4089254701173450186200961702564124826168967399917318500272462243686795247826\",\"response\":\"7103708727421710260935989928069182232277457790402095465401344380113746389093\"},{\"challenge\":\"5171283650869226626794350289838980135017623960234271889731240422361377766090\",\"response\":\"4559812292076007913344764425418352412294647339451325655394821395193037954173\"},{\"challenge\":\"5585063651115566151109684058176630349284107330643871779067522077701617379963\",\"response\":\"5435547817633977022937640628327002584783912550837673159089229095841681688988\"},{\"challenge\":\"3975834884870691476237897611274324572116845277294480778433889281812711533519\",\"response\":\"768334699641762709859262419213109954806910986908892872152269829360498294622\"}]]},\"strong\":{\"owner\":1,\"proof\":{\"challenge\":\"2348850614887872297511822479781082943751274927460638717107302504331570603728\",\"response\":\"6521865408341661677430364625381740799246049826685176771288457557597198667600\"}}}"
+              secret: GQthBDwRdVuc4EEGS_B1-lkC8fMjGuPWRac-Devy9gE
+              share: "{\"statement\":\"yepiao/close/v1|GQvIhgyJxEEtqo32+uaoY4woThAJaYK4Fdvy7uQJszQ|12|1d0be7ff3666f0f13e716ceb55269c3f9bef99e01064579316e294b71adfac65|2a0d8ea3c696f88e7b73881fd70d5922742d9e376abe2be1203ed1012e8892e7|1a4dc1bc0ddb2b66810a6558c22aa7d3e0fff8906a52578bdec9fdcefbef18a5\",\"owner\":1,\"people\":{\"decryption_factors\":[[\"e91f3218bf7016bb670692dd38e04e5e27dc0ea80158532913582fbf553b57b3\",\"f115e026d6f67a618a9f1f75a3a99be1f8b7568cdf6531707f638f6351ea3a4c\",\"234ce80daddbb4d867e775941403406ac8f2dec311e51bc5095e9a4a13f35202\",\"b775a64e15d38449f09d06ce8cdc1fb9630f4a16caa3f762163e2e5da0df043f\",\"dcb280e403c9760954820134e0922742741de312df8a012d9eb00db59efba532\",\"881c3a02745835e77092d82fd28c3a8dc6626c1f72edbe2e27500e1c70e9b3df\",\"e2f03dbe6baad15cc333c66e5781f73d373a7c998675244945d7f769e905ff2b\"]],\"decryption_proofs\":[[{\"challenge\":\"6995211917636118258645848354819065336622274900732310536679029869324168504646\",\"response\":\"1534314796691326102649968059459719008356677706931413575404269520367839304538\"},{\"challenge\":\"6607529816703822440295271962881407639530477674005172371647166129989673567364\",\"response\":\"1485910135521520189662156991797859850082739307096889968585392350890810414261\"},{\"challenge\":\"2824714678342744841763814078274303639620122424843257101748040963253638408690\",\"response\":\"46895399591886067648024654064892629050802004345859631050098075915657867473\"},{\"challenge\":\"1186897668517907234669712089860768626174177502340407718072976270823255842309\",\"response\":\"3130306614750123072528274995413760214661682036703721758695476122402937920808\"},{\"challenge\":\"3835736286501881217191112819854228223269973566877281199761341669187095044012\",\"response\":\"998334982569850567307229168939498558934224005637798956072053246667740121383\"},{\"challenge\":\"1263545252078167231968633855256283732476269403828920790081087397469605408123\",\"response\":\"1020518725314806765230481417800096032747564497488862914653042970851483073635\"},{\"challenge\":\"1492367162376478135817096292700119526284229097261854329258740086051729067241\",\"response\":\"724732370834937634934824003289917813111103615624112465769233031839450292740\"}]]},\"area\":{\"decryption_factors\":[[\"4db8872d73993d08ac9884445180c180f1c591b98898387883ffaf334962f09e\",\"20fd07e0a6738c67cd61290b4b56768dda06fe7c8c197a9b1cfbc0cdea801e1c\",\"4f0e7bd89bab39d2a6e191b00d3e2d35a1950fcef244c3c6cd03adfaf18b4842\",\"8263f31202b4d490513b78b63d0f7c91c959e3b002a5f853aa60148ae35bae27\",\"0e35a0a8a90b766d05252d6281854514649d6b8a5aba6b9c65c5dbf12da8702f\",\"49804f0cf66f6d89a67b11222147564fdb55374898af2c49787e15cce3dd147b\",\"cfa1e2c0228c1ffd873901d59b0304ee9ac782e42ce308db4c935461c0fa7880\"]],\"decryption_proofs\":[[{\"challenge\":\"2340905569147061494885833953366569603761514289744015808194551032162943930172\",\"response\":\"947051974848111399739211153378285570909110807825867317920622583087026571476\"},{\"challenge\":\"1986131155015238327113023204138150239755250795652259782205605232919486501023\",\"response\":\"6523216959101999301273790565385028588667778019398418404109643969848851507458\"},{\"challenge\":\"889988932281715803043553834734834542563571764032310226295918975794857747727\",\"response\":\"2605391140396025964016583162647045467240138206029683671728832948901584310334\"},{\"challenge\":\"6910935748723738154374358801770482916048007666690691522646555760152933884808\",\"response\":\"6785566052480000530324407256581673849940628793019439003943601387885720823057\"},{\"challenge\":\"3466189111854191769120409787671942750794596448152053242793895177846876124893\",\"response\":\"4815622421471506807839340458076005157247640522280058911540941055265288556156\"},{\"challenge\":\"4071441770525001028888847418995669251245675352519173459322607480042476461721\",\"response\":\"5754624040557617501898034291324769632625110737375920228061370616182205616182\"},{\"challenge\":\"4541811696938277665249220913183824632912826594448158597897984733537428441304\",\"response\":\"386695415886639369800110917588098460185400086010130699868288328973177153838\"}]]},\"strong\":{\"owner\":1,\"proof\":{\"challenge\":\"5195340744971477618262237712590348280819425709127696560921065246320633903903\",\"response\":\"1261678202665528927245602902278604365141624760992680365662463808632506724654\"}}}"
         required: true
       responses:
         "200":
@@ -30753,27 +30763,27 @@ paths:
                 count:
                   area_centi_m2: 54900
                   ballots: 7
-                  poll: F3JeMzXTWDXzZTZ6Bdg5kR
+                  poll: rqDcW8Ec8RysNxe2Jhg7jM
                   stage: decrypting
-                  statement: yepiao/close/v1|bcovvPrp4l3xqlj7sSJcHqyvFaFYgcsJkFWpXB8AJ4I|11|91979e8955fd7c284ddb219c2e078dd87bcd0c425f713a205e5b869f53c2f7db|03453eab0b90ecea2b39b87a33f9994f8b9202847bec1f738f776bd0ed9c9412|a13e7a17572fdd62726eb371490c4f4bc25a5aad187af9bd13766d1d6505007f
-                  statement_digest: 5e7d86078278551cda5f9d3b33212ea999fe5cc48e3e59599d80b130c6b359a2
+                  statement: yepiao/close/v1|GQvIhgyJxEEtqo32+uaoY4woThAJaYK4Fdvy7uQJszQ|12|1d0be7ff3666f0f13e716ceb55269c3f9bef99e01064579316e294b71adfac65|2a0d8ea3c696f88e7b73881fd70d5922742d9e376abe2be1203ed1012e8892e7|1a4dc1bc0ddb2b66810a6558c22aa7d3e0fff8906a52578bdec9fdcefbef18a5
+                  statement_digest: a24dae91f464402f92fe5afba613cef6688cf515cc6924b26c8a917bfcabdd43
                   threshold: 2
                   title: 青竹园小区第一次业主大会会议
                   trustees:
                   - name: 街道办事处
                     place: 1
-                    shared_at: "2026-07-16T01:01:27.881Z"
-                    signature: "{\"signature\":{\"challenge\":\"2735149452062321501053378916562303859795633848357931494056274742979340129275\",\"owner\":1,\"response\":\"877711310846675928437779305184843474037311183645272188535126046756006681667\"},\"statement\":\"yepiao/close/v1|bcovvPrp4l3xqlj7sSJcHqyvFaFYgcsJkFWpXB8AJ4I|11|91979e8955fd7c284ddb219c2e078dd87bcd0c425f713a205e5b869f53c2f7db|03453eab0b90ecea2b39b87a33f9994f8b9202847bec1f738f776bd0ed9c9412|a13e7a17572fdd62726eb371490c4f4bc25a5aad187af9bd13766d1d6505007f\"}"
-                    signed_at: "2026-07-16T01:01:26.784Z"
+                    shared_at: "2026-07-16T01:01:03.239Z"
+                    signature: "{\"signature\":{\"challenge\":\"5623908150732419616015868411541757435849463965126380678925886148776981201977\",\"owner\":1,\"response\":\"2634767313488726958413457018362124271423054961020819859667134197087155462668\"},\"statement\":\"yepiao/close/v1|GQvIhgyJxEEtqo32+uaoY4woThAJaYK4Fdvy7uQJszQ|12|1d0be7ff3666f0f13e716ceb55269c3f9bef99e01064579316e294b71adfac65|2a0d8ea3c696f88e7b73881fd70d5922742d9e376abe2be1203ed1012e8892e7|1a4dc1bc0ddb2b66810a6558c22aa7d3e0fff8906a52578bdec9fdcefbef18a5\"}"
+                    signed_at: "2026-07-16T01:01:02.615Z"
                   - name: 社区居民委员会
                     place: 2
                   - name: 业主代表
                     place: 3
-                    signature: "{\"signature\":{\"challenge\":\"5329720702617789213504293406892221616074979592452318694324421545541301591322\",\"owner\":3,\"response\":\"5337677302326285372619688247120169170154629917814054052350792908322675753903\"},\"statement\":\"yepiao/close/v1|bcovvPrp4l3xqlj7sSJcHqyvFaFYgcsJkFWpXB8AJ4I|11|91979e8955fd7c284ddb219c2e078dd87bcd0c425f713a205e5b869f53c2f7db|03453eab0b90ecea2b39b87a33f9994f8b9202847bec1f738f776bd0ed9c9412|a13e7a17572fdd62726eb371490c4f4bc25a5aad187af9bd13766d1d6505007f\"}"
-                    signed_at: "2026-07-16T01:01:27.166Z"
+                    signature: "{\"signature\":{\"challenge\":\"247358176324761419332533726190816129850319331850670869758736635966339374240\",\"owner\":3,\"response\":\"993218729561226480147406435878736313816064436932957496042668814118493744984\"},\"statement\":\"yepiao/close/v1|GQvIhgyJxEEtqo32+uaoY4woThAJaYK4Fdvy7uQJszQ|12|1d0be7ff3666f0f13e716ceb55269c3f9bef99e01064579316e294b71adfac65|2a0d8ea3c696f88e7b73881fd70d5922742d9e376abe2be1203ed1012e8892e7|1a4dc1bc0ddb2b66810a6558c22aa7d3e0fff8906a52578bdec9fdcefbef18a5\"}"
+                    signed_at: "2026-07-16T01:01:02.888Z"
                 name: 街道办事处
                 place: 1
-                record: /api/v1/public/polls/F3JeMzXTWDXzZTZ6Bdg5kR/record
+                record: /api/v1/public/polls/rqDcW8Ec8RysNxe2Jhg7jM/record
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
@@ -30841,8 +30851,8 @@ paths:
             schema:
               $ref: "#/components/schemas/SignatureGiven"
             example:
-              secret: -7ELoYLP-QmTxxxmihNMKUGdlr2j-Q0KRohzt_tystg
-              signature: "{\"signature\":{\"challenge\":\"2735149452062321501053378916562303859795633848357931494056274742979340129275\",\"owner\":1,\"response\":\"877711310846675928437779305184843474037311183645272188535126046756006681667\"},\"statement\":\"yepiao/close/v1|bcovvPrp4l3xqlj7sSJcHqyvFaFYgcsJkFWpXB8AJ4I|11|91979e8955fd7c284ddb219c2e078dd87bcd0c425f713a205e5b869f53c2f7db|03453eab0b90ecea2b39b87a33f9994f8b9202847bec1f738f776bd0ed9c9412|a13e7a17572fdd62726eb371490c4f4bc25a5aad187af9bd13766d1d6505007f\"}"
+              secret: GQthBDwRdVuc4EEGS_B1-lkC8fMjGuPWRac-Devy9gE
+              signature: "{\"signature\":{\"challenge\":\"5623908150732419616015868411541757435849463965126380678925886148776981201977\",\"owner\":1,\"response\":\"2634767313488726958413457018362124271423054961020819859667134197087155462668\"},\"statement\":\"yepiao/close/v1|GQvIhgyJxEEtqo32+uaoY4woThAJaYK4Fdvy7uQJszQ|12|1d0be7ff3666f0f13e716ceb55269c3f9bef99e01064579316e294b71adfac65|2a0d8ea3c696f88e7b73881fd70d5922742d9e376abe2be1203ed1012e8892e7|1a4dc1bc0ddb2b66810a6558c22aa7d3e0fff8906a52578bdec9fdcefbef18a5\"}"
         required: true
       responses:
         "200":
@@ -30855,24 +30865,24 @@ paths:
                 count:
                   area_centi_m2: 54900
                   ballots: 7
-                  poll: F3JeMzXTWDXzZTZ6Bdg5kR
+                  poll: rqDcW8Ec8RysNxe2Jhg7jM
                   stage: signing
-                  statement: yepiao/close/v1|bcovvPrp4l3xqlj7sSJcHqyvFaFYgcsJkFWpXB8AJ4I|11|91979e8955fd7c284ddb219c2e078dd87bcd0c425f713a205e5b869f53c2f7db|03453eab0b90ecea2b39b87a33f9994f8b9202847bec1f738f776bd0ed9c9412|a13e7a17572fdd62726eb371490c4f4bc25a5aad187af9bd13766d1d6505007f
-                  statement_digest: 5e7d86078278551cda5f9d3b33212ea999fe5cc48e3e59599d80b130c6b359a2
+                  statement: yepiao/close/v1|GQvIhgyJxEEtqo32+uaoY4woThAJaYK4Fdvy7uQJszQ|12|1d0be7ff3666f0f13e716ceb55269c3f9bef99e01064579316e294b71adfac65|2a0d8ea3c696f88e7b73881fd70d5922742d9e376abe2be1203ed1012e8892e7|1a4dc1bc0ddb2b66810a6558c22aa7d3e0fff8906a52578bdec9fdcefbef18a5
+                  statement_digest: a24dae91f464402f92fe5afba613cef6688cf515cc6924b26c8a917bfcabdd43
                   threshold: 2
                   title: 青竹园小区第一次业主大会会议
                   trustees:
                   - name: 街道办事处
                     place: 1
-                    signature: "{\"signature\":{\"challenge\":\"2735149452062321501053378916562303859795633848357931494056274742979340129275\",\"owner\":1,\"response\":\"877711310846675928437779305184843474037311183645272188535126046756006681667\"},\"statement\":\"yepiao/close/v1|bcovvPrp4l3xqlj7sSJcHqyvFaFYgcsJkFWpXB8AJ4I|11|91979e8955fd7c284ddb219c2e078dd87bcd0c425f713a205e5b869f53c2f7db|03453eab0b90ecea2b39b87a33f9994f8b9202847bec1f738f776bd0ed9c9412|a13e7a17572fdd62726eb371490c4f4bc25a5aad187af9bd13766d1d6505007f\"}"
-                    signed_at: "2026-07-16T01:01:26.784Z"
+                    signature: "{\"signature\":{\"challenge\":\"5623908150732419616015868411541757435849463965126380678925886148776981201977\",\"owner\":1,\"response\":\"2634767313488726958413457018362124271423054961020819859667134197087155462668\"},\"statement\":\"yepiao/close/v1|GQvIhgyJxEEtqo32+uaoY4woThAJaYK4Fdvy7uQJszQ|12|1d0be7ff3666f0f13e716ceb55269c3f9bef99e01064579316e294b71adfac65|2a0d8ea3c696f88e7b73881fd70d5922742d9e376abe2be1203ed1012e8892e7|1a4dc1bc0ddb2b66810a6558c22aa7d3e0fff8906a52578bdec9fdcefbef18a5\"}"
+                    signed_at: "2026-07-16T01:01:02.615Z"
                   - name: 社区居民委员会
                     place: 2
                   - name: 业主代表
                     place: 3
                 name: 街道办事处
                 place: 1
-                record: /api/v1/public/polls/F3JeMzXTWDXzZTZ6Bdg5kR/record
+                record: /api/v1/public/polls/rqDcW8Ec8RysNxe2Jhg7jM/record
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
@@ -31001,7 +31011,7 @@ paths:
               $ref: "#/components/schemas/SignIn"
             example:
               login: operator
-              password: ud-RsXI0UGFKv9DCGx98xmIt
+              password: ne21oukzynPfbfyUAeB4hm7H
         required: true
       responses:
         "201":
@@ -31011,9 +31021,9 @@ paths:
               schema:
                 $ref: "#/components/schemas/Session"
               example:
-                access_token: eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDEifQ.eyJhdWQiOiJzdGFmZiIsInN1YiI6IjAxOWU4MGIyLWQ1ZGEtN2Q0Yi04MzBlLTlmNjg3YWFkYWE4YSIsInNpZCI6IjAxOWU4MGIyLWQ2ZmQtN2Y4Ni1hYjcxLTEyOGExMDZmYzkyYyIsImlhdCI6MTc4MDI3NTY2NCwiZXhwIjoxNzgwMjc2NTY0fQ.kqzmQiNCKqOjNdhLIw9ooxUOTuZGIH5z5EbOryWTShdRSeAgFYvEKsr5HjmuJU3b15kjFckG35hu6JlHApodCw
-                account: 019e80b2-d5da-7d4b-830e-9f687aadaa8a
-                expires_at: "2026-06-01T01:16:04.647Z"
+                access_token: eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDIifQ.eyJhdWQiOiJzdGFmZiIsInN1YiI6IjAxOWU4MGIyLTk4NWQtNzIzZi1hYmExLWM2ZDU3ODQxNzdlMCIsInNpZCI6IjAxOWU4MGIyLTk4YzEtNzFjOS04Zjg0LWI1ZmRjZmRiZTA2ZCIsImlhdCI6MTc4MDI3NTY0OCwiZXhwIjoxNzgwMjc2NTQ4fQ.C1DigkCkxLU_UDJu9mNDqZ9WStVXgi3oludP3SRjXs-gffAi2q0iXMsupDqr4gXYzr8z5VQQqqgL36Xg6NuQAg
+                account: 019e80b2-985d-723f-aba1-c6d5784177e0
+                expires_at: "2026-06-01T01:15:48.706Z"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -50953,7 +50963,7 @@ components:
             - code: malformed
               detail: Expected a string
               pointer: /name
-            instance: urn:uuid:019f6871-72b9-782e-b2df-91bfec69826d
+            instance: urn:uuid:019f6871-0a6c-7fa8-a6d1-598499fbf1f0
             status: 400
             title: The request body is invalid. Correct the fields listed in “errors”, or reload if you are using the web app
             type: /problems/bad_body
@@ -50970,7 +50980,7 @@ components:
             $ref: "#/components/schemas/Problem"
           example:
             code: too_large
-            instance: urn:uuid:019f6871-73d2-74cb-a047-98c5c5199362
+            instance: urn:uuid:019f6871-0add-75a9-b88d-351f6f9c1ef9
             status: 413
             title: The upload is too large. Split it up, or choose a smaller file
             type: /problems/too_large
@@ -50987,7 +50997,7 @@ components:
             $ref: "#/components/schemas/Problem"
           example:
             code: forbidden
-            instance: urn:uuid:019f6871-739f-7dad-b19a-92b37661c97f
+            instance: urn:uuid:019f6871-0ac4-7f24-9226-4342672ff3e7
             status: 403
             title: You do not have permission to do this. Ask the chair
             type: /problems/forbidden
@@ -51004,7 +51014,7 @@ components:
             $ref: "#/components/schemas/Problem"
           example:
             code: not_found
-            instance: urn:uuid:019f6871-73aa-7d00-b3f8-e81e45c34127
+            instance: urn:uuid:019f6871-0acb-77b3-a260-555a862255ad
             status: 404
             title: This was not found, or you do not have access to it. Check the address, or sign in with another account
             type: /problems/not_found
@@ -51032,7 +51042,7 @@ components:
             $ref: "#/components/schemas/Problem"
           example:
             code: stale
-            instance: urn:uuid:019f6871-73bc-77f2-9e32-e18ec990b3e1
+            instance: urn:uuid:019f6871-0ad3-7f40-a3d5-67fcdaa4ec2a
             status: 412
             title: Someone else has just changed this. Reload and try again
             type: /problems/stale
@@ -51049,7 +51059,7 @@ components:
             $ref: "#/components/schemas/Problem"
           example:
             code: version_required
-            instance: urn:uuid:019f6871-740c-757a-98d8-6ed94a6537e1
+            instance: urn:uuid:019f6871-0af0-7f32-9001-1a651c1ef0ae
             status: 428
             title: Fetch the resource first, then send its ETag in If-Match
             type: /problems/version_required
@@ -51077,7 +51087,7 @@ components:
             $ref: "#/components/schemas/Problem"
           example:
             code: not_signed_in
-            instance: urn:uuid:019f6871-72cb-732d-8866-9c575a9f8265
+            instance: urn:uuid:019f6871-0a72-79e4-a5d4-7c2eff9a888a
             status: 401
             title: Sign in first
             type: /problems/not_signed_in
@@ -51098,7 +51108,7 @@ components:
             - code: empty
               detail: Please fill this in
               pointer: /name
-            instance: urn:uuid:019f6871-73f3-7d15-8486-ac35b7902f18
+            instance: urn:uuid:019f6871-0ae9-713a-81da-1f80217def04
             status: 422
             title: Some fields need correcting
             type: /problems/field_invalid
@@ -51115,7 +51125,7 @@ components:
             $ref: "#/components/schemas/Problem"
           example:
             code: not_json
-            instance: urn:uuid:019f6871-73e1-7ba0-82a8-4596068c25e9
+            instance: urn:uuid:019f6871-0ae4-7fcb-b4d8-497fa941edc3
             status: 415
             title: The request body must be JSON (application/json)
             type: /problems/not_json
