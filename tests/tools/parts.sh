@@ -111,7 +111,7 @@ run_part() {
     sqlite)
       find_tools
       run_rust_tests sqlite
-      step "examples in rustdoc" count_tests cargo_test --doc
+      step "examples in rustdoc, if there are any" plain cargo_test --doc
       ;;
     postgres* | archives)
       find_tools
