@@ -32,7 +32,7 @@ compile_tests() { # LIST TARGET…
 # build_tests quick|all: the quick part needs only the suites from which select-tests takes its tests.
 build_tests() {
   local targets=(--tests)
-  [ "$1" != quick ] || targets=(--lib --test=election --test=service)
+  [ "$1" != quick ] || read -ra targets < <(tests/tools/select-tests --quick-targets)
 
   build_program
   once "building the tests: $1" compile_tests "$1" "${targets[@]}"
