@@ -6,7 +6,7 @@ use super::files::zip;
 use super::world::*;
 
 /// Returns each line of a file with its cells joined by `|`.
-fn read_lines(bytes: &[u8]) -> Vec<String> {
+pub(crate) fn read_lines(bytes: &[u8]) -> Vec<String> {
     let book = read(bytes).unwrap();
     let mut lines = Vec::new();
     for line in &book.sheets[0].lines {
@@ -16,12 +16,12 @@ fn read_lines(bytes: &[u8]) -> Vec<String> {
     lines
 }
 
-fn word_document(body: &str) -> Vec<u8> {
+pub(crate) fn word_document(body: &str) -> Vec<u8> {
     let xml = format!("<w:document><w:body>{body}</w:body></w:document>");
     zip(&[("word/document.xml", xml.into_bytes())])
 }
 
-fn word_row(cells: &[(&str, &str)]) -> String {
+pub(crate) fn word_row(cells: &[(&str, &str)]) -> String {
     let cells: Vec<String> = cells
         .iter()
         .map(|(properties, text)| {

@@ -10,6 +10,7 @@
     reason = "a test may panic"
 )]
 
+mod appearance;
 mod cases;
 mod command;
 mod decisions;
@@ -18,8 +19,11 @@ mod dirt_found;
 mod dirt_more;
 mod exports;
 mod files;
+mod formats;
 mod huguang;
 mod layouts;
+mod limits;
+mod names;
 mod packing;
 mod properties;
 mod silence;

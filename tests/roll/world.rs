@@ -2,7 +2,7 @@
 
 use rust_xlsxwriter::{Format, Workbook};
 use yepiao::election::intake::{
-    At, Code, Decision, Mapping, Preview, Refusal, Repair, preview, read,
+    Action, At, Book, Code, Decision, Mapping, Preview, Refusal, Repair, preview, read,
 };
 use yepiao::election::roll::{Counting, Roll};
 
@@ -215,4 +215,49 @@ pub(crate) fn notes(preview: &Preview) -> Vec<&'static str> {
 
 pub(crate) fn data_file(name: &str) -> Vec<u8> {
     std::fs::read(format!("{}/tests/data/{name}", env!("CARGO_MANIFEST_DIR"))).unwrap()
+}
+
+/// The codes of the notes that are marked for checking.
+pub(crate) fn warnings(preview: &Preview) -> Vec<&'static str> {
+    preview.notes().iter().filter(|note| note.check).map(|note| note.code).collect()
+}
+
+/// Reads a file as the staff console does, including the trip through the database.
+pub(crate) fn read_asking(bytes: &[u8]) -> Book {
+    let mut book = read(bytes).unwrap();
+    book.ask_about_doubts();
+    Book::of_bytes(&book.to_bytes().unwrap()).unwrap()
+}
+
+/// Previews a workbook after confirming every problem with one of these codes.
+pub(crate) fn preview_confirming(book: &Book, codes: &[Code]) -> Preview {
+    let run = |decisions: &[Decision]| {
+        preview(book, &Mapping::default(), decisions, NO_PARKING, today()).unwrap()
+    };
+
+    let problems = run(&[]).waiting.into_iter().filter(|wait| codes.contains(&wait.code));
+    let decisions: Vec<Decision> = problems
+        .map(|wait| Decision { at: wait.at, action: Action::Confirm { code: wait.code } })
+        .collect();
+    run(&decisions)
+}
+
+pub(crate) fn preview_without_ids(bytes: &[u8]) -> Preview {
+    preview_confirming(&read(bytes).unwrap(), &[Code::IdMissing])
+}
+
+/// Lists each accepted owner as `flat|name|area|phones`.
+pub(crate) fn list_owners(preview: &Preview) -> Vec<String> {
+    let mut owners = Vec::new();
+    for holder in &preview.taken {
+        let row = &holder.row;
+        owners.push(format!(
+            "{}|{}|{}|{}",
+            row.address,
+            row.name,
+            row.area,
+            holder.phones.concat()
+        ));
+    }
+    owners
 }

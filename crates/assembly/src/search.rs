@@ -70,12 +70,19 @@ impl Search {
         self.addresses.iter().any(meant) || self.whole.contains(unit)
     }
 
-    /// Whether a name starts with the query, ignoring script and case.
+    /// Whether a name, or either half of a bilingual one, starts with the query, ignoring script and
+    /// case.
     pub fn is_name(&self, name: &str) -> bool {
+        let Some(query) = &self.name else { return false };
+
         let mut characters = name::list_characters(name);
-        self.name
-            .as_ref()
-            .is_some_and(|own| own.chars().all(|character| characters.next() == Some(character)))
+        if query.chars().all(|character| characters.next() == Some(character)) {
+            return true;
+        }
+
+        // A masked name shows nothing of its second half, so one letter must not find it.
+        self.unmasks_names()
+            && name::split_bilingual(name).iter().flatten().any(|half| half.starts_with(query))
     }
 
     /// Whether the query could be a name.

@@ -60,7 +60,8 @@ fn explain_review_reason(code: RowCode, topic: Option<Topic>, lang: Language) ->
             "several owners share one ID number; list the numbers in the same order as the \
              names, with 无 for any that are missing",
         ),
-        Some(Topic::NumberTwice) | None => waits(code, lang),
+        Some(Topic::NumberTwice | Topic::NameComma | Topic::NameLines | Topic::NamePicture)
+        | None => waits(code, lang),
     }
 }
 

@@ -26,7 +26,7 @@ impl Chinese for ImportRefusal {
                     Bound::Parts => "内部文件超过 2000 个，或表格超过 256 个",
                     Bound::Sheets => "工作表超过 64 张",
                     Bound::Lines => "超过 100000 行",
-                    Bound::Cells => "超过 2000000 格",
+                    Bound::Cells => "超过 2000000 个格子或段落",
                 };
                 format!("太大，不像一份名册：{what}")
             }

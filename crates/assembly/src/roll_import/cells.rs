@@ -5,7 +5,7 @@ use yepiao_election::roll::masked_name;
 use super::field::Field;
 use super::habits::Conventions;
 use super::layout::{Layout, Mark, Role};
-use super::sheet::{Cell, Line};
+use super::sheet::{Cell, Line, Markup};
 use super::value::{identity, owner, phone, width};
 
 /// The cells of a row by field.
@@ -43,7 +43,7 @@ impl<'a> Cells<'a> {
         let cells = layout.with_role(field, role).filter_map(move |index| {
             Some((layout.columns.get(index)?.heading.as_str(), line.cell(index)?))
         });
-        cells.filter(|(_, cell)| !cell.is_blank())
+        cells.filter(move |(_, cell)| is_usable(field, cell))
     }
 
     /// The co-owners listed in separate columns. Empty if the owners were entered manually.
@@ -89,7 +89,11 @@ impl<'a> Cells<'a> {
     /// The first non-empty cell among a field's columns.
     pub(super) fn first_cell(&self, field: Field, role: Role) -> Cell {
         let mut cells = self.with_role(field, role).map(|(_, cell)| cell);
-        let first = cells.next().cloned().unwrap_or_default();
+        let mut first = cells.next().cloned().unwrap_or_default();
+        if let Some(text) = strip_note_mark(field, &first.text) {
+            first.text.truncate(text.len());
+        }
+
         // Personal and company IDs may have separate columns. A row with both needs review.
         match cells.next().filter(|_| field == Field::IdNumber) {
             Some(second) if second.text != first.text => {
@@ -101,7 +105,15 @@ impl<'a> Cells<'a> {
 
     /// Any sign in the file that the row is no longer valid.
     pub(super) fn mark(&self) -> Option<Mark> {
-        self.layout.marks.get(&self.line.number).copied()
+        let is_struck = self.layout.asks_about_strikethrough(self.line);
+        let mark = self.layout.marks.get(&self.line.number).copied();
+        mark.or(is_struck.then_some(Mark::Outdated("删除线")))
+    }
+
+    /// The file's own cells with the owner and any co-owners, even if they were corrected.
+    pub(super) fn list_name_cells(&self) -> impl Iterator<Item = &'a Cell> {
+        let cells = self.layout.columns.iter().zip(&self.line.cells);
+        cells.filter(|(column, _)| column.field == Some(Field::Name)).map(|(_, cell)| cell)
     }
 
     /// Joins all remarks. Values from columns other than 备注 include their heading, since a bare `是`
@@ -136,15 +148,37 @@ impl<'a> Cells<'a> {
             .layout
             .of(field)
             .filter_map(|column| self.line.cell(column))
+            .filter(|cell| is_usable(field, cell))
             .map(|cell| cell.text.trim());
-        texts.filter(|text| !text.is_empty()).collect::<Vec<_>>().join("/")
+        texts.collect::<Vec<_>>().join("/")
     }
+}
+
+/// Removes a note mark that was typed as a superscript character, as in `201¹`.
+pub(super) fn strip_note_mark(field: Field, text: &str) -> Option<&str> {
+    if text.is_ascii() || !matches!(field, Field::Room | Field::Address | Field::Name) {
+        return None;
+    }
+
+    let bare = text.trim_end_matches(|last| matches!(last, '¹' | '²' | '³' | '⁰'..='⁾'));
+    (bare.len() < text.len()).then_some(bare)
+}
+
+/// A struck-out phone number is ignored, because an owner's codes could go to somebody else.
+fn is_usable(field: Field, cell: &Cell) -> bool {
+    !cell.is_blank() && (field != Field::Phone || cell.markup != Some(Markup::Struck))
 }
 
 /// Splits a cell into ID numbers at punctuation, and at spaces if every part is long enough.
 pub(super) fn numbers(cell: &Cell) -> Vec<String> {
     if !cell.is_empty() && cell.text.bytes().all(|byte| byte.is_ascii_alphanumeric()) {
         return split_joined_ids(cell.text.clone());
+    }
+
+    // A narrow column makes people break a number across lines.
+    let unwrapped = width::tight(&cell.text);
+    if cell.text.contains('\n') && identity::is_card(&unwrapped) {
+        return vec![unwrapped];
     }
 
     let text = width::plain(&cell.text.replace(['\n', '\r'], "、"));

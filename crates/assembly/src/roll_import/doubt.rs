@@ -9,6 +9,7 @@ use super::code::{RowCode, RowPosition, Waiting};
 use super::draft::Owner;
 use super::field::Field;
 use super::preview::Preview;
+use super::sheet::OnDoubt;
 
 /// A more specific reason within a [`RowCode`], which is released and cannot get new variants.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -22,6 +23,12 @@ pub enum Topic {
     OneNumber,
     /// The same ID number appears under different names.
     NumberTwice,
+    /// A comma or ampersand may be part of a name in Latin letters.
+    NameComma,
+    /// A line break may fall within a name.
+    NameLines,
+    /// A name contains a picture, which may stand for a rare character.
+    NamePicture,
 }
 
 /// Details of the problems found while parsing a row.
@@ -36,6 +43,8 @@ pub(super) struct Doubts {
     pub(super) disputed_number: Option<String>,
     /// An alternative parse of the name cell.
     pub(super) other_names: Vec<String>,
+    /// Why the name may have been misread.
+    pub(super) name_topic: Option<Topic>,
     /// Whether the unit's rows would count as co-owners if their areas matched.
     pub(super) only_areas_differ: bool,
     pub(super) has_unusual_address: bool,
@@ -75,9 +84,13 @@ impl Preview {
     #[doc(hidden)]
     pub fn topic(&self, wait: &Waiting) -> Option<Topic> {
         let doubts = &self.open_row(wait.at)?.doubts;
+        let on_doubt = self.layouts.get(wait.at.table)?.on_doubt;
+        let name_topic = doubts.name_topic.filter(|_| on_doubt == OnDoubt::Ask);
+
         match wait.code {
             _ if wait.is_outdated() => Some(Topic::Outdated),
             RowCode::UnitMissing if doubts.has_unusual_address => Some(Topic::OddPlace),
+            RowCode::TwoOwnersUnclear if name_topic.is_some() => name_topic,
             RowCode::TwoOwnersUnclear if doubts.lone_number.is_some() => Some(Topic::OneNumber),
             RowCode::TwoOwnersUnclear if doubts.disputed_number.is_some() => {
                 Some(Topic::NumberTwice)

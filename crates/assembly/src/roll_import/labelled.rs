@@ -22,7 +22,7 @@ pub fn tabulate(rows: &[Vec<(Field, String)>]) -> Result<Book, ImportRefusal> {
         lines.push(Line { number, cells });
     }
 
-    Ok(Book { sheets: vec![Sheet { name: String::new(), lines, unread: Unread::default() }] })
+    Ok(Book { sheets: vec![Sheet::new(String::new(), lines, Unread::default())] })
 }
 
 fn find_value(row: &[(Field, String)], wanted: Field) -> Option<&str> {

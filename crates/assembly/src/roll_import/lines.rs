@@ -82,10 +82,7 @@ pub(super) fn classify(layout: &Layout, line: &Line) -> LineKind {
         .zip(&line.cells)
         .enumerate()
         .filter(|(index, (column, _))| *index == 0 || !column.heading.is_empty());
-    if headed
-        .into_iter()
-        .any(|(_, (column, cell))| marks_example(&cell.text, column.field == Some(Field::Remark)))
-    {
+    if headed.into_iter().any(|(_, (column, cell))| marks_example(&cell.text, column.field)) {
         return LineKind::Example;
     }
 
@@ -139,14 +136,23 @@ pub(super) fn classify(layout: &Layout, line: &Line) -> LineKind {
 
 /// Matches example markers such as `示例`, `例:1` and `张三(示例)`, but not `示例房地产公司` or a remark that
 /// merely cites an example.
-fn marks_example(text: &str, is_remark: bool) -> bool {
+fn marks_example(text: &str, field: Option<Field>) -> bool {
     if !text.contains(['例', '如', '范']) {
         return text.eq_ignore_ascii_case("example");
     }
-    let text = tight(text).to_lowercase();
+
+    let mut text = tight(text).to_lowercase();
+    // 范 is a surname, so 范例 ("example") can be a person.
+    if matches!(field, Some(Field::Name | Field::Representative | Field::Guardian))
+        && !text.contains("(范例)")
+        && !text.contains("范例:")
+    {
+        text = text.replace("范例", "");
+    }
+
     let mut words = text.split(|character: char| !character.is_alphabetic());
     let is_mark = |word| EXAMPLES.contains(&word);
-    (if is_remark {
+    (if field == Some(Field::Remark) {
         (!text.contains(':') || text.contains(['填', '删'])) && words.next().is_some_and(is_mark)
     } else {
         words.any(is_mark)

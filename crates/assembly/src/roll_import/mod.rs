@@ -30,6 +30,7 @@ mod notes;
 mod numbers;
 #[cfg(feature = "service")]
 mod offers;
+mod omissions;
 mod preview;
 mod questions;
 mod reading;
@@ -66,5 +67,5 @@ pub use preview::{ImportedHolder, Preview, Row, preview, preview_for_estate};
 pub use questions::{AnswersFault, RowAnswer, answers, questions};
 pub use sheet::{Book, Bound, ImportRefusal};
 #[doc(hidden)]
-pub use sheet::{MAX_FILE, MAX_LINES, MAX_SHEETS};
+pub use sheet::{MAX_CELLS, MAX_FILE, MAX_LINES, MAX_PARTS, MAX_SHEETS, MAX_TABLES, MAX_UNPACKED};
 pub use template::template;

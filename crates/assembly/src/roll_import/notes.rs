@@ -4,7 +4,9 @@
 use serde::Serialize;
 use yepiao_election::language::Text;
 
+use super::doubt::Topic;
 use super::field::Field;
+use super::sheet::Markup;
 
 /// The maximum number of names listed in one sentence.
 const MAX_LISTED: usize = 20;
@@ -37,6 +39,18 @@ fn describe_sheet(name: &str) -> Text<String> {
     } else {
         [format!("工作表“{name}”"), format!("sheet “{name}”")]
     }
+}
+
+fn list_numbers(lines: &[u32]) -> Vec<String> {
+    let numbers = lines.iter().take(MAX_LISTED).map(u32::to_string);
+    numbers.chain((lines.len() > MAX_LISTED).then(|| "…".to_owned())).collect()
+}
+
+fn describe_lines(sheet: &str, lines: &[u32]) -> Text<String> {
+    let [zh, en] = describe_sheet(sheet);
+    let numbers = list_numbers(lines);
+    let noun = if lines.len() == 1 { "line" } else { "lines" };
+    [format!("{zh}第 {} 行", numbers.join("、")), format!("{noun} {} of {en}", numbers.join(", "))]
 }
 
 impl Note {
@@ -83,6 +97,136 @@ impl Note {
         )
     }
 
+    pub(super) fn rows_hidden() -> Self {
+        Self::warning(
+            "rows_hidden",
+            "文件里有隐藏或被筛选掉的行，也照样读入了。如果是不要的，请在 Excel 或 WPS 里取消隐藏，删掉再导入。".into(),
+            "Rows that are hidden or filtered out were read too. If they do not belong on the roll, unhide and delete them, and import again.".into(),
+        )
+    }
+
+    pub(super) fn text_hidden(first: u32) -> Self {
+        Self::warning(
+            "text_hidden",
+            format!(
+                "文件里有隐藏或已删除的内容（最先在第 {first} 行），没有读入。请核对户数；如果少了业主，请让这些内容显示出来再导入。"
+            ),
+            format!(
+                "Hidden or deleted content was not read, starting at line {first}. Check the number of flats. If owners are missing, make the content visible and import again."
+            ),
+        )
+    }
+
+    pub(super) fn objects_unread() -> Self {
+        Self::warning(
+            "objects_unread",
+            "文件里有图片、文本框、页眉页脚、脚注或嵌入的文件没有读入。如果那里写着房屋或业主，请填进表格再导入。".into(),
+            "A picture, text box, header, footer, footnote or embedded file was not read. If it lists flats or owners, type them into the table and import again.".into(),
+        )
+    }
+
+    pub(super) fn lines_unread(sheet: &str, lines: &[u32]) -> Self {
+        let [zh, en] = describe_lines(sheet, lines);
+        Self::warning(
+            "lines_unread",
+            format!(
+                "{zh}像是写着房屋和业主，但没有按列填在表格里，所以没有收进名册。如果要收，请填进表格再导入。"
+            ),
+            format!(
+                "The text in {en} seems to list flats, but was left out because it is not in the table's columns. To include it, type it into the table and import again."
+            ),
+        )
+    }
+
+    pub(super) fn rows_missing(stated: usize, rows: usize) -> Self {
+        Self::warning(
+            "rows_missing",
+            format!(
+                "文件里写的总数是 {stated}，但只读到 {rows} 行。可能只导出了一部分，请要一份完整的再导入。"
+            ),
+            format!(
+                "The file states a total of {stated} records, but has only {rows}. If only part of the list was exported, get all of it and import again."
+            ),
+        )
+    }
+
+    pub(super) fn pages_missing(stated: usize) -> Self {
+        Self::warning(
+            "pages_missing",
+            format!(
+                "文件里写着共 {stated} 页，但看起来不全。请核对户数；如果少了，请要一份完整的再导入。"
+            ),
+            format!(
+                "The file says that it has {stated} pages, but some seem to be missing. Check the number of flats. If it is too low, get the whole list and import again."
+            ),
+        )
+    }
+
+    pub(super) fn markup(markup: Markup, sheet: &str, lines: &[u32]) -> Self {
+        let [zh, en] = describe_lines(sheet, lines);
+        match markup {
+            Markup::Struck => Self::warning(
+                "cells_struck",
+                format!(
+                    "{zh}有整格划掉的内容。划掉的电话没有收，其余照样读入；如果已经不算数，请改好再导入。"
+                ),
+                format!(
+                    "Whole cells are struck out in {en}. They were still read, except for phone numbers. If they no longer apply, correct them and import again."
+                ),
+            ),
+            Markup::PartlyStruck => Self::warning(
+                "text_struck",
+                format!(
+                    "{zh}有划掉的字，只读了没划掉的。如果换了业主，请核对电话和证件号码是不是新业主的。"
+                ),
+                format!(
+                    "Struck-out text in {en} was left out. If the owner has changed, check that the phone and ID numbers are the new owner's."
+                ),
+            ),
+            Markup::Superscript => Self::warning(
+                "superscript_unread",
+                format!(
+                    "{zh}有写在右上角的小字，当作注释的记号，没有读入。请看一下注释说的是什么。"
+                ),
+                format!(
+                    "Superscript text in {en} was taken for a note mark and left out. Check what the note says."
+                ),
+            ),
+            Markup::Picture => Self::warning(
+                "picture_unread",
+                format!("{zh}的字里夹着图片，图片没有读入。如果因此少了字，请补上再导入。"),
+                format!(
+                    "A picture within the text in {en} was not read. If it stands for a character, type the character and import again."
+                ),
+            ),
+        }
+    }
+
+    pub(super) fn names_doubtful(topic: Topic, sheet: &str, lines: &[u32]) -> Self {
+        let [zh, en] = describe_lines(sheet, lines);
+        match topic {
+            Topic::NamePicture => Self::markup(Markup::Picture, sheet, lines),
+            Topic::NameComma => Self::warning(
+                "name_comma",
+                format!(
+                    "{zh}的外文姓名里有逗号或 &，按一位业主算。如果是几位，请用顿号（、）分开。"
+                ),
+                format!(
+                    "A name with a comma or & in {en} was read as one owner. If there are several, separate them with semicolons."
+                ),
+            ),
+            _ => Self::warning(
+                "name_lines",
+                format!(
+                    "{zh}的姓名分成几行写，看不准是几位业主。是一位的请写成一行，是几位的请用顿号（、）分开。"
+                ),
+                format!(
+                    "A line break in {en} could be within a name or between two owners. Remove it, or replace it with a semicolon."
+                ),
+            ),
+        }
+    }
+
     pub(super) fn formulas_unread(name: &str, count: usize) -> Self {
         Self::warning(
             "formulas_unread",
@@ -107,9 +251,7 @@ impl Note {
 
     pub(super) fn characters_private(name: &str, lines: &[u32]) -> Self {
         let [zh, en] = describe_sheet(name);
-        let numbers = lines.iter().take(MAX_LISTED).map(u32::to_string);
-        let numbers: Vec<String> =
-            numbers.chain((lines.len() > MAX_LISTED).then(|| "…".to_owned())).collect();
+        let numbers = list_numbers(lines);
         Self::warning(
             "characters_private",
             format!(

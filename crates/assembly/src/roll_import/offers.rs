@@ -178,6 +178,25 @@ fn offer_unknown_owner(at: RowPosition) -> Offer {
     Offer::new("owner_unknown", OfferKind::OwnerUnknown, decisions)
 }
 
+/// Offers both readings of a name. The ids say what they mean, so that an answer carries over to
+/// rows in which the other reading is the more likely one.
+fn offer_readings(at: RowPosition, row: &OpenRow) -> [Offer; 2] {
+    let other_names = row.doubts.other_names.clone();
+    let mut readings = [
+        (confirm(at, RowCode::TwoOwnersUnclear), list_names(row)),
+        (fix(at, Field::Name, other_names.join("、")), other_names),
+    ];
+    readings.sort_by_key(|(_, names)| names.len());
+
+    let offer = |id: &str, reason, (decision, names)| Offer {
+        names,
+        reason,
+        ..Offer::new(id, OfferKind::Names, vec![decision])
+    };
+    let [fewer, more] = readings;
+    [offer("whole", "连起来是一个名字", fewer), offer("apart", "是几位业主", more)]
+}
+
 fn offer_leaving_out(at: RowPosition) -> Offer {
     Offer {
         reason: "不属于本名册",
@@ -309,6 +328,9 @@ impl Preview {
                     },
                 ));
                 offers.push(offer_no_number(at));
+            }
+            (_, Some(Topic::NameComma | Topic::NameLines)) => {
+                offers.extend(offer_readings(at, row))
             }
             (RowCode::IdMissing, _) => offers.extend(confirmed(OfferKind::NoNumber)),
             (RowCode::IdLostDigits | RowCode::IdCheckDigit, _) => {

@@ -128,7 +128,9 @@ pub fn preview_for_estate(
         layouts.iter().any(|layout| !layout.has(Field::AreaBasis)).then(Note::basis_assumed),
     );
 
-    let Reading { mut drafts, mut skipped, left_out, notes } = reading;
+    reading.warn_about_names(&layouts);
+
+    let Reading { mut drafts, mut skipped, left_out, notes, .. } = reading;
     skipped.sort_unstable();
     if let Some(first) = layouts.first_mut() {
         first.notes.extend(notes);
@@ -148,7 +150,14 @@ pub fn preview_for_estate(
         fill_defaults(&mut draft, &layouts);
         let is_accepted = draft.problems.is_empty() && !held.contains(&draft.at);
         if is_accepted {
-            taken.extend(list_holders(&draft));
+            for holder in list_holders(&draft) {
+                if draft.deceased.contains(&holder.row.name)
+                    && let Some(layout) = layouts.get_mut(draft.at.table)
+                {
+                    layout.deceased.insert(taken.len());
+                }
+                taken.push(holder);
+            }
         } else {
             let names = draft.owners.iter().map(|owner| owner.name.clone()).collect();
             rows.push(Row { at: draft.at, unit: draft.address.clone(), names });
@@ -204,6 +213,12 @@ impl Preview {
             .collect();
         notes.sort_by_key(|note| note.rank());
         notes
+    }
+
+    /// The positions in [`Self::taken`] of the owners whose death a reviewer has confirmed.
+    #[doc(hidden)]
+    pub fn list_deceased(&self) -> BTreeSet<usize> {
+        self.layouts.iter().flat_map(|layout| &layout.deceased).copied().collect()
     }
 
     /// Returns a row's cells from this preview's workbook, or `None` if there is no such row.

@@ -1,6 +1,6 @@
 //! Parses the rows of all tables, applying section titles and reviewers' decisions.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
 
@@ -8,6 +8,7 @@ use super::cells::Cells;
 use super::code::{RowCode, RowPosition};
 use super::copies::Copies;
 use super::decision::DecisionsByRow;
+use super::doubt::Topic;
 use super::draft::{Draft, RowAbove, draft};
 use super::estate::{Estate, HIDDEN_NUMBER};
 use super::field::Field;
@@ -15,7 +16,8 @@ use super::habits::Conventions;
 use super::layout::{Layout, Mark};
 use super::lines::{LineKind, classify};
 use super::notes::Note;
-use super::sheet::{Book, Line};
+use super::omissions;
+use super::sheet::{Book, Line, OnDoubt};
 use super::value::{identity, owner};
 
 /// The maximum number of example rows. Any more suggest that the marker was copied into real rows.
@@ -40,6 +42,8 @@ pub(super) struct Reading {
     pub(super) skipped: Vec<RowPosition>,
     pub(super) left_out: Vec<RowPosition>,
     pub(super) notes: BTreeSet<Note>,
+    /// The lines that were read as rows or examples.
+    recognised: BTreeSet<RowPosition>,
 }
 
 impl Reading {
@@ -59,6 +63,8 @@ impl Reading {
         };
 
         let mut reading = read(decided);
+        reading.notes.extend(omissions::describe(book, layouts, &reading.recognised));
+
         if layouts.len() > 1 {
             // Detect duplicates before applying decisions, or a corrected row's old version would
             // be imported from its duplicate.
@@ -126,6 +132,9 @@ impl Reading {
         let mut has_rows = false;
         for (line, kind) in lines {
             let at = RowPosition { table, line: line.number };
+            if matches!(kind, LineKind::Row | LineKind::Example) {
+                self.recognised.insert(at);
+            }
             if kind != LineKind::Row {
                 self.skipped.extend(
                     line.cells.iter().any(|cell| !cell.merged && !cell.is_blank()).then_some(at),
@@ -184,6 +193,23 @@ impl Reading {
                     .then_some(RowCode::IdMissing),
             );
             self.drafts.push(draft(at, &cells, &mut above, confirmed, &section, today));
+        }
+    }
+
+    /// Adds one warning for each kind of doubtful name that nobody is asked about.
+    pub(super) fn warn_about_names(&mut self, layouts: &[Layout]) {
+        let mut lines: BTreeMap<(Topic, &str), Vec<u32>> = BTreeMap::new();
+        for draft in &self.drafts {
+            if let Some(topic) = draft.doubts.name_topic
+                && let Some(layout) = layouts.get(draft.at.table)
+                && layout.on_doubt == OnDoubt::Warn
+            {
+                lines.entry((topic, &layout.sheet)).or_default().push(draft.at.line);
+            }
+        }
+
+        for ((topic, sheet), lines) in lines {
+            self.notes.insert(Note::names_doubtful(topic, sheet, &lines));
         }
     }
 

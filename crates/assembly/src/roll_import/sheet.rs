@@ -11,16 +11,18 @@ pub(super) const MAX_COLUMNS: usize = 128;
 /// The maximum number of sheets in a file.
 pub const MAX_SHEETS: usize = 64;
 /// The maximum number of tables in a file.
-pub(super) const MAX_TABLES: usize = 256;
+pub const MAX_TABLES: usize = 256;
+/// The maximum number of parts in a workbook or Word document.
+pub const MAX_PARTS: usize = 2_000;
 /// The maximum number of non-empty cells in a file.
-pub(super) const MAX_CELLS: usize = 2_000_000;
+pub const MAX_CELLS: usize = 2_000_000;
 /// The maximum size of a cell, in bytes. No roll field is longer.
 pub(super) const MAX_CELL: usize = 2_000;
 /// The maximum size of a file, in bytes.
 pub const MAX_FILE: usize = 16 << 20;
 /// The limit on a workbook's unpacked size and on the memory used to read it, in bytes. A
 /// compressed file can expand a thousandfold.
-pub(super) const MAX_UNPACKED: u64 = 256 << 20;
+pub const MAX_UNPACKED: u64 = 256 << 20;
 
 /// Replaces bytes that cannot be decoded.
 pub(super) const BROKEN: char = char::REPLACEMENT_CHARACTER;
@@ -38,6 +40,20 @@ pub enum Kind {
     Date,
 }
 
+/// Formatting that affected how a cell was read.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum Markup {
+    /// All of the text is struck out. It is kept.
+    Struck,
+    /// Some text is struck out, and was dropped.
+    PartlyStruck,
+    /// A superscript was dropped.
+    Superscript,
+    /// A picture within the text was dropped. It may stand for a rare character.
+    Picture,
+}
+
 /// A cell. Numbers are written out in decimal, without an exponent.
 #[derive(Clone, PartialEq, Eq, Default)]
 pub struct Cell {
@@ -47,6 +63,7 @@ pub struct Cell {
     pub(crate) merged: bool,
     /// Whether the cell is merged with cells below it.
     pub(crate) spans: bool,
+    pub(crate) markup: Option<Markup>,
 }
 
 impl Cell {
@@ -100,21 +117,43 @@ pub struct Sheet {
     pub name: String,
     pub lines: Vec<Line>,
     pub(crate) unread: Unread,
+    pub(crate) on_doubt: OnDoubt,
 }
 
 impl Sheet {
-    pub(super) const fn hidden(name: String) -> Self {
-        Self { name, lines: Vec::new(), unread: Unread { hidden: true, formulas: 0 } }
+    pub(super) const fn new(name: String, lines: Vec<Line>, unread: Unread) -> Self {
+        Self { name, lines, unread, on_doubt: OnDoubt::Warn }
+    }
+
+    pub(super) fn hidden(name: String) -> Self {
+        Self::new(name, Vec::new(), Unread { hidden: true, ..Unread::default() })
     }
 }
 
-/// Content that was not read, for reporting in the preview.
+/// What happens to a row that is struck out, or whose name can be read in two ways.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub(crate) enum OnDoubt {
+    /// It is accepted with a warning, because older clients do not expect these questions.
+    #[default]
+    Warn,
+    Ask,
+}
+
+/// Differences between what a file shows and what was read, for reporting in the preview.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
 pub(crate) struct Unread {
     /// The whole sheet is hidden.
     pub(crate) hidden: bool,
     /// Number of formulas without a result.
     pub(crate) formulas: usize,
+    /// The first line with hidden text or a deleted row.
+    pub(crate) first_hidden_text: Option<u32>,
+    /// Whether the file has a picture, text box or other object that could list flats.
+    pub(crate) has_objects: bool,
+    /// Whether the workbook has hidden rows, which were read.
+    pub(crate) has_hidden_rows: bool,
 }
 
 /// The sheets of a file.
@@ -125,6 +164,16 @@ pub(crate) struct Unread {
 pub struct Book {
     #[doc(hidden)]
     pub sheets: Vec<Sheet>,
+}
+
+impl Book {
+    /// Holds doubtful names and struck-out rows for review, instead of warning about them.
+    #[doc(hidden)]
+    pub fn ask_about_doubts(&mut self) {
+        for sheet in &mut self.sheets {
+            sheet.on_doubt = OnDoubt::Ask;
+        }
+    }
 }
 
 /// A limit on the size of a file. Rolls are far smaller.
@@ -145,8 +194,8 @@ pub enum Bound {
     /// The number of lines in a sheet.
     #[error("more than 100000 lines")]
     Lines,
-    /// The total number of cells.
-    #[error("more than 2000000 cells")]
+    /// The total number of cells, or of paragraphs in a Word document.
+    #[error("more than 2000000 cells or paragraphs")]
     Cells,
 }
 

@@ -6,7 +6,7 @@ use std::borrow::Cow;
 use serde::{Deserialize, Serialize};
 use zeroize::Zeroizing;
 
-use super::sheet::{Book, Cell, Kind, Line, Sheet, Unread};
+use super::sheet::{Book, Cell, Kind, Line, Markup, OnDoubt, Sheet, Unread};
 
 /// Name and lines of a sheet.
 #[derive(Serialize, Deserialize)]
@@ -14,6 +14,7 @@ struct StoredSheet<'b>(
     #[serde(borrow)] Cow<'b, str>,
     #[serde(borrow)] Vec<StoredLine<'b>>,
     #[serde(default)] Unread,
+    #[serde(default)] OnDoubt,
 );
 
 /// Number and cells of a line.
@@ -25,25 +26,29 @@ struct StoredLine<'b>(u32, #[serde(borrow)] Vec<StoredCell<'b>>);
 #[serde(untagged)]
 enum StoredCell<'b> {
     Text(#[serde(borrow)] Cow<'b, str>),
-    /// Text, kind, merged, spans.
-    Other(#[serde(borrow)] Cow<'b, str>, Kind, bool, bool),
+    /// Text, kind, merged, spans, markup.
+    Other(#[serde(borrow)] Cow<'b, str>, Kind, bool, bool, #[serde(default)] Option<Markup>),
 }
 
 impl<'b> StoredCell<'b> {
     fn of(cell: &'b Cell) -> Self {
         let text = Cow::Borrowed(cell.text.as_str());
         match cell {
-            Cell { kind: Kind::Text, merged: false, spans: false, .. } => Self::Text(text),
-            Cell { kind, merged, spans, .. } => Self::Other(text, *kind, *merged, *spans),
+            Cell { kind: Kind::Text, merged: false, spans: false, markup: None, .. } => {
+                Self::Text(text)
+            }
+            Cell { kind, merged, spans, markup, .. } => {
+                Self::Other(text, *kind, *merged, *spans, *markup)
+            }
         }
     }
 
     fn cell(self) -> Cell {
-        let (text, kind, merged, spans) = match self {
-            Self::Text(text) => (text, Kind::Text, false, false),
-            Self::Other(text, kind, merged, spans) => (text, kind, merged, spans),
+        let (text, kind, merged, spans, markup) = match self {
+            Self::Text(text) => (text, Kind::Text, false, false, None),
+            Self::Other(text, kind, merged, spans, markup) => (text, kind, merged, spans, markup),
         };
-        Cell { text: text.into_owned(), kind, merged, spans }
+        Cell { text: text.into_owned(), kind, merged, spans, markup }
     }
 }
 
@@ -58,6 +63,7 @@ impl Book {
                 Cow::Borrowed(&sheet.name),
                 sheet.lines.iter().map(line).collect(),
                 sheet.unread,
+                sheet.on_doubt,
             )
         });
         Ok(Zeroizing::new(serde_json::to_vec(&sheets.collect::<Vec<_>>())?))
@@ -70,7 +76,8 @@ impl Book {
             number,
             cells: cells.into_iter().map(StoredCell::cell).collect(),
         };
-        let sheet = |StoredSheet(name, lines, unread)| Sheet {
+        let sheet = |StoredSheet(name, lines, unread, on_doubt)| Sheet {
+            on_doubt,
             unread,
             name: name.into_owned(),
             lines: lines.into_iter().map(line).collect(),

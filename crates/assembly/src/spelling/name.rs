@@ -4,6 +4,7 @@
 use super::fold::fold_character;
 #[cfg(feature = "service")]
 use super::width;
+use crate::roll_import::typed::is_organisation;
 
 /// No name contains one of these.
 #[cfg(feature = "service")]
@@ -32,8 +33,40 @@ pub fn to_key(name: &str) -> String {
     list_characters(name).collect()
 }
 
+/// Returns the keys of both halves of a person's name such as `李大卫 David Lee`, Chinese first.
+pub(crate) fn split_bilingual(name: &str) -> Option<[String; 2]> {
+    if !name.contains(|character: char| character.is_ascii_alphabetic())
+        || name.contains('、')
+        || is_organisation(name)
+    {
+        return None;
+    }
+
+    let is_latin = |character: &char| character.is_lowercase();
+    let key: Vec<char> = list_characters(name).collect();
+    let mut halves: Vec<&[char]> =
+        key.chunk_by(|one, next| is_latin(one) == is_latin(next)).collect();
+    halves.sort_by_key(|half| half.iter().any(is_latin));
+
+    // The A in 王伟A only tells namesakes apart.
+    let [chinese, latin] = <[&[char]; 2]>::try_from(halves).ok()?;
+    (chinese.len() >= 2 && latin.len() >= 3).then(|| [chinese, latin].map(String::from_iter))
+}
+
+/// Whether two names match. A name in both Chinese and Latin letters also matches either half.
 #[cfg(feature = "service")]
 pub fn is_same(one: &str, other: &str) -> bool {
+    has_same_key(one, other)
+        || match (split_bilingual(one), split_bilingual(other)) {
+            (Some(halves), Some(other_halves)) => halves == other_halves,
+            (Some(halves), None) => halves.contains(&to_key(other)),
+            (None, Some(halves)) => halves.contains(&to_key(one)),
+            (None, None) => false,
+        }
+}
+
+#[cfg(feature = "service")]
+fn has_same_key(one: &str, other: &str) -> bool {
     list_characters(one).next().is_some() && list_characters(one).eq(list_characters(other))
 }
 
@@ -48,8 +81,13 @@ pub fn find(typed: &str, names: &[String]) -> Option<usize> {
             .map(|(position, _)| position)
             .collect()
     };
-    let exact = list(&|name| width::plain(name) == width::plain(typed));
-    match if exact.is_empty() { list(&|name| is_same(name, typed)) } else { exact }.as_slice() {
+
+    let matches = [
+        list(&|name| width::plain(name) == width::plain(typed)),
+        list(&|name| has_same_key(name, typed)),
+        list(&|name| split_bilingual(name).is_some() && is_same(name, typed)),
+    ];
+    match matches.iter().find(|positions| !positions.is_empty())?.as_slice() {
         [only] => Some(*only),
         _ => None,
     }

@@ -26,6 +26,18 @@ fn folding_leaves_keywords_unchanged() {
 }
 
 #[test]
+fn finds_a_bilingual_name_by_either_half() {
+    let names = ["李大卫DavidLee", "王伟A", "ACME贸易有限公司"].map(str::to_owned);
+
+    for typed in ["李大卫", "李大衛", "david lee", "David Lee 李大卫"] {
+        assert_eq!(name::find(typed, &names), Some(0), "{typed}");
+    }
+    for typed in ["David", "李大", "A", "ACME", "王大卫 David Lee"] {
+        assert_eq!(name::find(typed, &names), None, "{typed}");
+    }
+}
+
+#[test]
 fn finds_names_in_any_script_or_case_and_among_other_names() {
     let names =
         ["陈国华", "ANNA BERG", "阿依古丽·买买提", "鲁大为", "宋美琴", "鍾啟峯"].map(str::to_owned);

@@ -7,12 +7,21 @@ use crate::pasted::standard_character;
 /// Converts full-width ASCII to half-width, removes invisible characters, and collapses and trims
 /// whitespace.
 pub(crate) fn plain(text: &str) -> String {
+    normalise(text, narrow)
+}
+
+/// Like [`plain`], but keeps 〇, which in a name is not another way to write 零.
+pub(crate) fn plain_name(text: &str) -> String {
+    normalise(text, |character| if character == '〇' { Some(character) } else { narrow(character) })
+}
+
+fn normalise(text: &str, convert: impl Fn(char) -> Option<char>) -> String {
     // Most cells are empty, or a number.
     if text.bytes().all(|byte| byte.is_ascii_graphic()) {
         return text.to_owned();
     }
     let mut plain = String::with_capacity(text.len());
-    for character in text.chars().filter_map(narrow) {
+    for character in text.chars().filter_map(convert) {
         if character != ' ' || !(plain.is_empty() || plain.ends_with(' ')) {
             plain.push(character);
         }

@@ -1,5 +1,6 @@
 //! Reads one line of a sheet: its values, its automatic corrections, and why it needs a decision.
 
+mod names;
 mod owners;
 mod unit;
 
@@ -54,6 +55,8 @@ pub(super) struct Draft {
     pub(super) basis_text: String,
     pub(super) certificate: String,
     pub(super) owners: Vec<Owner>,
+    /// The names of the owners whose death a reviewer has confirmed.
+    pub(super) deceased: Vec<String>,
     pub(super) developer: Option<DeveloperHolding>,
     /// Whether the name is a placeholder for the developer.
     pub(super) has_developer_alias: bool,
@@ -105,6 +108,7 @@ pub(super) fn draft(
         basis_text: String::new(),
         certificate: width::tight(&cells.text(Field::Certificate)),
         owners: Vec::new(),
+        deceased: Vec::new(),
         developer: None,
         has_developer_alias: false,
         representative: name_of(&cells.text(Field::Representative)),

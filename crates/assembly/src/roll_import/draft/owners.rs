@@ -17,7 +17,7 @@ use crate::roll_import::value::area::{Area, area};
 use crate::roll_import::value::identity::{self, Number};
 use crate::roll_import::value::owner::{self, Owners};
 use crate::roll_import::value::relation::Relation;
-use crate::roll_import::value::{date, phone, surname, width};
+use crate::roll_import::value::{date, name_breaks, phone, surname, width};
 
 impl Draft {
     pub(super) fn read_owners(&mut self, cells: &Cells<'_>, today: Date) {
@@ -39,7 +39,7 @@ impl Draft {
         }
 
         let numbers = numbers(&cells.cell(Field::IdNumber));
-        let names = match owner::owners(&cell.text) {
+        let mut names = match owner::owners(&cell.text) {
             Owners::Missing => {
                 self.flag_for_review(
                     RowCode::OwnerMissing,
@@ -108,6 +108,16 @@ impl Draft {
             }
         };
 
+        let mut other_reading = name_breaks::find_other_reading(&cell.text, &names);
+        // Several ID numbers show how many owners there are.
+        if numbers.len() > 1 && numbers.len() == names.len() {
+            other_reading = None;
+        } else if let Some(other) =
+            other_reading.take_if(|other| numbers.len() > 1 && numbers.len() == other.names.len())
+        {
+            names = other.names;
+        }
+
         if let Some(Mark::Outdated(word)) =
             cells.mark().filter(|_| is_original_owner && self.relation != Some(Relation::Other))
         {
@@ -126,6 +136,8 @@ impl Draft {
             .into_iter()
             .map(|name| Owner { name, identity: None, share: None, phones: Vec::new() })
             .collect();
+        self.find_deceased(cells);
+        self.check_name(cells, other_reading);
         self.read_numbers(cells, &numbers, today);
         self.check_duplicate_owners(cells);
         self.read_shares(&share);

@@ -1,5 +1,8 @@
 //! The records of an `.xls` file's stream, and the numbers and texts in them (\[MS-XLS\] 2.1.4).
 
+use std::collections::BTreeMap;
+
+use super::styled::Format;
 use crate::roll_import::sheet::ImportRefusal;
 
 /// A record that holds the rest of the record before it.
@@ -70,8 +73,22 @@ impl Record<'_> {
         self.characters(length)
     }
 
+    /// Like [`Self::text`], but starts each run with the [`Format::marker`] of its font.
+    pub(super) fn marked_text(&mut self, fonts: &[Format]) -> Result<String, ImportRefusal> {
+        let length = self.u16()?;
+        self.marked_characters(length, fonts)
+    }
+
     /// Reads a string of `length` UTF-16 code units, skipping formatting and phonetic data.
     pub(super) fn characters(&mut self, length: u16) -> Result<String, ImportRefusal> {
+        self.marked_characters(length, &[])
+    }
+
+    fn marked_characters(
+        &mut self,
+        length: u16,
+        fonts: &[Format],
+    ) -> Result<String, ImportRefusal> {
         if length == 0 && self.is_at_end() {
             return Ok(String::new());
         }
@@ -89,7 +106,20 @@ impl Record<'_> {
             units.push(if flags & 1 == 0 { self.byte()?.into() } else { self.u16()? });
         }
 
-        self.skip(runs.saturating_mul(4).saturating_add(phonetic))?;
-        Ok(String::from_utf16_lossy(&units))
+        let mut formats = BTreeMap::new();
+        for _ in 0..runs {
+            let start = usize::from(self.u16()?);
+            formats.extend(fonts.get(usize::from(self.u16()?)).map(|format| (start, *format)));
+        }
+        self.skip(phonetic)?;
+
+        let mut marked = Vec::with_capacity(units.len());
+        for (index, unit) in units.into_iter().enumerate() {
+            if let Some(format) = formats.get(&index) {
+                marked.extend_from_slice(format.marker().encode_utf16(&mut [0; 2]));
+            }
+            marked.push(unit);
+        }
+        Ok(String::from_utf16_lossy(&marked))
     }
 }

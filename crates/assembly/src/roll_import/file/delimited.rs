@@ -8,7 +8,7 @@ use crate::roll_import::sheet::{
 };
 
 /// The possible delimiters. The most frequent one is used, and the first wins a tie.
-const DELIMITERS: [char; 4] = [',', '\t', ';', '|'];
+pub(super) const DELIMITERS: [char; 4] = [',', '\t', ';', '|'];
 
 pub(super) fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
     // Normalise line endings so that lines can be counted.
@@ -46,13 +46,16 @@ pub(super) fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
         }
 
         count = count.saturating_add(cells.len());
-        if count > MAX_CELLS || lines.len() >= MAX_LINES {
+        if count > MAX_CELLS {
+            return Err(ImportRefusal::TooLarge(Bound::Cells));
+        }
+        if lines.len() >= MAX_LINES {
             return Err(ImportRefusal::TooLarge(Bound::Lines));
         }
         lines.push(Line { number, cells });
     }
 
-    Ok(Book { sheets: vec![Sheet { name: String::new(), lines, unread: Unread::default() }] })
+    Ok(Book { sheets: vec![Sheet::new(String::new(), lines, Unread::default())] })
 }
 
 /// Decodes UTF-8, UTF-16 (detected by BOM or zero bytes) or GB18030, which includes GBK and GB

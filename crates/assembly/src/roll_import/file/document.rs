@@ -3,21 +3,10 @@
 //! Paragraphs between tables become lines too, because a title such as `3号楼` or `租户名单` says
 //! how the table below it must be read.
 
-use std::collections::BTreeMap;
-
-use super::grid::{Budget, Grid, Position};
-use crate::roll_import::sheet::{Book, Cell, ImportRefusal, MAX_CELL, MAX_COLUMNS, Sheet, Unread};
-
-/// How many rows and columns a table cell covers.
-#[derive(Clone, Copy)]
-pub(super) struct CellSpan {
-    pub(super) rows: u32,
-    pub(super) columns: u32,
-}
-
-impl CellSpan {
-    pub(super) const SINGLE: Self = Self { rows: 1, columns: 1 };
-}
+use super::grid::{Budget, Grid};
+use super::styled::{Format, StyledText};
+use super::table::{CellSpan, Table};
+use crate::roll_import::sheet::{Book, Cell, ImportRefusal, Sheet, Unread};
 
 /// The part of the document that is being read.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -26,13 +15,6 @@ enum Place {
     /// Inside a table, but between its cells.
     Table,
     Cell,
-}
-
-/// The rows that a cell covers, from 0.
-#[derive(Clone, Copy)]
-struct Rows {
-    first: u32,
-    last: u32,
 }
 
 pub(super) struct Document {
@@ -47,15 +29,13 @@ pub(super) struct Document {
     row: u32,
     column: u32,
     /// The text of the current cell or paragraph.
-    text: String,
-    /// The latest cell in each column of the current table.
-    cells_above: BTreeMap<u32, Rows>,
-    /// The last row of each merged cell in the current table.
-    merges: BTreeMap<Position, u32>,
+    text: StyledText,
+    table: Table,
+    unread: Unread,
 }
 
 impl Document {
-    pub(super) fn new(budget: Budget, unsupported: ImportRefusal) -> Self {
+    pub(super) fn new(budget: Budget, unread: Unread, unsupported: ImportRefusal) -> Self {
         Self {
             span: CellSpan::SINGLE,
             unsupported,
@@ -65,33 +45,50 @@ impl Document {
             has_cells: false,
             row: 0,
             column: 0,
-            text: String::new(),
-            cells_above: BTreeMap::new(),
-            merges: BTreeMap::new(),
+            text: StyledText::default(),
+            table: Table::default(),
+            unread,
         }
     }
 
     /// Adds text, with each run of spaces and line breaks reduced to one space.
-    pub(super) fn push_text(&mut self, text: &str) {
-        for character in text.chars() {
-            if self.text.len() >= MAX_CELL {
-                break;
+    pub(super) fn push_text(&mut self, text: &str, format: Format) {
+        if format.is_hidden {
+            if !text.trim().is_empty() {
+                self.note_hidden_text();
             }
-
-            if !character.is_ascii_whitespace() {
-                self.text.push(character);
-            } else if !self.text.ends_with([' ', '\n']) {
-                self.text.push(' ');
-            }
+            return;
         }
+
+        for character in text.chars() {
+            self.text.push(if character.is_ascii_whitespace() { ' ' } else { character }, format);
+        }
+    }
+
+    pub(super) const fn push_picture(&mut self, format: Format) {
+        self.text.has_picture |= !format.is_hidden;
+    }
+
+    pub(super) fn note_hidden_text(&mut self) {
+        self.unread.first_hidden_text.get_or_insert(self.row.saturating_add(1));
+    }
+
+    pub(super) const fn note_object(&mut self) {
+        self.unread.has_objects = true;
+    }
+
+    pub(super) fn is_in_table(&self) -> bool {
+        self.place != Place::Body
+    }
+
+    pub(super) fn is_under_merged_cell(&self) -> bool {
+        self.table.find_covering_width((self.row, self.column)).is_some()
     }
 
     /// Ends a line in a cell, or a paragraph outside one.
     pub(super) fn break_line(&mut self) -> Result<(), ImportRefusal> {
         if self.place == Place::Cell {
-            if !self.text.ends_with('\n') {
-                self.text.push('\n');
-            }
+            self.text.push('\n', Format::default());
             return Ok(());
         }
 
@@ -119,9 +116,9 @@ impl Document {
         self.end_cell()?;
         self.break_line()?;
 
-        while self.cells_above.get(&self.column).is_some_and(|above| above.last >= self.row) {
+        while let Some(width) = self.table.find_covering_width((self.row, self.column)) {
             self.budget.spend(0)?;
-            self.skip_columns(1);
+            self.skip_columns(width);
         }
 
         self.span = span;
@@ -134,14 +131,6 @@ impl Document {
         self.column = self.column.saturating_add(count);
     }
 
-    /// Makes the current cell part of the one above it.
-    pub(super) fn merge_with_cell_above(&mut self) {
-        if let Some(above) = self.cells_above.get_mut(&self.column) {
-            above.last = self.row;
-            self.merges.insert((above.first, self.column), self.row);
-        }
-    }
-
     pub(super) fn end_cell(&mut self) -> Result<(), ImportRefusal> {
         if self.place != Place::Cell {
             return Ok(());
@@ -149,35 +138,9 @@ impl Document {
         self.place = Place::Table;
 
         let cell = self.take_text();
-        let position = (self.row, self.column);
-        if cell.is_empty() {
-            // Empty cells can be merged too, which takes memory.
-            self.budget.spend(0)?;
-        }
-        self.grid.put(position, cell, &mut self.budget)?;
-
-        let is_merged_upwards =
-            self.cells_above.get(&self.column).is_some_and(|above| above.last == self.row);
-        if !is_merged_upwards {
-            self.record_span()?;
-        }
-
-        self.skip_columns(self.span.columns.max(1));
-        Ok(())
-    }
-
-    fn record_span(&mut self) -> Result<(), ImportRefusal> {
-        let last = self.row.saturating_add(self.span.rows.saturating_sub(1));
-        if last > self.row {
-            self.merges.insert((self.row, self.column), last);
-        }
-
-        let limit = u32::try_from(MAX_COLUMNS).unwrap_or(u32::MAX);
-        let end = self.column.saturating_add(self.span.columns.max(1)).min(limit);
-        for column in self.column..end {
-            self.budget.charge(size_of::<Rows>())?;
-            self.cells_above.insert(column, Rows { first: self.row, last });
-        }
+        let span = CellSpan { columns: self.span.columns.max(1), ..self.span };
+        self.table.add((self.row, self.column), span, cell, &mut self.budget)?;
+        self.skip_columns(span.columns);
         Ok(())
     }
 
@@ -197,11 +160,7 @@ impl Document {
 
     pub(super) fn end_table(&mut self) -> Result<(), ImportRefusal> {
         self.start_row()?;
-        for (start, last_row) in std::mem::take(&mut self.merges) {
-            self.grid.merge(start, last_row, &mut self.budget)?;
-        }
-
-        self.cells_above.clear();
+        std::mem::take(&mut self.table).write(&mut self.grid, &mut self.budget)?;
         self.place = Place::Body;
         Ok(())
     }
@@ -217,12 +176,10 @@ impl Document {
 
         self.break_line()?;
         let lines = self.grid.into_lines();
-        Ok(Book { sheets: vec![Sheet { name: String::new(), lines, unread: Unread::default() }] })
+        Ok(Book { sheets: vec![Sheet::new(String::new(), lines, self.unread)] })
     }
 
     fn take_text(&mut self) -> Cell {
-        let cell = Cell::text(super::delimited::strip_text_marker(self.text.trim()));
-        self.text.clear();
-        cell
+        std::mem::take(&mut self.text).into_cell()
     }
 }

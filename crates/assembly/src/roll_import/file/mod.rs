@@ -2,6 +2,7 @@
 
 mod biff;
 mod compound;
+mod css;
 mod delimited;
 mod document;
 mod docx;
@@ -10,8 +11,13 @@ mod grid;
 mod html;
 mod parts;
 mod references;
+mod runs;
+mod styled;
+mod survey;
+mod table;
 mod xls;
 mod xlsx;
+mod xml;
 
 use self::grid::Budget;
 use self::parts::Package;
@@ -46,9 +52,10 @@ pub fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
 
     if bytes.starts_with(b"PK") {
         let mut budget = Budget::default();
-        return match parts::select(bytes, &mut budget)? {
-            Package::Workbook(parts) => xlsx::read(&parts, budget),
-            Package::Document(parts) => docx::read(&parts, budget),
+        let (package, unread) = parts::select(bytes, &mut budget)?;
+        return match package {
+            Package::Workbook(parts) => xlsx::read(&parts, budget, unread),
+            Package::Document(parts) => docx::read(&parts, budget, unread),
         };
     }
 
@@ -67,14 +74,26 @@ pub fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
         .filter(|byte| byte.is_ascii_graphic())
         .map(u8::to_ascii_lowercase)
         .collect();
-    if HTML_STARTS.iter().any(|mark| start.starts_with(mark.as_bytes())) {
-        return html::read(bytes);
-    }
     // A web archive (`.mht`).
     if start.starts_with(b"mime-version:") {
         return Err(ImportRefusal::OtherWorkbook);
     }
+    if HTML_STARTS.iter().any(|mark| start.starts_with(mark.as_bytes())) || has_html_table(bytes) {
+        return html::read(bytes);
+    }
     delimited::read(bytes)
+}
+
+/// Whether a text has an HTML table after a title or any other tags. A delimited file that quotes
+/// HTML in a cell does not count.
+fn has_html_table(bytes: &[u8]) -> bool {
+    if !bytes.contains(&b'<') {
+        return false;
+    }
+
+    let text = delimited::decode(bytes).unwrap_or_default().to_ascii_lowercase();
+    let title = text.split('<').next().unwrap_or_default().trim();
+    title.matches(delimited::DELIMITERS).count() < 2 && text.contains("<table")
 }
 
 fn contains(bytes: &[u8], wanted: &[u8]) -> bool {

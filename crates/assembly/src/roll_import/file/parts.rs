@@ -9,14 +9,14 @@ use std::io::{BufReader, Cursor, Read};
 use quick_xml::events::{BytesStart, Event};
 use quick_xml::{Reader, XmlVersion};
 use zip::result::ZipError;
+use zip::write::SimpleFileOptions;
 use zip::{ZipArchive, ZipWriter};
 
 use super::grid::Budget;
-use super::{docx, references};
-use crate::roll_import::sheet::{Bound, ImportRefusal, MAX_UNPACKED};
+use super::survey::Survey;
+use super::{docx, references, runs};
+use crate::roll_import::sheet::{Bound, ImportRefusal, MAX_PARTS, MAX_UNPACKED, Unread};
 
-/// The maximum number of parts in a workbook.
-const MAX_PARTS: usize = 2_000;
 /// The maximum size of a tag or text node, which parsers buffer. A cell holds up to 32,767
 /// characters.
 const MAX_EVENT: u64 = 8 << 20;
@@ -35,16 +35,20 @@ pub(super) enum Package {
 }
 
 /// Rebuilds the archive with only its XML parts, so that calamine sees only scanned data.
-pub(super) fn select(bytes: &[u8], budget: &mut Budget) -> Result<Package, ImportRefusal> {
+pub(super) fn select(
+    bytes: &[u8],
+    budget: &mut Budget,
+) -> Result<(Package, Unread), ImportRefusal> {
     let mut archive = ZipArchive::new(Cursor::new(bytes)).map_err(to_refusal)?;
     if archive.len() > MAX_PARTS {
         return Err(ImportRefusal::TooLarge(Bound::Parts));
     }
+    check_unpacked_size(&mut archive, budget)?;
 
+    let mut unread = Unread::default();
     let mut selected = ZipWriter::new(Cursor::new(Vec::new()));
     let mut scan = Scan {
         budget,
-        unpacked_left: MAX_UNPACKED,
         styles: Copies::default(),
         paths: Copies::default(),
         sheets: BTreeSet::new(),
@@ -55,25 +59,28 @@ pub(super) fn select(bytes: &[u8], budget: &mut Budget) -> Result<Package, Impor
 
     for index in 0..archive.len() {
         let part = archive.by_index(index).map_err(to_refusal)?;
+        let original_name = part.name().map_err(|_| ImportRefusal::Damaged)?.into_owned();
         // Some exporters write names as Windows does.
-        let name = part
-            .name()
-            .map_err(|_| ImportRefusal::Damaged)?
-            .replace('\\', "/")
-            .to_ascii_lowercase();
+        let name = original_name.replace('\\', "/").to_ascii_lowercase();
         is_workbook |= name == "xl/workbook.xml";
         is_document |= name == docx::MAIN_PART;
         is_other |= name == "xl/workbook.bin" || name == "mimetype";
-        if !matches!(name.rsplit('.').next(), Some("xml" | "rels")) {
+        if !is_xml(&name) {
             continue;
         }
 
-        // Parts may overlap in the file, and would each be copied.
-        scan.budget.charge(usize::try_from(part.compressed_size()).unwrap_or(usize::MAX))?;
-        scan.read_part(part)?;
-        selected
-            .raw_copy_file(archive.by_index_raw(index).map_err(to_refusal)?)
-            .map_err(to_refusal)?;
+        let mut survey = Survey::new(&name);
+        scan.read_part(part, &mut survey)?;
+        survey.add_to(&mut unread);
+
+        if survey.has_runs {
+            let part = archive.by_index(index).map_err(to_refusal)?;
+            selected.start_file(original_name, SimpleFileOptions::default()).map_err(to_refusal)?;
+            runs::copy_with_markers(part, &mut selected).map_err(|_| ImportRefusal::Damaged)?;
+        } else {
+            let part = archive.by_index_raw(index).map_err(to_refusal)?;
+            selected.raw_copy_file(part).map_err(to_refusal)?;
+        }
     }
     for Copies { longest, count } in [scan.styles, scan.paths] {
         scan.budget.charge(longest.saturating_mul(count))?;
@@ -81,14 +88,41 @@ pub(super) fn select(bytes: &[u8], budget: &mut Budget) -> Result<Package, Impor
 
     let parts = selected.finish().map_err(to_refusal)?.into_inner();
     if is_workbook {
-        Ok(Package::Workbook(parts))
+        Ok((Package::Workbook(parts), unread))
     } else if is_document {
-        Ok(Package::Document(parts))
+        Ok((Package::Document(parts), unread))
     } else if is_other {
         Err(ImportRefusal::OtherWorkbook)
     } else {
         Err(ImportRefusal::Unknown)
     }
+}
+
+fn is_xml(name: &str) -> bool {
+    matches!(name.to_ascii_lowercase().rsplit('.').next(), Some("xml" | "rels"))
+}
+
+/// Unpacks the XML parts without parsing them, which is many times faster. The sizes that an
+/// archive declares cannot be trusted.
+fn check_unpacked_size(
+    archive: &mut ZipArchive<Cursor<&[u8]>>,
+    budget: &mut Budget,
+) -> Result<(), ImportRefusal> {
+    let mut remaining = MAX_UNPACKED;
+    for index in 0..archive.len() {
+        let part = archive.by_index(index).map_err(to_refusal)?;
+        if !is_xml(&part.name().map_err(|_| ImportRefusal::Damaged)?) {
+            continue;
+        }
+
+        // Parts may overlap in the file, and would each be copied.
+        budget.charge(usize::try_from(part.compressed_size()).unwrap_or(usize::MAX))?;
+
+        let size = std::io::copy(&mut part.take(remaining.saturating_add(1)), &mut std::io::sink())
+            .map_err(|_| ImportRefusal::Damaged)?;
+        remaining = remaining.checked_sub(size).ok_or(ImportRefusal::TooLarge(Bound::Unpacked))?;
+    }
+    Ok(())
 }
 
 fn to_refusal(error: ZipError) -> ImportRefusal {
@@ -109,7 +143,6 @@ struct Copies {
 /// The running totals of the scan.
 struct Scan<'b> {
     budget: &'b mut Budget,
-    unpacked_left: u64,
     /// Each style gets its own copy of a font's name and of a number format.
     styles: Copies,
     /// Each sheet gets its own copy of a path.
@@ -119,12 +152,9 @@ struct Scan<'b> {
 }
 
 impl Scan<'_> {
-    fn read_part(&mut self, part: impl Read) -> Result<(), ImportRefusal> {
-        const TOO_LARGE: ImportRefusal = ImportRefusal::TooLarge(Bound::Unpacked);
+    fn read_part(&mut self, part: impl Read, survey: &mut Survey) -> Result<(), ImportRefusal> {
         self.sheets.clear();
-        let mut reader = Reader::from_reader(
-            BufReader::new(part.take(self.unpacked_left.saturating_add(1))).take(MAX_EVENT),
-        );
+        let mut reader = Reader::from_reader(BufReader::new(part).take(MAX_EVENT));
         // Match calamine's settings, so that both parsers stop at the same error.
         reader.config_mut().check_end_names = false;
         reader.config_mut().expand_empty_elements = true;
@@ -136,26 +166,25 @@ impl Scan<'_> {
             reader.get_mut().set_limit(MAX_EVENT);
             let event = reader.read_event_into(&mut buffer);
             if reader.get_ref().limit() == 0 || depth > MAX_DEPTH {
-                return Err(TOO_LARGE);
+                return Err(ImportRefusal::TooLarge(Bound::Unpacked));
             }
             match event {
                 Ok(Event::Start(tag)) => {
                     depth = depth.saturating_add(1);
                     self.read_tag(&tag)?;
+                    survey.read_tag(&tag)?;
                 }
                 Ok(Event::End(_)) => depth = depth.saturating_sub(1),
                 // A fault matters only in a part that calamine reads, and then calamine reports it.
-                Ok(Event::Eof) | Err(_) => break,
+                Ok(Event::Eof) | Err(_) => return Ok(()),
                 // Text is stored twice, in the buffer that collects its runs and in the final
                 // string.
-                Ok(text) => self.budget.charge(text.len().saturating_mul(2))?,
+                Ok(text) => {
+                    self.budget.charge(text.len().saturating_mul(2))?;
+                    survey.read_text(&text);
+                }
             }
         }
-
-        let mut rest = reader.into_inner().into_inner().into_inner();
-        std::io::copy(&mut rest, &mut std::io::sink()).map_err(|_| ImportRefusal::Damaged)?;
-        self.unpacked_left = rest.limit().checked_sub(1).ok_or(TOO_LARGE)?;
-        Ok(())
     }
 
     fn read_tag(&mut self, tag: &BytesStart<'_>) -> Result<(), ImportRefusal> {

@@ -4,11 +4,12 @@
 //! We avoid calamine here because it panics on short records and allocates a sheet's entire
 //! declared range, so one damaged upload could crash the service.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::biff::{Record, records};
 use super::compound;
 use super::grid::{Budget, Grid, Position, boolean_cell, date_cell, number_cell};
+use super::styled::{Format, apply_formats};
 use crate::roll_import::sheet::{Book, Bound, Cell, ImportRefusal, MAX_SHEETS, Sheet, Unread};
 use crate::roll_import::value::decimal;
 
@@ -16,6 +17,8 @@ const BOF: u16 = 0x0809;
 const EOF: u16 = 0x000a;
 const FILE_PASS: u16 = 0x002f;
 const DATE_1904: u16 = 0x0022;
+const FONT: u16 = 0x0031;
+const ROW: u16 = 0x0208;
 const FORMAT: u16 = 0x041e;
 const XF: u16 = 0x00e0;
 const BOUND_SHEET: u16 = 0x0085;
@@ -38,12 +41,17 @@ pub(super) fn read(bytes: &[u8]) -> Result<Book, ImportRefusal> {
     let globals = Globals::read(&stream, &mut budget)?;
     let sheets = globals.sheets.iter().map(|(name, start)| match start {
         Some(start) => {
-            let grid = globals.read_sheet(stream.get(*start..).unwrap_or_default(), &mut budget)?;
-            Ok(Sheet { name: name.clone(), lines: grid.into_lines(), unread: Unread::default() })
+            globals.read_sheet(name, stream.get(*start..).unwrap_or_default(), &mut budget)
         }
         None => Ok(Sheet::hidden(name.clone())),
     });
     Ok(Book { sheets: sheets.collect::<Result<_, _>>()? })
+}
+
+#[derive(Clone, Copy, Default)]
+struct CellStyle {
+    font: u16,
+    number_format: u16,
 }
 
 /// Data shared by all sheets of a workbook.
@@ -52,8 +60,8 @@ struct Globals {
     /// Each sheet's name and stream offset. Hidden sheets have no offset.
     sheets: Vec<(String, Option<usize>)>,
     texts: Vec<Cell>,
-    /// The number format of each cell style.
-    styles: Vec<u16>,
+    fonts: Vec<Format>,
+    styles: Vec<CellStyle>,
     /// For each number format that the file defines, whether it shows a date.
     formats: BTreeMap<u16, bool>,
     from_1904: bool,
@@ -71,12 +79,16 @@ impl Globals {
                 FORMAT => {
                     globals.formats.insert(record.u16()?, is_date_format(&record.text()?));
                 }
-                XF => globals.styles.push(record.skip(2)?.u16()?),
+                FONT => globals.add_font(&mut record)?,
+                XF => {
+                    let style = CellStyle { font: record.u16()?, number_format: record.u16()? };
+                    globals.styles.push(style);
+                }
                 BOUND_SHEET => globals.add_sheet(&mut record)?,
                 SST => {
                     let count = record.skip(4)?.size()?;
                     while globals.texts.len() < count && !record.is_at_end() {
-                        let cell = Cell::text(record.text()?);
+                        let cell = Cell::text(record.marked_text(&globals.fonts)?);
                         // Charge for two cells, because the vector doubles as it grows.
                         budget.charge(size_of::<[Cell; 2]>().saturating_add(cell.text.len()))?;
                         globals.texts.push(cell);
@@ -86,6 +98,18 @@ impl Globals {
             }
         }
         Err(ImportRefusal::Damaged)
+    }
+
+    fn add_font(&mut self, record: &mut Record<'_>) -> Result<(), ImportRefusal> {
+        let is_struck = record.skip(2)?.u16()? & 8 != 0;
+        let is_superscript = record.skip(4)?.u16()? == 1;
+
+        // The format has no font number 4.
+        if self.fonts.len() == 4 {
+            self.fonts.push(Format::default());
+        }
+        self.fonts.push(Format { is_hidden: false, is_struck, is_superscript });
+        Ok(())
     }
 
     fn add_sheet(&mut self, record: &mut Record<'_>) -> Result<(), ImportRefusal> {
@@ -103,14 +127,26 @@ impl Globals {
         }
     }
 
-    fn read_sheet(&self, stream: &[u8], budget: &mut Budget) -> Result<Grid, ImportRefusal> {
+    fn read_sheet(
+        &self,
+        name: &str,
+        stream: &[u8],
+        budget: &mut Budget,
+    ) -> Result<Sheet, ImportRefusal> {
+        let mut hidden_lines = BTreeSet::new();
         let mut grid = Grid::default();
         let mut depth = 0_usize;
         let mut last = (0, 0);
         for (kind, mut record) in records(stream) {
             match kind {
                 BOF => depth = depth.saturating_add(1),
-                EOF if depth == 1 => return Ok(grid),
+                EOF if depth == 1 => {
+                    let lines = grid.into_lines();
+                    let has_hidden_rows =
+                        lines.iter().any(|line| hidden_lines.contains(&line.number));
+                    let unread = Unread { has_hidden_rows, ..Unread::default() };
+                    return Ok(Sheet::new(name.to_owned(), lines, unread));
+                }
                 _ if depth == 0 => break,
                 EOF => depth = depth.saturating_sub(1),
                 // A chart inside the sheet has cells of its own.
@@ -130,6 +166,11 @@ impl Globals {
                         grid.put((row, column), cell, budget)?;
                     }
                 }
+                ROW => {
+                    let line = u32::from(record.u16()?).saturating_add(1);
+                    let is_hidden = record.skip(10)?.u16()? & 0x20 != 0;
+                    hidden_lines.extend(is_hidden.then_some(line));
+                }
                 MERGE_CELLS => {
                     for _ in 0..record.u16()? {
                         let [row, last_row, column, _] =
@@ -146,8 +187,8 @@ impl Globals {
 
     /// Reads a cell's style and value.
     fn read_cell(&self, kind: u16, record: &mut Record<'_>) -> Result<Cell, ImportRefusal> {
-        let style = record.u16()?;
-        Ok(match kind {
+        let style = self.styles.get(usize::from(record.u16()?)).copied().unwrap_or_default();
+        let cell = match kind {
             LABEL_SST => self.texts.get(record.size()?).ok_or(ImportRefusal::Damaged)?.clone(),
             LABEL | RICH_LABEL => Cell::text(record.text()?),
             RK => self.number(style, rk_number(record.bytes()?)?),
@@ -161,11 +202,14 @@ impl Globals {
                 [.., 0xff, 0xff] => Cell::default(),
                 bytes => self.number(style, f64::from_le_bytes(bytes)),
             },
-        })
+        };
+
+        let font = self.fonts.get(usize::from(style.font)).copied().unwrap_or_default();
+        Ok(apply_formats(cell, font))
     }
 
-    fn number(&self, style: u16, value: f64) -> Cell {
-        let format = self.styles.get(usize::from(style)).copied().unwrap_or(0);
+    fn number(&self, style: CellStyle, value: f64) -> Cell {
+        let format = style.number_format;
         // 27 to 36 and 50 to 58 are the built-in dates of Chinese editions.
         let is_date = self
             .formats

@@ -3,20 +3,26 @@
 //! A workbook is zipped XML, and both layers can declare huge sizes. Its parts are therefore
 //! scanned first ([`super::parts`]), and cells are streamed without allocating the declared range.
 
+use std::collections::BTreeSet;
 use std::io::Cursor;
 
 use calamine::{
-    DataRef, Reader as _, SheetType, SheetVisible, Xlsx, XlsxError, XlsxFormulaMetadata,
+    DataRef, Reader as _, SheetType, SheetVisible, Style, Xlsx, XlsxError, XlsxFormulaMetadata,
 };
 
 use super::formula::{self, Formulas};
-use super::grid::{Budget, Grid, boolean_cell, date_cell, number_cell};
+use super::grid::{Budget, Grid, Position, boolean_cell, date_cell, number_cell};
+use super::styled::{Format, apply_formats};
 use crate::roll_import::sheet::{
-    Book, Bound, Cell, ImportRefusal, Kind, MAX_CELL, MAX_SHEETS, Sheet, Unread,
+    Book, Bound, Cell, ImportRefusal, Kind, MAX_CELL, MAX_CELLS, MAX_SHEETS, Sheet, Unread,
 };
 use crate::roll_import::value::decimal;
 
-pub(super) fn read(bytes: &[u8], mut budget: Budget) -> Result<Book, ImportRefusal> {
+pub(super) fn read(
+    bytes: &[u8],
+    mut budget: Budget,
+    unread: Unread,
+) -> Result<Book, ImportRefusal> {
     let mut workbook: Xlsx<_> =
         Xlsx::new(Cursor::new(bytes)).map_err(|error| to_refusal(&error))?;
     let sheets = workbook
@@ -30,8 +36,9 @@ pub(super) fn read(bytes: &[u8], mut budget: Budget) -> Result<Book, ImportRefus
         return Err(ImportRefusal::TooLarge(Bound::Sheets));
     }
 
-    let visible =
-        visible.into_iter().map(|metadata| read_sheet(&mut workbook, metadata.name, &mut budget));
+    let visible = visible
+        .into_iter()
+        .map(|metadata| read_sheet(&mut workbook, metadata.name, unread, &mut budget));
     let hidden =
         hidden.into_iter().take(MAX_SHEETS).map(|metadata| Ok(Sheet::hidden(metadata.name)));
     Ok(Book { sheets: visible.chain(hidden).collect::<Result<_, _>>()? })
@@ -47,17 +54,21 @@ fn to_refusal(error: &XlsxError) -> ImportRefusal {
 fn read_sheet(
     workbook: &mut Xlsx<Cursor<&[u8]>>,
     name: String,
+    unread: Unread,
     budget: &mut Budget,
 ) -> Result<Sheet, ImportRefusal> {
     let from_1904 = workbook.has_1904_epoch();
     let mut grid = Grid::default();
     let mut formulas = Formulas::new();
+    let struck_cells = list_struck_cells(workbook, &name).map_err(|error| to_refusal(&error))?;
 
     let mut reader = workbook.worksheet_cells_reader(&name).map_err(|error| to_refusal(&error))?;
     while let Some(found) =
         reader.next_cell_with_formula_metadata().map_err(|error| to_refusal(&error))?
     {
-        let cell = convert_cell(&found.value, from_1904);
+        let format = Format { is_struck: struck_cells.contains(&found.pos), ..Format::default() };
+        let cell = apply_formats(convert_cell(&found.value, from_1904), format);
+
         // Exporters leave the result out, or write 0 for it.
         match found.formula.filter(|_| found.value == DataRef::Empty || cell.text == "0") {
             Some(formula) => {
@@ -79,7 +90,28 @@ fn read_sheet(
         grid.merge(area.start, area.end.0, budget)?;
     }
 
-    Ok(Sheet { name, lines: grid.into_lines(), unread: Unread { hidden: false, formulas } })
+    Ok(Sheet::new(name, grid.into_lines(), Unread { formulas, ..unread }))
+}
+
+fn list_struck_cells(
+    workbook: &mut Xlsx<Cursor<&[u8]>>,
+    name: &str,
+) -> Result<BTreeSet<Position>, XlsxError> {
+    let is_struck = |style: &Style| style.font.as_ref().is_some_and(|font| font.strikethrough);
+    let mut reader = workbook.worksheet_cells_reader(name)?;
+    let mut cells = BTreeSet::new();
+    if !reader.styles().iter().any(is_struck) {
+        return Ok(cells);
+    }
+
+    while cells.len() < MAX_CELLS
+        && let Some((row, column, style)) = reader.next_style_id()?
+    {
+        if reader.styles().get(style).is_some_and(is_struck) {
+            cells.insert((row, column));
+        }
+    }
+    Ok(cells)
 }
 
 fn convert_cell(value: &DataRef<'_>, from_1904: bool) -> Cell {

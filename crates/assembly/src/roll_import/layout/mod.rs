@@ -10,7 +10,7 @@ mod recognise;
 mod standing;
 mod tables;
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use std::sync::Arc;
 
@@ -26,7 +26,7 @@ use super::doubt::OpenRow;
 use super::field::Field;
 use super::notes::Note;
 use super::section::Section;
-use super::sheet::{Book, Line, MAX_COLUMNS, Sheet};
+use super::sheet::{Book, Line, MAX_COLUMNS, Markup, OnDoubt, Sheet};
 
 /// A person's assignment of columns to fields, by heading (`产权面积`) or by letter (`E`). Stored
 /// for a community's next file.
@@ -136,7 +136,7 @@ pub struct Layout {
     /// The columns, from left to right.
     pub columns: Vec<Column>,
     #[serde(skip)]
-    position: usize,
+    pub(super) position: usize,
     #[serde(skip)]
     lines: Lines,
     /// The positions of the columns.
@@ -155,9 +155,23 @@ pub struct Layout {
     /// struct and cannot get new fields.
     #[serde(skip)]
     pub(super) open_rows: BTreeMap<u32, OpenRow>,
+    /// The positions in `Preview::taken` of the owners who have died.
+    #[serde(skip)]
+    pub(super) deceased: BTreeSet<usize>,
+    #[serde(skip)]
+    pub(super) on_doubt: OnDoubt,
 }
 
 impl Layout {
+    /// Whether a row needs review because its flat or owner is struck out.
+    pub(super) fn asks_about_strikethrough(&self, line: &Line) -> bool {
+        self.on_doubt == OnDoubt::Ask
+            && self.columns.iter().zip(&line.cells).any(|(column, cell)| {
+                cell.markup == Some(Markup::Struck)
+                    && matches!(column.field, Some(Field::Name | Field::Room | Field::Address))
+            })
+    }
+
     /// The heading of a field's first column; empty without one.
     pub(super) fn heading_of(&self, field: Field) -> &str {
         self.of(field)

@@ -1,6 +1,6 @@
 //! Finds the tables of a file that hold a roll. Every other table with content is named in a note.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::assign::assign_fields;
@@ -94,6 +94,8 @@ fn build_layout(position: usize, sheet: &Sheet, table: Table, mapping: &Mapping)
         notes,
         marks,
         open_rows,
+        deceased: BTreeSet::new(),
+        on_doubt: sheet.on_doubt,
     };
 
     // 车位号, 商铺号, 车位面积.
@@ -293,6 +295,9 @@ fn describe_faults(sheet: &Sheet) -> impl Iterator<Item = Note> {
     let notes = [
         (!private.is_empty()).then(|| Note::characters_private(&sheet.name, &private)),
         sheet.unread.hidden.then(|| Note::sheet_hidden(&sheet.name)),
+        sheet.unread.first_hidden_text.map(Note::text_hidden),
+        sheet.unread.has_objects.then(Note::objects_unread),
+        sheet.unread.has_hidden_rows.then(Note::rows_hidden),
         (sheet.unread.formulas > 0)
             .then(|| Note::formulas_unread(&sheet.name, sheet.unread.formulas)),
         broken

@@ -4,6 +4,7 @@
 pub(super) mod area;
 pub(super) mod decimal;
 pub(super) mod identity;
+pub(super) mod name_breaks;
 pub(super) mod owner;
 pub(super) mod phone;
 pub(super) mod relation;

@@ -1,7 +1,8 @@
 //! Parses the owner name cell, which may hold one or more people, a company or a placeholder.
 
+use super::name_breaks;
 use super::surname::split_names;
-use super::width::{plain, tight};
+use super::width::tight;
 use crate::roll_import::sheet::BROKEN;
 
 /// The names in a cell.
@@ -18,6 +19,16 @@ pub(in crate::roll_import) enum Owners {
     /// Text that could be one name or several, to be resolved by the ID numbers. `several` is empty
     /// if the other owners are unnamed, as in `张三等2人`.
     Unclear { one: String, several: Vec<String> },
+}
+
+impl Owners {
+    pub(super) fn into_names(self) -> Option<Vec<String>> {
+        match self {
+            Self::Named(names) | Self::Deceased(names) => Some(names),
+            Self::Unclear { one, .. } => Some(vec![one]),
+            Self::Missing | Self::Placeholder { .. } => None,
+        }
+    }
 }
 
 /// Words for the developer.
@@ -222,7 +233,7 @@ const STATUS: [&str; 8] =
     ["未售", "已售", "自持", "开发商", "建设单位", "未交付", "未出售", "尾盘"];
 
 /// Characters used as the middle dot in transliterated names.
-const DOTS: [char; 10] = ['·', '.', '•', '‧', '・', '･', '∙', '⋅', '●', '﹒'];
+pub(super) const DOTS: [char; 10] = ['·', '.', '•', '‧', '・', '･', '∙', '⋅', '●', '﹒'];
 
 /// Whether this is a Han character, including the rare extensions.
 pub(in crate::roll_import) const fn is_han(character: char) -> bool {
@@ -251,6 +262,30 @@ pub(in crate::roll_import) fn is_organisation(name: &str) -> bool {
 pub(in crate::roll_import) fn mentions_death(remark: &str) -> bool {
     let remark = remark.to_lowercase();
     has_word(&remark, &DECEASED)
+}
+
+/// Returns whom a text says to have died, such as `张三` for `张三于2024年去世`. An entry is empty if
+/// its clause has no subject.
+pub(in crate::roll_import) fn list_subjects_of_death(text: &str) -> Vec<String> {
+    let is_filler = |character: char| "()-.:已于因病".contains(character);
+    let find_subject = |clause: &String| {
+        let clause = tight(&without_notes(clause));
+        let lowercase = clause.to_ascii_lowercase();
+        let words = DECEASED.iter().chain(&["(故)", "(亡)"]);
+        let before = clause.get(..words.filter_map(|word| lowercase.find(word)).min()?)?;
+
+        let undated = before.split(|character: char| character.is_ascii_digit()).next()?;
+        Some(undated.trim_end_matches("已经").trim_end_matches(is_filler).to_owned())
+    };
+
+    let clauses = name_breaks::split_names(&name_breaks::unwrap_lines(text));
+    clauses.iter().filter_map(find_subject).collect()
+}
+
+/// Reduces `张 三(夫)` or `李四共有` to the name itself.
+pub(super) fn strip_annotations(text: &str) -> String {
+    let name = if is_organisation(text) { text } else { text.split('(').next().unwrap_or(text) };
+    joined(strip_joint_suffix(&without_notes(name)).0)
 }
 
 /// Whether a remark says that the unit has changed hands.
@@ -286,8 +321,7 @@ pub(in crate::roll_import) fn owners(text: &str) -> Owners {
         return Owners::Missing;
     }
 
-    // Line breaks separate names, so convert them before `plain` turns them into spaces.
-    let text = plain(&text.trim().replace(['\n', '\r'], "、"));
+    let text = name_breaks::unwrap_lines(text);
     if text.is_empty() || text.chars().all(|character| "-/、.?*".contains(character)) {
         return Owners::Missing;
     }
@@ -346,6 +380,19 @@ pub(in crate::roll_import) fn owners(text: &str) -> Owners {
 pub(in crate::roll_import) fn is_word(text: &str) -> bool {
     let bare = tight(text).to_lowercase();
     bare.is_empty() || DEVELOPER.contains(&bare.as_str()) || PLACEHOLDERS.contains(&bare.as_str())
+}
+
+/// Whether a text is a placeholder or a remark, and so cannot be part of a wrapped name.
+pub(super) fn is_not_a_name(text: &str) -> bool {
+    match text.chars().count() {
+        1 => {
+            is_word(text)
+                || NOTES.contains(&text)
+                || "故亡卖售租迁".contains(text)
+                || !text.contains(char::is_alphabetic)
+        }
+        _ => is_word(text) || is_placeholder(text),
+    }
 }
 
 /// Strips a joint-ownership suffix, and reports whether it implies unnamed co-owners.
@@ -415,17 +462,9 @@ fn is_placeholder(bare: &str) -> bool {
 
 /// Splits names at separators that cannot occur within a name.
 fn split_at_separators(text: &str) -> Vec<String> {
-    let names = text
-        .split(['、', ',', ';', '/', '\\', '|', '&', '+'])
-        .map(str::trim)
-        .filter(|name| !name.is_empty());
-    names
-        .map(
-            |name| {
-                if is_organisation(name) { normalise_organisation(name) } else { name.to_owned() }
-            },
-        )
-        .collect()
+    let normalise =
+        |name: String| if is_organisation(&name) { normalise_organisation(&name) } else { name };
+    name_breaks::split_names(text).into_iter().map(normalise).collect()
 }
 
 /// Parses text that is either one name or several joined by an ambiguous separator.

@@ -18,6 +18,11 @@ pub(in crate::roll_import) fn is_full_name(text: &str) -> bool {
     given.is_some_and(|given| (1..=2).contains(&given.chars().count()) && given.chars().all(is_han))
 }
 
+/// Whether a text is a surname of two characters.
+pub(super) fn is_double(text: &str) -> bool {
+    DOUBLE.contains(&text)
+}
+
 /// The names in `戴卫东孟长青` or `戴卫东·孟长青`. `None` if the text is likely one name.
 pub(super) fn split_names(text: &str) -> Option<Vec<&str>> {
     if text.contains('·') {
