@@ -234,7 +234,7 @@ fn many_owners_with_the_same_name_raise_a_single_question() {
 }
 
 /// A roll in which a tenth of the flats have one name, and another fifth are owned in pairs. Two
-/// fifths have an ID number, because an import can confirm only 20,000 rows without one.
+/// fifths have an ID number.
 fn build_large_roll(flats: usize) -> String {
     let characters: Vec<char> =
         "春秋明清青山长河松华国建志强秀英桂兰卫东玉梅德海燕庆淑芬立军永福".chars().collect();

@@ -74,6 +74,48 @@ it('imports a flat whose owner is unknown', async () => {
   expect(await page.locator('.gives').innerText()).toMatch(/2 位业主.*170\.50/);
 });
 
+async function answerAll(answer: RegExp): Promise<void> {
+  const { page } = clerk;
+  await page.getByRole('radio', { name: answer }).check();
+  await page.getByRole('checkbox', { name: /也这样/ }).check();
+  await page.getByRole('button', { name: /^记下这/ }).click();
+}
+
+it('asks once whether names with a comma are one owner', async () => {
+  const rows = ['楼栋,房号,建筑面积,业主姓名', '1,101,90,"Lee, David"', '1,102,80,"Berg, Anna"'];
+  await upload('外籍业主.csv', Buffer.from(rows.join('\n')));
+
+  await answerAll(/先不写号码/);
+  await answerAll(/是 1 位：Lee, David/);
+  await clerk.page.getByText('都核对好了').waitFor();
+  expect(await clerk.page.locator('.gives').innerText()).toContain('2 位业主');
+});
+
+it('asks for a name that has a picture for a character', async () => {
+  const { page } = clerk;
+  await upload('appearance/picture.docx');
+  await answerAll(/先不写号码/);
+
+  await page.getByRole('radio', { name: '照证件填姓名' }).check();
+  await page.getByLabel(/^业主姓名（几位/).fill('孟庆山');
+  await inspect(page, 'import-picture');
+  await page.getByRole('button', { name: '记下，问下一个' }).click();
+
+  await page.getByText('都核对好了').waitFor();
+  expect(await page.locator('.gives').innerText()).toContain('8 位业主');
+});
+
+it('does not call a file checked if it has flats below its table', async () => {
+  const { page } = clerk;
+  await upload('appearance/typed-below.docx');
+  await answerAll(/先不写号码/);
+
+  await page.getByRole('button', { name: '采用这份名册' }).click();
+  await page.getByRole('dialog').getByText('没有收进名册').waitFor();
+  expect(await page.getByText('都核对好了').count()).toBe(0);
+  await page.keyboard.press('Escape');
+});
+
 /** 40 flats, with two sales, four couples, a shop, an owner who moved out and missing cells. */
 function makeMessyRoll(): Buffer<ArrayBuffer> {
   const couples: Record<number, string> = {

@@ -53,6 +53,8 @@ struct ImportCause {
     /// - `odd_place`: the address does not look like a flat.
     /// - `one_number`: several owners share one ID number.
     /// - `number_twice`: one ID number appears with different names.
+    /// - `name_comma`, `name_lines`, `name_picture`: a name contains a comma, a line break or a
+    ///   picture. These occur only if the file was uploaded with `ask_doubts`.
     #[serde(skip_serializing_if = "Option::is_none")]
     topic: Option<Topic>,
     /// The affected column, if exactly one is affected.

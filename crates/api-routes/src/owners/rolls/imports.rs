@@ -38,6 +38,16 @@ pub(super) struct ImportPath {
     pub(super) import: String,
 }
 
+/// Query parameters of an upload.
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct UploadQuery {
+    /// Whether ambiguous names and struck-out rows need a decision. By default, they are accepted
+    /// and reported in the preview's `notes`.
+    #[serde(default)]
+    ask_doubts: bool,
+}
+
 /// An entry in the list of imports.
 #[derive(Serialize, ToSchema)]
 #[schema(as = ImportListed)]
@@ -226,15 +236,15 @@ pub(super) fn routes(router: &mut Router) {
 
 /// Upload a file with a roll and start an import.
 ///
-/// Accepts `.xlsx`, `.xls`, `.et`, and `.csv` in UTF-8, GB18030 or UTF-16, regardless of the file
-/// name. The roll does not change yet: resolve the flagged rows with `…/decisions`, then finish
-/// with `…/take`. Only the chair and members may do this.
+/// Accepts `.xlsx`, `.xls`, `.et`, `.docx`, HTML, and `.csv` in UTF-8, GB18030 or UTF-16, regardless
+/// of the file name. The roll does not change yet: resolve the flagged rows with `…/decisions`, then
+/// finish with `…/take`. Only the chair and members may do this.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/roll/imports",
     tag = "imports",
     operation_id = "begin",
-    params(CommunityPath),
+    params(CommunityPath, UploadQuery),
     request_body(
         content = Vec<u8>,
         content_type = "application/octet-stream",
@@ -250,9 +260,19 @@ pub(super) fn routes(router: &mut Router) {
 async fn create_import(
     call: Call,
     path: PathParams<CommunityPath>,
+    query: QueryParams<UploadQuery>,
     payload: web::Payload,
 ) -> Answer {
-    start_import(call, path, payload, |content| Ok(upload::read(content)?)).await
+    let UploadQuery { ask_doubts } = query.into_inner();
+    let read = move |content: &[u8]| -> Result<upload::File> {
+        let mut file = upload::read(content)?;
+        if ask_doubts {
+            file.ask_about_doubts();
+        }
+        Ok(file)
+    };
+
+    start_import(call, path, payload, read).await
 }
 
 /// Receives a roll, parses it with `read`, and stores it as a new import.

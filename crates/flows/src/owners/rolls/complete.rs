@@ -26,6 +26,8 @@ pub struct CheckedImport {
     version: i64,
     counting: Counting,
     holders: Vec<ImportedHolder>,
+    /// The positions of the holders who have died.
+    deceased: BTreeSet<usize>,
 }
 
 /// How an import replaces the roll.
@@ -59,7 +61,9 @@ pub fn check_import(
     if preview.taken.is_empty() {
         return Err(Refusal::RollEmpty);
     }
-    Ok(CheckedImport { version: draft.version, counting, holders: preview.taken })
+
+    let deceased = preview.list_deceased();
+    Ok(CheckedImport { version: draft.version, counting, holders: preview.taken, deceased })
 }
 
 /// An import whose rows are computed but not yet written to the database.
@@ -131,7 +135,7 @@ pub fn prepare_import(
 
     let mut phones = collect_phones(ctx, community, &checked.holders);
     let rows = checked.holders.iter().map(|holder| holder.row.clone());
-    let mut units = Unit::from_rows(ctx.vault, community, rows);
+    let mut units = Unit::from_rows(ctx.vault, community, rows, &checked.deceased);
     if let Some(previous) = previous.as_ref().filter(|_| options.keep_other_units) {
         add_other_units(ctx, previous, &mut units, |_| true)?;
     }

@@ -1,5 +1,7 @@
 //! The encrypted content of a unit, which is all of its data except the address.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use serde::{Deserialize, Serialize};
 use yepiao_election::roll::{
     AreaBasis, Counting, DeveloperHolding, HolderRow, Identity, Roll, RollFault, UnitAddress,
@@ -54,6 +56,9 @@ pub struct Owner {
     /// if it is not merged.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     name_before_merge: Option<String>,
+    /// Whether the owner is known to have died.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_deceased: bool,
 }
 
 impl Owner {
@@ -77,6 +82,7 @@ impl Owner {
             certificate: String::new(),
             guardian: None,
             name_before_merge: None,
+            is_deceased: false,
         }
     }
 
@@ -100,10 +106,10 @@ impl Owner {
         }
     }
 
-    /// Copies share, certificate and guardian from another entry for the same person.
+    /// Copies everything but the name and ID number from another entry for the same person.
     pub(super) fn with_documents_from(self, other: &Self) -> Self {
-        let Self { share, certificate, guardian, .. } = other.clone();
-        Self { share, certificate, guardian, ..self }
+        let Self { share, certificate, guardian, is_deceased, .. } = other.clone();
+        Self { share, certificate, guardian, is_deceased, ..self }
     }
 
     /// Returns the lookup key that identifies this right holder in a community. It is the digest of
@@ -146,13 +152,15 @@ impl Unit {
         vault: &Vault,
         community: &str,
         rows: impl Iterator<Item = HolderRow>,
+        deceased_rows: &BTreeSet<usize>,
     ) -> Vec<Self> {
-        let mut units: std::collections::BTreeMap<String, Self> = std::collections::BTreeMap::new();
-        for row in rows {
+        let mut units: BTreeMap<String, Self> = BTreeMap::new();
+        for (index, row) in rows.enumerate() {
             let mut owner = Owner::new(vault, community, row.name, row.identity.as_ref());
             owner.share = row.share;
             owner.certificate = row.certificate;
             owner.guardian = row.guardian;
+            owner.is_deceased = deceased_rows.contains(&index);
             let unit = units.entry(row.address.sort_key()).or_insert_with(|| Self {
                 address: row.address,
                 content: UnitContent {

@@ -5,14 +5,13 @@ use yepiao_assembly::roll_import::{self, Decision, Field, Mapping};
 use yepiao_store::owners::roll_import as stored_import;
 
 use crate::accounts::audit::{self, Action};
+use crate::base::limits::{MAX_IMPORT_DECISION_TEXT, MAX_IMPORT_DECISIONS};
 use crate::base::{column, fields};
 use crate::owners::rolls::decide_batch;
 use crate::owners::rolls::import::{DECISIONS_COLUMN, ImportDraft, RecordedDecision};
 use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result, StorageLocation};
 
 const MAX_COLUMNS: usize = 128;
-/// Maximum number of decisions about one file.
-pub(super) const MAX_DECISIONS: usize = 20_000;
 
 /// Parses a column mapping. Each column is identified by its heading or letter.
 pub fn parse_mapping(columns: Vec<(String, String)>) -> Result<Mapping, Refusal> {
@@ -157,9 +156,7 @@ pub fn check_decision(
         RecordedDecision { id, by, at, reason: new.reason.clone(), decision: new.decision.clone() };
     let mut decisions: Vec<RecordedDecision> =
         draft.decisions.iter().filter(|other| !new.replaces(other)).cloned().collect();
-    if decisions.len() >= MAX_DECISIONS {
-        return Err(Refusal::DecidesNothing);
-    }
+    check_capacity(&decisions, std::slice::from_ref(&new.decision), &new.reason)?;
     decisions.push(added.clone());
 
     let last = decisions.len().saturating_sub(1);
@@ -168,6 +165,28 @@ pub fn check_decision(
         return Err(Refusal::DecidesNothing);
     }
     Ok(CheckedDecision { version: draft.version, decisions, added })
+}
+
+/// Refuses new decisions, each with this reason, if the import cannot hold them.
+pub(super) fn check_capacity(
+    stored: &[RecordedDecision],
+    new: &[Decision],
+    reason: &str,
+) -> Result<(), Refusal> {
+    if stored.len().saturating_add(new.len()) > MAX_IMPORT_DECISIONS {
+        return Err(Refusal::TooManyDecisions);
+    }
+
+    let measure = |decision: &Decision, reason: &str| match &decision.action {
+        roll_import::Action::Fix { text, .. } => text.len().saturating_add(reason.len()),
+        _ => reason.len(),
+    };
+    let stored_sizes = stored.iter().map(|recorded| measure(&recorded.decision, &recorded.reason));
+    let new_sizes = new.iter().map(|decision| measure(decision, reason));
+    if stored_sizes.chain(new_sizes).fold(0, usize::saturating_add) > MAX_IMPORT_DECISION_TEXT {
+        return Err(Refusal::DecisionsTooLong);
+    }
+    Ok(())
 }
 
 /// Stores a checked decision and returns its id. Refused if the import was changed since `version`.

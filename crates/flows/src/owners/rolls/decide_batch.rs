@@ -14,7 +14,8 @@ use yepiao_assembly::roll_import::{
 
 use crate::accounts::audit::{self, Action};
 use crate::base::fields;
-use crate::owners::rolls::decide::{DecisionOrigin, MAX_DECISIONS, NewDecision, save_decisions};
+use crate::base::limits::MAX_IMPORT_DECISIONS;
+use crate::owners::rolls::decide::{DecisionOrigin, NewDecision, check_capacity, save_decisions};
 use crate::owners::rolls::import::{ImportDraft, RecordedDecision};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
@@ -136,7 +137,7 @@ pub fn check_batch_decision(
 
 /// How many more decisions an import can hold.
 pub fn remaining_capacity(draft: &ImportDraft) -> usize {
-    MAX_DECISIONS.saturating_sub(draft.decisions.len())
+    MAX_IMPORT_DECISIONS.saturating_sub(draft.decisions.len())
 }
 
 /// Turns an offered answer into its decisions. Slow, so it is called without a database connection.
@@ -257,9 +258,7 @@ fn check_batch(
     find_unresolved_rows: impl FnOnce(&Preview) -> BTreeSet<RowPosition>,
 ) -> Result<CheckedBatch, Refusal> {
     let old_count = draft.decisions.len();
-    if old_count.saturating_add(requested.len()) > MAX_DECISIONS {
-        return Err(Refusal::DecidesNothing);
-    }
+    check_capacity(&draft.decisions, &requested, &reason)?;
 
     let requested_rows: BTreeSet<RowPosition> =
         requested.iter().map(|decision| decision.at).collect();

@@ -43,6 +43,7 @@ pub fn compare_with_latest(
         ctx.vault,
         community,
         preview.taken.iter().map(|holder| holder.row.clone()),
+        &preview.list_deceased(),
     );
     carry_merges(ctx, &base, &mut units, &mut GivenPhones::new())?;
     let new = Unit::build_roll(&units, counting).map_err(|_| Refusal::RollContradicts)?;
@@ -75,6 +76,7 @@ pub fn predict_import(
         ctx.vault,
         community,
         preview.taken.iter().map(|holder| holder.row.clone()),
+        &preview.list_deceased(),
     );
     let waiting_units = list_waiting_units(preview);
     if keep_other_units || !waiting_units.is_empty() {

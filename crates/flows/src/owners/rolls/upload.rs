@@ -29,6 +29,13 @@ pub struct File {
     source: Source,
 }
 
+impl File {
+    /// Holds doubtful names and struck-out rows for review, instead of warning about them.
+    pub fn ask_about_doubts(&mut self) {
+        self.workbook.ask_about_doubts();
+    }
+}
+
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Source {
     Spreadsheet,

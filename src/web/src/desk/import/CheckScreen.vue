@@ -30,6 +30,7 @@ import QuestionsPart from './QuestionsPart.vue';
 import { isAboutRows, useQueue } from './queue.ts';
 import QueuePart from './QueuePart.vue';
 import TakePart from './TakePart.vue';
+import WarningsPart from './WarningsPart.vue';
 import { T } from './words.ts';
 
 const { community, import: id } = defineProps<{ community: string; import: string }>();
@@ -38,6 +39,7 @@ const { asked } = draft;
 const context = usePlace();
 const mayDecide = computed(() => isInGroup(context.community.value));
 const hasUnknownColumns = computed(() => asked.value?.causes?.causes.some((cause) => !isAboutRows(cause)) ?? false);
+const warnings = computed(() => asked.value?.upload.preview?.notes.filter(({ check }) => check) ?? []);
 const showsQuestions = computed(
   () => mayDecide.value && !hasUnknownColumns.value && (asked.value?.causes?.waiting ?? 0) > 0,
 );
@@ -134,9 +136,7 @@ const describeVersion = (version: Schema<'RollVersion'>) =>
           <ShareMeter :part="causes.taken + upload.preview.left_out" :whole="rowCount" />
         </div>
       </section>
-      <p v-for="note in upload.preview.notes.filter(({ check }) => check)" :key="note.zh" class="panel warn">
-        <strong>{{ say(T.toCheck) }}</strong> {{ say(note) }}
-      </p>
+      <WarningsPart :warnings="warnings" />
       <div v-if="showsQuestions" class="grid import-ask">
         <QueuePart :queue="queue" @revise="decisions?.show()"><QuestionsPart :draft="draft" /></QueuePart>
         <QuestionCard v-if="current" :path="draft.path" :queue="queue" :asked="current" />
@@ -157,6 +157,7 @@ const describeVersion = (version: Schema<'RollVersion'>) =>
         v-if="mayDecide && causes.waiting === 0"
         :key="upload.preview.left_out"
         :draft="draft"
+        :warnings="warnings"
         :done="onApplied"
       />
       <div class="grid import-folds">

@@ -8,6 +8,7 @@ import { say } from '../../base/lang.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import EffectsNote from '../parts/EffectsNote.vue';
 import { W } from '../words.ts';
+import WarningsPart from './WarningsPart.vue';
 import { T } from './words.ts';
 
 const { lost, published } = defineProps<{
@@ -16,6 +17,7 @@ const { lost, published } = defineProps<{
   /** Whether the roll being replaced is on public display. */
   published: boolean;
   effects: Schema<'RollEffects'> | undefined;
+  warnings: readonly Schema<'ImportNote'>[];
   sending: boolean;
 }>();
 defineEmits<{ close: []; take: [] }>();
@@ -31,6 +33,7 @@ const removeLabel = computed(() => said(`去掉 ${count(lost)} 套，采用`, `R
 <template>
   <DialogFrame :heading="say(T.useRoll)" @close="$emit('close')">
     <p v-if="lost > 0" class="panel bad"><strong>{{ say(removalWarning) }}</strong></p>
+    <WarningsPart :warnings="warnings" />
     <EffectsNote v-if="effects" :effects="effects" />
     <p v-if="published" class="panel warn">{{ say(T.published) }}</p>
     <p>{{ say(T.useRollNote) }}</p>

@@ -23,6 +23,7 @@ type Kind = 'removed' | 'changed' | 'added';
 
 const { draft, done } = defineProps<{
   draft: DraftImport;
+  warnings: readonly Schema<'ImportNote'>[];
   /**
    * Receives the new roll version. This is a callback rather than an event, because the component is unmounted by then.
    */
@@ -121,7 +122,7 @@ const describeRemoved = (diff: Schema<'ImportChanges'>) =>
 
 <template>
   <section class="card" aria-labelledby="take">
-    <h2 id="take">✓ {{ say(T.ready) }}</h2>
+    <h2 id="take">{{ warnings.length > 0 ? say(T.readyWithWarnings) : `✓ ${say(T.ready)}` }}</h2>
     <div v-if="exclusions.value?.length" class="panel warn">
       <p><strong>{{ say(T.missing) }}</strong></p>
       <ul>
@@ -181,6 +182,7 @@ const describeRemoved = (diff: Schema<'ImportChanges'>) =>
         :lost="missingFlatsChoice === 'drop' ? diff.removed : 0"
         :published="published && diff.items.length > 0"
         :effects="effects"
+        :warnings="warnings"
         :sending="sending"
         @close="isConfirming = false"
         @take="applyImport"

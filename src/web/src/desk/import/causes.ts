@@ -95,6 +95,10 @@ const ENTER_AREA: ManualAnswer = {
   blanks: [AREA_FIELD],
 };
 const ENTER_OWNER: ManualAnswer = { name: said('填现在的业主', 'Enter the current owner'), blanks: OWNER_FIELDS };
+const ENTER_NAMES: ManualAnswer = {
+  name: said('照证件填姓名', 'Enter the name from the ID'),
+  blanks: [{ column: 'name', name: said('业主姓名（几位就用顿号分开）', 'Names of all owners, separated by semicolons') }],
+};
 const ENTER_ADDRESS: ManualAnswer = { name: said('填房号', 'Enter the flat number'), blanks: ADDRESS_FIELDS };
 const WITHOUT_NUMBER = saidIf(
   hasSms,
@@ -109,6 +113,7 @@ const WITHOUT_NUMBER = saidIf(
 );
 const ASK_NUMBER = questionTemplate(said('{flat} 的证件号是多少？', 'What is the ID number for {flat}?'));
 const ASK_AREA = questionTemplate(said('{flat} 的面积是多少？', 'What is the area of {flat}?'));
+const ASK_OWNERS = questionTemplate(said('{flat} 有哪几位业主？', 'Who are the owners of {flat}?'));
 const ASK_OWNER = questionTemplate(said('{flat} 现在是谁的？', 'Who owns {flat} now?'));
 
 /**
@@ -200,9 +205,25 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
     means: WITHOUT_NUMBER,
     typing: ENTER_NUMBER,
   },
+  name_comma: {
+    name: said('外文姓名里有逗号或 &', 'Names with a comma or &'),
+    ask: ASK_OWNERS,
+    typing: { ...ENTER_NAMES, rare: true },
+  },
+  name_lines: {
+    name: said('姓名分成几行写', 'Names on several lines'),
+    ask: ASK_OWNERS,
+    typing: { ...ENTER_NAMES, rare: true },
+  },
+  name_picture: {
+    name: said('姓名里夹着图片', 'Names with a picture'),
+    ask: questionTemplate(said('{flat} 的业主全名是什么？', 'What is the full name of the owner of {flat}?')),
+    means: said('图片读不出来，可能是一个生僻字', 'The picture cannot be read, and may stand for a rare character'),
+    typing: ENTER_NAMES,
+  },
   two_owners_unclear: {
     name: said('看不出有几位业主', 'How many owners?'),
-    ask: questionTemplate(said('{flat} 有哪几位业主？', 'Who are the owners of {flat}?')),
+    ask: ASK_OWNERS,
     typing: {
       name: said(
         '重新填：姓名和号码按同样的顺序，用顿号分开',

@@ -44,6 +44,7 @@ const CONFIRMED: Readonly<Record<string, Said>> = {
   odd_place: said('房号就是这样的', 'The flat number is correct'),
   id_check_digit: said('证件上就是这样', 'It matches the document'),
   area_implausible: said('面积没有错', 'The area is right'),
+  name_picture: said('图片不是字，姓名是全的', 'The name is complete without the picture'),
   owner_deceased: said('还没过户，先这样收', 'Not transferred yet: keep the listed owner'),
   minor_without_guardian: said('先收进名册，监护人以后再补', 'Accept it and add the guardian later'),
 };
@@ -123,7 +124,10 @@ function describeEffect(
   if (kind === 'number_of' && cause.topic === 'number_twice')
     return said('别人先不写号码', 'The other owners’ ID numbers stay blank for now');
   if (kind === 'confirm' && cause.code === 'owner_deceased')
-    return said('继承人投票时带上证明', 'The heirs must bring proof of inheritance when they vote');
+    return said(
+      '写明了是哪位业主的，记为已故，继承人登记后投票',
+      'If the file says which owner has died, this is recorded, and the heirs can vote after registering',
+    );
   if (kind !== 'together') return undefined;
   if (size) return said(`算一票，面积 ${area(size).zh}`, `One vote, with an area of ${area(size).en}`);
   return said(

@@ -169,6 +169,7 @@ export const T = {
   decided: said('已经决定的', 'Decisions'),
   showRows: said('看每一行', 'Row by row'),
   // Applying the import.
+  readyWithWarnings: said('采用以前，请先核对上面的提醒', 'Check the warnings above before you use this roll'),
   ready: said('都核对好了', 'Everything is checked'),
   missing: said(
     '下面这些行您决定不收。文件里没有别的行，这套房就不在名册里，也没有票。不该去掉的，请在“已经决定的”里撤销。',
