@@ -61,7 +61,7 @@ fn run_with_input(arguments: &[&str], input: &str) -> CommandOutput {
 }
 
 /// Counts the rows of `TABLE WHERE …`.
-pub(super) fn count_rows(server: &Server, rows: &str) -> i64 {
+pub(crate) fn count_rows(server: &Server, rows: &str) -> i64 {
     #[derive(diesel::QueryableByName)]
     struct Counted {
         #[diesel(sql_type = diesel::sql_types::BigInt)]

@@ -4,7 +4,7 @@
 //!
 //! They protect against bugs and careless manual changes. A database administrator can drop them,
 //! but the audit log's hash chain (`yepiao_flows::accounts::audit`) then shows the change. Only
-//! erasure disables them ([`crate::upkeep::wipe`]).
+//! migrations and erasure disable them, as in [`crate::upkeep::wipe`].
 
 use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::BigInt;
@@ -68,6 +68,14 @@ pub(crate) fn disable_triggers(conn: &mut Connection) -> Result<()> {
             .concat(),
     };
     Ok(conn.batch_execute(&sql)?)
+}
+
+/// Undoes [`disable_triggers`]. Unlike [`install_triggers`], this locks no tables on PostgreSQL.
+pub(crate) fn enable_triggers(conn: &mut Connection) -> Result<()> {
+    match conn {
+        Connection::Postgres(_) => Ok(conn.batch_execute("SET LOCAL yepiao.wipes = 'off'")?),
+        Connection::Sqlite(_) => install_triggers(conn),
+    }
 }
 
 #[derive(QueryableByName)]

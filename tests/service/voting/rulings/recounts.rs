@@ -8,6 +8,7 @@ use crate::support::server::Server;
 use crate::support::wait::{Job, wait_for_round};
 use crate::upkeep::tasks::{freeze_notice, record_posting};
 use crate::voting::opening::DAY;
+use crate::voting::paper_count::{count_draft_keys, count_stored_totals, request_key};
 
 fn an_admitted_miscount_is_recounted_and_both_tallies_stay_readable(server: &Server) {
     let (mut desk, right) = publish_miscount(server);
@@ -85,7 +86,9 @@ fn an_abandoned_recount_restores_the_first_count_and_a_disputed_one_allows_annul
     open.enter_totals(chair, &right).ok(200);
     let invited_late = chair.add_staff(&open.poll.community, "member");
     open.enter_totals(&invited_late, &right).problem(409, "same_person");
+    request_key(&desk, chair).ok(200);
     open.rule(tellers, &revoke(number));
+    assert_eq!((count_stored_totals(server), count_draft_keys(server)), (2, 0));
     assert!(["", "/totals", "/scan"].map(read) == first_count);
 
     let number = open.rule(tellers, &recount());

@@ -21,7 +21,7 @@ use yepiao_flows::Right;
 use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::base::files;
-use yepiao_flows::voting::paper::recount;
+use yepiao_flows::voting::paper::{CountStep, drafts, recount};
 use yepiao_flows::voting::{paper, polls};
 
 /// The state of a poll's paper ballots.
@@ -38,6 +38,11 @@ struct Papers {
     /// The tellers who have entered totals in this round. The totals stay hidden until both tellers
     /// agree.
     entered: Vec<PaperTeller>,
+    /// The caller's last step in this round: `entered` the totals, or `uploaded` the signed sheet.
+    /// Only `GET …/papers` includes it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    own_step: Option<CountStep>,
     /// JSON pointers into `questions` that show where the two tellers' entries differed in the
     /// previous round.
     #[schema(example = json!(["/0/options/1/area"]))]
@@ -96,6 +101,7 @@ impl From<paper::PaperProgress> for Papers {
             round: state.round,
             recount: state.is_recount,
             entered: state.tellers.into_iter().map(PaperTeller::from).collect(),
+            own_step: None,
             differences: state.differences,
             begun_anew: state.restarts.into_iter().map(PaperRestart::from).collect(),
             agreed: state.agreed,
@@ -260,8 +266,15 @@ struct PaperAreas {
     areas: Vec<u64>,
 }
 
+/// The key for one teller's unfinished count.
+#[derive(Serialize, ToSchema)]
+struct PaperDraftKey {
+    /// 32 random bytes in hexadecimal.
+    key: String,
+}
+
 pub(super) fn routes(router: &mut Router) {
-    add_routes!(router, list_areas);
+    add_routes!(router, list_areas, create_draft_key);
     add_routes!(
         router,
         show_papers,
@@ -292,7 +305,9 @@ fn show_papers(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let access =
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
-        reply::json(200, &Papers::from(paper::state(ctx, &poll)?))
+
+        let own_step = paper::find_own_step(ctx, &access, &poll)?;
+        reply::json(200, &Papers { own_step, ..Papers::from(paper::state(ctx, &poll)?) })
     })
 }
 
@@ -312,6 +327,27 @@ fn list_areas(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let access = recount::authorize_counting(ctx, caller, &path.community, &path.poll)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         reply::json(200, &PaperAreas { areas: paper::list_areas(ctx, &access, &poll)? })
+    })
+}
+
+/// Get the key for your unfinished count.
+///
+/// A client can use the key to encrypt the ballots that it stores locally. Each person who may count
+/// has their own key, which the first request creates. Sealing the tally sheet deletes all keys.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/draft-key",
+    tag = "papers",
+    params(PollPath),
+    responses((status = 200, description = "The key", body = PaperDraftKey))
+)]
+fn create_draft_key(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
+    call.write_signed_in(Bytes::new(), move |ctx, caller| {
+        let access = recount::authorize_counting(ctx, caller, &path.community, &path.poll)?;
+        let poll = polls::lock(ctx, &access, &path.poll)?;
+
+        let key = drafts::load_or_create_key(ctx, &access, &poll)?;
+        reply::json(200, &PaperDraftKey { key: key.as_str().to_owned() })
     })
 }
 

@@ -1,6 +1,6 @@
 //! Counts paper ballots. Two tellers count separately and enter their totals. If the totals differ,
 //! both tellers must count again. They are told which fields differ, but not the other teller's
-//! numbers.
+//! numbers. Superseded totals are erased, because their difference can reveal a single ballot.
 
 use serde::{Deserialize, Serialize};
 use yepiao_election::exposure::find_impossible;
@@ -8,10 +8,11 @@ use yepiao_election::package::{AgendaItem, CommitteeVote};
 use yepiao_election::paper::check::{PaperFault, counted};
 use yepiao_election::paper::{Pile, QuestionTotals, differences};
 use yepiao_election::weight::{SquareMetres, Weight};
-use yepiao_store::Millis;
+use yepiao_store::{Millis, text_enum};
 use yepiao_store::voting::paper::{self, Count};
 
 use crate::accounts::audit::{self, Action};
+use crate::accounts::two_people::TwoPeople;
 use crate::base::{column, fields};
 use crate::voting::paper::state::{PaperProgress, count_papers_by_state, state};
 use crate::voting::paper::{offline, recount};
@@ -84,9 +85,10 @@ pub fn restart_count(
     }
 
     let mut history = parse_restarts(&count)?;
-    history.push(CountRestart { at: ctx.now, by: caller.name, reason });
+    history.push(CountRestart { at: ctx.now, by: caller.name().to_owned(), reason });
     let history_json = column::to_json("paper_counts.begun_anew", &history)?;
     recount::delete_unsealed_scan(ctx, poll)?;
+    paper::erase_totals_from(ctx.conn, id, count.round)?;
     count = Count {
         round: count.round.saturating_add(1),
         begun_anew: history_json,
@@ -129,13 +131,13 @@ pub fn submit_tally(
     if count.agreed {
         return Err(Refusal::PapersCounted.into());
     }
-    let other_tallies = paper::tallies(ctx.conn, id, count.round)?;
-    if other_tallies.iter().any(|other| other.account_id == caller.account) {
-        return Err(Refusal::TallyGiven.into());
-    }
-    if let Some(other) = other_tallies.first() {
-        recount::check_counters(ctx, poll, [&other.account_id, &caller.account])?;
-    }
+    let first_entry = match paper::tallies(ctx.conn, id, count.round)?.pop() {
+        Some(first) => {
+            let counters = recount::pair_counters(ctx, poll, &first, caller.clone())?;
+            Some((first, counters))
+        }
+        None => None,
+    };
 
     let mut faults: Vec<InvalidField> =
         tally.pile.unbalanced(&recorded).into_iter().map(count_mismatch_error).collect();
@@ -144,41 +146,69 @@ pub fn submit_tally(
         return Err(Error::InvalidFields(faults));
     }
 
-    let name = caller.distinct_name(other_tallies.first().map_or("", |other| &other.name));
     let row = paper::Tally {
         poll_id: id.to_owned(),
         round: count.round,
-        account_id: caller.account,
-        name,
+        account_id: caller.account().to_owned(),
+        name: caller.name().to_owned(),
         entered_at: ctx.now,
         content: column::to_json("paper_tallies.content", &tally.questions)?,
     };
-    let mismatches = match other_tallies.first() {
-        None => None,
-        Some(other) => Some(differences(&parse_totals(&other.content)?, &tally.questions)),
-    };
-
-    // Write the count first, because the tallies refer to it.
-    let round = count.round;
-    match &mismatches {
-        None => {}
-        Some(mismatches) if mismatches.is_empty() => count.agreed = true,
-        Some(mismatches) => {
-            count.round = count.round.saturating_add(1);
-            count.differences = column::to_json("paper_counts.differences", mismatches)?;
-        }
-    }
-    if !exists || mismatches.is_some() {
-        paper::save_count(ctx.conn, &count, exists)?;
-    }
-    paper::add_tally(ctx.conn, &row)?;
-
-    let mut details = vec![("round", round.into())];
-    if let Some(mismatches) = mismatches {
+    let mut details = vec![("round", count.round.into())];
+    if let Some((first, counters)) = first_entry {
+        let mismatches = differences(&parse_totals(&first.content)?, &tally.questions);
         details.push(("differences", mismatches.len().into()));
+        finish_round(ctx, &mut count, &counters, row, &mismatches)?;
+    } else {
+        // Write the count first, because the tallies refer to it.
+        paper::save_count(ctx.conn, &count, exists)?;
+        paper::add_tally(ctx.conn, &row)?;
     }
+
     audit::record_in_community(ctx, access, Action::PapersTallied, id, &details)?;
     state(ctx, poll)
+}
+
+/// Stores the second teller's totals if they match the first's. Otherwise, keeps neither and starts
+/// the next round.
+fn finish_round(
+    ctx: &mut Context<'_>,
+    count: &mut Count,
+    counters: &TwoPeople,
+    second: paper::Tally,
+    mismatches: &[String],
+) -> Result<()> {
+    if mismatches.is_empty() {
+        let [_, name] = counters.names();
+        paper::add_tally(ctx.conn, &paper::Tally { name, ..second })?;
+        count.agreed = true;
+    } else {
+        paper::erase_totals_from(ctx.conn, &count.poll_id, count.round)?;
+        count.round = count.round.saturating_add(1);
+        count.differences = column::to_json("paper_counts.differences", mismatches)?;
+    }
+    Ok(paper::save_count(ctx.conn, count, true)?)
+}
+
+text_enum! {
+    /// The last step that a person took in the current round of the count.
+    pub enum CountStep { Entered, Uploaded }
+}
+
+/// Returns `None` if the caller has not entered totals in the current round.
+pub fn find_own_step(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<Option<CountStep>> {
+    let account = &access.caller().account;
+    let Some(count) = paper::find_count(ctx.conn, &poll.row.id)? else { return Ok(None) };
+    if count.scan_by.as_ref() == Some(account) {
+        return Ok(Some(CountStep::Uploaded));
+    }
+
+    let tallies = paper::tallies(ctx.conn, &poll.row.id, count.round)?;
+    Ok(tallies.iter().any(|tally| &tally.account_id == account).then_some(CountStep::Entered))
 }
 
 /// The areas of the valid papers, sorted so that their order reveals nothing.

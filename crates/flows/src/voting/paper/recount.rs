@@ -10,10 +10,10 @@ use yepiao_store::voting::paper::{self, Count};
 use yepiao_store::voting::{count, poll};
 
 use crate::accounts::access::{self, Caller};
-use crate::accounts::two_people::TwoPeople;
+use crate::accounts::two_people::{Person, TwoPeople};
 use crate::base::files::{self, Kind, Owner};
 use crate::voting::paper::count::{new_paper_count, parse_totals};
-use crate::voting::paper::{Appointee, check_teller, wrong_phase_error};
+use crate::voting::paper::{check_teller, drafts, wrong_phase_error};
 use crate::voting::polls::Poll;
 use crate::voting::{rulings, secrecy};
 use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result, Right};
@@ -38,34 +38,45 @@ pub(super) fn check_counter(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-) -> Result<Appointee> {
+) -> Result<Person> {
     if rulings::find_count_under_review(ctx, poll)?.is_some() {
-        let person = rulings::check_may_recount(ctx, poll, &access.caller().account)?;
-        return Ok(Appointee {
-            account: person.account().to_owned(),
-            name: person.name().to_owned(),
-        });
+        return rulings::check_may_recount(ctx, poll, &access.caller().account);
     }
 
     let teller = check_teller(ctx, access, poll)?;
     if poll.phase() == Phase::Closed { Ok(teller) } else { Err(wrong_phase_error(poll)) }
 }
 
-/// Checks that a recount is made by two people, of whom at least one did not make the first count.
-pub(super) fn check_counters(
+/// Checks that `second` is not the person who entered the `first` totals. In a recount, at least one
+/// of the two must not have made the first count.
+pub(super) fn pair_counters(
     ctx: &mut Context<'_>,
     poll: &Poll,
-    accounts: [&str; 2],
-) -> Result<()> {
-    let Some(first_count) = rulings::find_count_under_review(ctx, poll)? else { return Ok(()) };
-    let [one, other] = accounts;
-    TwoPeople::new(poll.identify(ctx, one)?, poll.identify(ctx, other)?)?;
+    first: &paper::Tally,
+    second: Person,
+) -> Result<TwoPeople> {
+    let first = poll.identify_at(ctx, &first.account_id, first.entered_at)?;
+    let counters = TwoPeople::new(first, second, Refusal::TallyGiven)?;
+    let Some(first_count) = rulings::find_count_under_review(ctx, poll)? else {
+        return Ok(counters);
+    };
 
-    let first_tallies = paper::tallies(ctx.conn, &poll.row.id, first_count.round)?;
-    if first_tallies.iter().all(|tally| accounts.contains(&tally.account_id.as_str())) {
+    let counters = TwoPeople::for_ruling(counters.first().clone(), counters.second().clone())?;
+    let mut earlier_counters = Vec::new();
+    for tally in paper::tallies(ctx.conn, &poll.row.id, first_count.round)? {
+        earlier_counters.push(poll.identify_at(ctx, &tally.account_id, tally.entered_at)?);
+    }
+
+    // If both could have made the same one of the first two tallies, one of them is still new.
+    let could_be = |one: &Person, other: &Person| {
+        counters.first().may_be_same_as(one) && counters.second().may_be_same_as(other)
+    };
+    if let [one, other] = earlier_counters.as_slice()
+        && (could_be(one, other) || could_be(other, one))
+    {
         return Err(Refusal::NewCounterNeeded.into());
     }
-    Ok(())
+    Ok(counters)
 }
 
 /// Whether an account can count together with whoever has entered totals in this round.
@@ -73,12 +84,13 @@ pub(crate) fn can_join(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Res
     let round = paper::find_count(ctx.conn, &poll.row.id)?.map_or(1, |count| count.round);
     let tallies = paper::tallies(ctx.conn, &poll.row.id, round)?;
     let other = match tallies.as_slice() {
-        [other] if other.account_id != account => other.account_id.as_str(),
+        [other] if other.account_id != account => other,
         _ => return Ok(true),
     };
 
-    match check_counters(ctx, poll, [other, account]) {
-        Ok(()) => Ok(true),
+    let person = poll.identify(ctx, account)?;
+    match pair_counters(ctx, poll, other, person) {
+        Ok(_) => Ok(true),
         Err(Error::Refused(_)) => Ok(false),
         Err(error) => Err(error),
     }
@@ -109,6 +121,8 @@ pub(crate) fn begin(ctx: &mut Context<'_>, poll: &Poll) -> Result<Count> {
 /// Gives up an unfinished recount, so that the first count applies again.
 pub(crate) fn abandon(ctx: &mut Context<'_>, poll: &Poll, first_count: &Count) -> Result<()> {
     delete_unsealed_scan(ctx, poll)?;
+    drafts::delete_keys(ctx, poll)?;
+    paper::erase_totals_from(ctx.conn, &poll.row.id, first_count.round.saturating_add(1))?;
     Ok(paper::save_count(ctx.conn, first_count, true)?)
 }
 

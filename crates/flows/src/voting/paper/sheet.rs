@@ -6,15 +6,16 @@ use yepiao_crypto::hash::Digest;
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::paper::{Counting, QuestionTotals, Serials, Sheet, Teller};
 use yepiao_election::parameters::Question;
-use yepiao_store::base::file::StoredMediaType;
+use yepiao_store::base::file::{File, StoredMediaType};
 use yepiao_store::voting::paper::{self, Count};
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
+use crate::accounts::two_people::{Person, TwoPeople};
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::voting::paper::count::parse_totals;
 use crate::voting::paper::state::{count_papers_by_state, to_teller};
-use crate::voting::paper::{Appointee, recount, wrong_phase_error};
+use crate::voting::paper::{drafts, recount, wrong_phase_error};
 use crate::voting::polls::Poll;
 use crate::voting::{disclosure, log, opening, rulings};
 use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result, ResultExt as _};
@@ -34,17 +35,17 @@ fn check_counted_by_caller(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-) -> Result<(Appointee, Count, Vec<paper::Tally>)> {
+) -> Result<(Person, Count)> {
     let caller = recount::check_counter(ctx, access, poll)?;
 
     let (count, tallies) = load_agreed_count(ctx, poll)?;
     if count.sheet.is_some() {
         return Err(Refusal::PapersCounted.into());
     }
-    if !tallies.iter().any(|tally| tally.account_id == caller.account) {
+    if !tallies.iter().any(|tally| tally.account_id == caller.account()) {
         return Err(Refusal::CountedByOthers.into());
     }
-    Ok((caller, count, tallies))
+    Ok((caller, count))
 }
 
 /// The data of the sheet to be printed and signed.
@@ -96,13 +97,13 @@ pub fn save_scan(
     poll: &Poll,
     scan: &SanitisedFile,
 ) -> Result<String> {
-    let (caller, mut count, _) = check_counted_by_caller(ctx, access, poll)?;
+    let (caller, mut count) = check_counted_by_caller(ctx, access, poll)?;
     let owner = Owner(Kind::PaperSheet, &poll.row.id);
     recount::delete_unsealed_scan(ctx, poll)?;
     let file = files::save(ctx, access.community(), owner, scan, None)?;
 
     count.scan = Some(file.digest.clone());
-    count.scan_by = Some(caller.account);
+    count.scan_by = Some(caller.account().to_owned());
     paper::save_count(ctx.conn, &count, true)?;
 
     let details = [("scan", file.digest.as_str().into())];
@@ -110,14 +111,16 @@ pub fn save_scan(
     Ok(file.digest)
 }
 
+fn find_latest_scan(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<File>> {
+    let digest = paper::find_count(ctx.conn, &poll.row.id)?.and_then(|count| count.scan);
+    let scans = files::list(ctx, Owner(Kind::PaperSheet, &poll.row.id))?;
+    Ok(scans.into_iter().rfind(|file| Some(&file.digest) == digest.as_ref()))
+}
+
 /// The scan of the latest sheet, with its MIME type.
 pub fn scan(ctx: &mut Context<'_>, poll: &Poll) -> Result<(StoredMediaType, Zeroizing<Vec<u8>>)> {
     let owner = Owner(Kind::PaperSheet, &poll.row.id);
-    let digest = paper::find_count(ctx.conn, &poll.row.id)?.and_then(|count| count.scan);
-    let file = files::list(ctx, owner)?
-        .into_iter()
-        .find(|file| Some(&file.digest) == digest.as_ref())
-        .ok_or(Error::NotFound)?;
+    let file = find_latest_scan(ctx, poll)?.ok_or(Error::NotFound)?;
     let (row, bytes) = files::open(ctx, owner, &file.id)?;
     Ok((row.media, bytes))
 }
@@ -148,14 +151,27 @@ pub fn seal(
     poll: &mut Poll,
     scan_digest: &str,
 ) -> Result<Digest> {
-    let (caller, mut count, tallies) = check_counted_by_caller(ctx, access, poll)?;
-    let scan = count.scan.clone().ok_or(Refusal::ScanMissing)?;
-    if scan != scan_digest {
+    let (caller, count) = check_counted_by_caller(ctx, access, poll)?;
+    let scan = find_latest_scan(ctx, poll)?.ok_or(Refusal::ScanMissing)?;
+    if scan.digest != scan_digest {
         return Err(Refusal::Stale.into());
     }
-    if count.scan_by.as_ref() == Some(&caller.account) {
-        return Err(Refusal::PaperSameHand.into());
-    }
+
+    let uploaded_by = count.scan_by.ok_or(Refusal::ScanMissing)?;
+    let uploader = poll.identify_at(ctx, &uploaded_by, scan.created_at)?;
+    let people = TwoPeople::new(uploader, caller, Refusal::PaperSameHand)?;
+    seal_reviewed_sheet(ctx, access, poll, &people, scan.digest)
+}
+
+/// `people` are the teller who uploaded the scan and the one who reviewed it.
+fn seal_reviewed_sheet(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &mut Poll,
+    people: &TwoPeople,
+    scan: String,
+) -> Result<Digest> {
+    let (mut count, tallies) = load_agreed_count(ctx, poll)?;
     let [first, second] = tallies.as_slice() else {
         return Err(Fault::Impossible("not two tallies").into());
     };
@@ -179,7 +195,7 @@ pub fn seal(
         digest
     };
 
-    let details = [("sheet", digest.to_string().into()), ("scan", scan.into())];
+    let details = [("sheet", digest.to_string().into()), ("scan", scan.into()), ("uploaded_by", people.first().account().into())];
     audit::record_in_community(ctx, access, Action::PaperSheetSealed, &poll.row.id, &details)?;
     Ok(digest)
 }
@@ -214,6 +230,7 @@ fn store_sheet(
     count.sealed_at = Some(ctx.now);
     let exists = paper::find_count(ctx.conn, id)?.is_some();
     paper::save_count(ctx.conn, count, exists)?;
+    drafts::delete_keys(ctx, poll)?;
     Ok(text)
 }
 
