@@ -87,7 +87,7 @@ describe('the staff console menu', () => {
       'retention',
     ].map((path) => `/c/c1/${path}`);
     const poll =
-      'items nominations notices objections turnout deliveries papers envelopes offline witness mandates opening count result filing staff'.split(
+      'items nominations notices objections turnout deliveries papers envelopes witness mandates opening count result filing staff'.split(
         ' ',
       );
     expect(tabsOf({ ...CHAIR, roles: ['chair', 'teller'] })).toEqual(
@@ -108,8 +108,22 @@ describe('the staff console menu', () => {
     const listTabs = (state: string): string[] => tabsOf({ ...view, poll: { id: 'p1', state, elects: true } });
     const states = ['draft', 'roll_published', 'announced', 'open', 'closed', 'counted'];
 
-    expect(states.map((state) => listTabs(state).length)).toEqual([20, 22, 28, 31, 32, 33]);
+    expect(states.map((state) => listTabs(state).length)).toEqual([20, 22, 28, 30, 31, 32]);
     for (const path of ['term', 'meetings', 'messages']) expect(listTabs('open')).not.toContain(`/c/c1/${path}`);
+  });
+
+  it('shows a teller only the voting tabs that apply today', () => {
+    const listTabs = (state: string): string[] | undefined =>
+      buildMenu({ ...CHAIR, roles: ['member', 'teller'], lacksPublicAddress: true, poll: { id: 'p1', state, isPaperOnly: true } })
+        .find(({ name }) => name.zh === '投票')
+        ?.tabs.map(({ name }) => name.zh);
+
+    expect(['draft', 'announced', 'open', 'closed'].map(listTabs)).toEqual([
+      undefined,
+      ['印发纸质选票', '委托与帮扶'],
+      ['投票情况', '印发纸质选票', '收票台', '委托与帮扶'],
+      undefined,
+    ]);
   });
 
   it('shows a hidden tab when a task links to it', () => {

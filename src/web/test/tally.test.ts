@@ -1,6 +1,6 @@
 /** Tests the staff console's calculations for tellers and the chair. */
 import { expect, it } from 'vitest';
-import { addPapers, findAreaError, readArea, readMarks, readTotals, type Item } from '../src/desk/papers/tally.ts';
+import { addPapers, readArea, readMarks, type Item } from '../src/desk/papers/tally.ts';
 import { rankStairs } from '../src/desk/voting/gap.ts';
 
 const MATTER: Item = { type: 'matter', title: '', text: '', subject: 'other_major', majority: 'ordinary' };
@@ -88,15 +88,6 @@ it('sums the voter counts and floor areas for each question', () => {
   });
 });
 
-it('treats empty totals as zero and reports invalid ones', () => {
-  const { totals, unreadable } = readTotals([MATTER], {
-    '/0/valid/people': '2',
-    '/0/valid/area': '140.1',
-    '/0/options/1/people': '1.5',
-  });
-  expect([totals[0]?.valid, totals[0]?.blank, unreadable]).toEqual([weight(2, 14_010), weight(0, 0), ['/0/options/1']]);
-});
-
 it('ranks stairwells by voter count or floor area, whichever is below the quorum', () => {
   const stair = (building: string, people: number, area: number) => ({
     building,
@@ -116,14 +107,5 @@ it('ranks stairwells by voter count or floor area, whichever is below the quorum
     ['flats', 'shops'],
     [],
     [],
-  ]);
-});
-
-it('an area can be entered only as often as it occurs on valid paper ballots', () => {
-  const areas = [8956, 8956, 10219];
-  expect([10291, 10219, 8956].map((area) => findAreaError(area, areas, [['102.19'], ['89.56']]))).toEqual([
-    'unknown',
-    'used',
-    undefined,
   ]);
 });

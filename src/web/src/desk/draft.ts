@@ -37,6 +37,8 @@ export function saveDraft(name: string, fields: object): void {
 /** Returns the fields stored by `saveDraft`, or an empty object. */
 export const readDraft = (name: string): object => parseFields(remembered(PREFIX + name));
 
+export const forgetDraft = (name: string): void => forget(PREFIX + name);
+
 function parseFields(text: string | undefined): object {
   if (text === undefined) return {};
   try {

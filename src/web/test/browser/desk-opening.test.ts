@@ -124,21 +124,16 @@ it('the flat’s page identifies the slip, and shows the next steps after it is 
 
 it('lets a teller replace a paper ballot that never arrived', async () => {
   const [teller] = await appointTellers(stage);
-  await teller.ok('POST', `${stage.path}/papers`, { body: { count: 2 } });
   const { page, complaints, close } = await sitDown(browser, program, teller, `/c/${stage.community}/roll/3-2-101`);
   for (const name of ['给一张纸质选票', '选票丢了或没寄到，补发一张', '确定补发'])
     await page.getByRole('button', { name }).click();
   const papers = page.getByRole('listitem').filter({ hasText: /编号 \w{4}-\w{4}/ });
-  await papers.filter({ hasText: '这一张交回来也作废' }).waitFor();
+  await papers.nth(1).waitFor();
   expect(await papers.last().innerText()).toContain('已经交给业主');
-  // The envelope screen opens scrolled to the top, although a field further down has focus.
-  await page.setViewportSize({ width: 1366, height: 300 });
-  await page.goto(page.url().replace('roll/3-2-101', `p/${stage.poll}/envelopes`));
-  await page
-    .getByLabel(/扫信封/)
-    .and(page.locator(':focus'))
-    .waitFor();
-  expect(await page.evaluate(() => scrollY)).toBe(0);
+
+  const listed = await papers.last().innerText();
+  await page.getByRole('button', { name: '打印这张票' }).click();
+  expect(listed).toContain(await page.locator('.serial').innerText());
   expect(complaints).toEqual([]);
   await close();
 });

@@ -1,81 +1,81 @@
 /** Times the tellers' work for benches/README.md. It runs only with `YEPIAO_BENCH=1`. */
 import { expect, it, onTestFinished } from 'vitest';
+import type { Schema } from '../../src/base/asked.ts';
 import { sitDown } from './desk.ts';
+import { SPRING } from './engines.ts';
+import { enter, recordOpening, splitIntoBundles, writeCover } from './paper-count.ts';
+import { announceInEstate, markBallot, toLine } from './paper-estate.ts';
 import { Program } from './program.ts';
 import { launch } from './site.ts';
-import { HELPER, idNumber, Stage } from './stage.ts';
-import { Stopwatch } from './stopwatch.ts';
-import { appointTellers, handOutPapers } from './tellers.ts';
+import { appointTellers } from './tellers.ts';
 import { Voting } from './voting.ts';
 
-it.runIf(process.env['YEPIAO_BENCH'])(
-  'measures the time to enter 50 envelopes and 100 ballots with four items each',
-  async () => {
-    const [browser, program] = await Promise.all([launch(), Program.start()]);
-    onTestFinished(() => browser.close().then(() => program.stop()));
+const PAPER_COUNT = 468;
+const SCANNED_COUNT = 50;
 
-    const stage = await Stage.new(
-      program,
-      [],
-      ['甲', '乙', '丙', '丁'].map((name) => ({ type: 'matter', subject: 'other_major', title: `事项${name}` })),
-    );
-    await stage.publishRoll(
-      [
-        '楼栋,单元,房号,专有面积,权利人姓名,证件号码',
-        ...Array.from({ length: 100 }, (_, at) => `3,2,${101 + at},${60 + (at % 60)}.56,王桂兰,${idNumber(at + 1)}`),
-      ].join('\n'),
-    );
-    await stage.waitFor('roll');
-    await stage.announce();
-    await stage.says(HELPER);
+/** Runs in the page. Returns the milliseconds that it takes to echo, save and lay out each ballot. */
+async function timeLines(lines: readonly string[]): Promise<number[]> {
+  const input = document.activeElement as HTMLInputElement;
+  const durations: number[] = [];
+  for (const line of lines) {
+    await new Promise(requestAnimationFrame);
+    const start = performance.now();
+    input.value = line;
+    input.dispatchEvent(new Event('input'));
+    // Vue renders in a microtask that is already queued.
+    await Promise.resolve();
 
-    const voting = new Voting(stage);
-    onTestFinished(() => voting.close());
-    await voting.open();
-    const [giver, teller] = await appointTellers(stage);
-    const papers = await handOutPapers(stage, giver, 100);
+    input.form?.requestSubmit();
+    await Promise.resolve();
+    document.body.getBoundingClientRect();
+    durations.push(performance.now() - start);
+  }
+  return durations;
+}
 
-    const stopwatch = new Stopwatch();
-    const openScreen = async (screen: string) => {
-      const { page } = await sitDown(browser, program, teller, `/c/${stage.community}/p/${stage.poll}/${screen}`);
-      await page.locator('.balance').waitFor();
-      await stopwatch.watch(page.context());
-      await page.reload();
-      return page;
-    };
+const median = (values: number[]): number => values.sort((one, other) => one - other)[values.length >> 1] ?? NaN;
 
-    const desk = await openScreen('envelopes');
-    await desk.getByLabel(/扫信封/).waitFor();
-    await stopwatch.measure('50 envelopes, each until its verdict', async () => {
-      for (const { serial } of papers.slice(0, 50)) {
-        await desk.keyboard.type(`${serial}\n`);
-        await desk.waitForFunction((own) => document.querySelector('.verdict.good')?.textContent.includes(own), serial);
-      }
-    });
-    for (const { serial } of papers.slice(50))
-      await teller.ok('POST', `${stage.path}/papers/return`, { body: { serial, envelope: 'sound' } });
-    await voting.end();
-    await teller.signIn();
-    const opening = {
-      opened_at: new Date(await program.now()).toISOString(),
-      place: '门厅',
-      boxes: '1',
-      witnesses: ['甲', '乙'],
-      seals_intact: true,
-      remark: '',
-    };
-    await teller.ok('POST', `${stage.path}/papers/boxes`, { body: opening });
+it.runIf(process.env['YEPIAO_BENCH'])('the last ballots cost at most twice as much as the first', async () => {
+  const [browser, program] = await Promise.all([launch(), Program.start(SPRING)]);
+  onTestFinished(() => browser.close().then(() => program.stop()));
+  const { stage, buildings } = await announceInEstate(program, PAPER_COUNT);
+  const voting = new Voting(stage);
+  onTestFinished(() => voting.close());
+  await voting.open();
 
-    const count = await openScreen('count');
-    await count.getByLabel('有效', { exact: true }).fill('100');
-    await stopwatch.measure('100 papers, until the count is handed in', async () => {
-      await count.getByLabel('面积（㎡）').click();
-      for (const { area, number } of papers)
-        await count.keyboard.type(`${(area / 100).toFixed(2)}\n1\n${1 + (number % 3)}\n2\n1\n`);
-      await count.getByRole('button', { name: '交上我的计票' }).click();
-      await count.getByText('待第二人录入').waitFor();
-    });
-    expect(await teller.ok('GET', `${stage.path}/papers`)).toMatchObject({ balance: { valid: 100 } });
-    process.stdout.write(`${stopwatch.toString()}\n`);
-  },
-);
+  const [giver, teller] = await appointTellers(stage);
+  await giver.ok('POST', `${stage.path}/papers`, { body: { count: PAPER_COUNT } });
+  const papers: Schema<'PaperIssued'>[] = [];
+  for (const building of buildings) {
+    const body = { building, handed: true };
+    papers.push(...(await giver.ok<Schema<'PapersIssued'>>('POST', `${stage.path}/papers/issue`, { body })).papers);
+  }
+  for (const { serial } of papers.slice(SCANNED_COUNT))
+    await teller.ok('POST', `${stage.path}/papers/return`, { body: { serial, envelope: 'sound' } });
+
+  const screens = `/c/${stage.community}/p/${stage.poll}`;
+  const desk = await sitDown(browser, program, teller, `${screens}/envelopes`);
+  const scans: number[] = [];
+  for (const { serial } of papers.slice(0, SCANNED_COUNT)) {
+    const start = performance.now();
+    await enter(desk.page, [serial]);
+    await desk.page.locator('.verdict.good', { hasText: serial }).waitFor();
+    scans.push(performance.now() - start);
+  }
+  await desk.close();
+
+  await voting.end();
+  const { page } = await sitDown(browser, program, teller, `${screens}/count`);
+  await recordOpening(page);
+  const entries: number[] = [];
+  for (const bundle of splitIntoBundles(papers.map(({ area }, index) => toLine(markBallot(area, index))))) {
+    entries.push(...(await page.evaluate(timeLines, bundle)));
+    await writeCover(page);
+  }
+  await page.getByText(`已录 ${PAPER_COUNT} 张`).waitFor();
+
+  const first = median(entries.slice(0, 25));
+  const last = median(entries.slice(-25));
+  process.stdout.write(`Median ms: envelope ${median(scans).toFixed(0)}, first ballots ${first.toFixed(1)}, last ${last.toFixed(1)}\n`);
+  expect(last).toBeLessThanOrEqual(2 * first);
+});

@@ -18,9 +18,11 @@ import {
   verifyRecord,
   type Files,
 } from './bundle.ts';
+import { aimCamera } from './camera.ts';
 import { confirmWarnings, goTo, inspect, open, openTab, sitDown, type Clerk } from './desk.ts';
 import { spendEveningOffline } from './doors.ts';
 import { download, Guest, invite, offlinePageUrl } from './guest.ts';
+import { confirmBoxes, countTwice, enter, handOver, recordOpening, uploadScan } from './paper-count.ts';
 import { Program, type Person } from './program.ts';
 import { axeViolations, launch, shoot } from './site.ts';
 import { idNumber, OWNERS, Stage } from './stage.ts';
@@ -80,16 +82,8 @@ async function openAs(person: Person, link: string): Promise<Page> {
   return clerk.page;
 }
 
-/** Types into the focused field without waiting for a response, as a barcode scanner does. */
-const typeLines = (page: Page, texts: readonly string[]): Promise<void> => page.keyboard.type(`${texts.join('\n')}\n`);
 const pressButton = (page: Page, name: string): Promise<void> =>
   page.getByRole('button', { name, exact: true }).last().click();
-
-async function uploadScan(page: Page, name: string): Promise<void> {
-  const group = page.getByRole('group', { name, exact: true });
-  await group.locator('input').setInputFiles(SCAN);
-  await group.getByRole('button', { name: /文件 1|1 个文件/ }).waitFor();
-}
 
 /** Prints a sheet on A4, and returns the number of its pages. */
 async function countPrintedPages(page: Page, name: string): Promise<number> {
@@ -359,7 +353,7 @@ it('a teller confirms an owner who shows a document', async () => {
   await phone.close();
 });
 
-it('a teller prints a stairwell’s ballots, reprints one, and hands them out', async () => {
+it('a teller prints a building’s ballots, reprints one, and records the hand-out to all but one flat', async () => {
   const page = await openAs(first, '印发纸质选票');
   const printed = async (button: string): Promise<string[]> => {
     await pressButton(page, button);
@@ -369,20 +363,19 @@ it('a teller prints a stairwell’s ballots, reprints one, and hands them out', 
     await pressButton(page, '关闭');
     return found;
   };
-  serials = await printed('印发 3栋2单元');
+  expect(await page.getByLabel('票箱放在哪里').inputValue()).toBe('社区服务站、3栋门厅');
+  serials = await printed('印发 3栋');
   expect(serials).toHaveLength(OWNERS.length);
-  expect(await printed('印发 3栋2单元')).toEqual(serials);
+  expect(await printed('印发 3栋')).toEqual(serials);
+  await page.locator('summary', { hasText: '每一张票' }).click();
   expect(await printed('重印这一张')).toHaveLength(1);
   await page.getByText('这些数怎么算').click();
   expect(await page.locator('.balance-card').innerText()).toMatch(/印制 8 = 发出 8 \+ 未用 0[^]*数的是编号/);
   await inspect(page, 'papers');
-  await openTab(page, '收票台');
-  await page.getByLabel('现在登记').selectOption({ label: '交给业主的票' });
-  await typeLines(page, serials);
-  await page
-    .locator('.verdict', { hasText: serials.at(-1) ?? '' })
-    .getByText('已交给业主')
-    .waitFor();
+
+  await page.getByRole('checkbox', { name: '402' }).uncheck();
+  await handOver(page, ['3栋2单元']);
+  await page.getByText('8 户，已送 7 户').waitFor();
 });
 
 it('a teller can record proxies, guardians and assisted voting, but property company staff cannot be proxies', async () => {
@@ -427,23 +420,28 @@ it('a teller can record proxies, guardians and assisted voting, but property com
 it('the second teller records envelopes, and a lost response neither drops nor duplicates one', async () => {
   const page = await openAs(second, '收票台');
   const verdict = page.locator('.verdict strong');
-  expect(await countPrintedPages(page, '断网登记表')).toBe(1);
 
-  await typeLines(page, serials.slice(0, 1));
+  const printer = await openAs(first, '印发纸质选票');
+  await pressButton(printer, '印发 3栋');
+  await aimCamera(page, printer.locator('.sheet-paper .label').first());
+  await pressButton(page, '用摄像头连续扫');
   await verdict.getByText('重复').waitFor();
+  await shoot(page, 'desk-camera');
+
+  // The camera stays on and keeps seeing the first envelope, which must not use up the chosen condition.
   await page.getByLabel('下一个信封').selectOption('unsigned');
-  await typeLines(page, serials.slice(1, 3));
+  await enter(page, serials.slice(1, 3));
   await page.getByText('请看信封是谁签的').waitFor();
 
   for (const serial of serials.slice(2, 4)) {
     await page.getByLabel('下一个信封').selectOption('by_agent');
-    await typeLines(page, [serial]);
+    await enter(page, [serial]);
   }
-  await typeLines(page, serials.slice(4, 5));
+  await enter(page, serials.slice(4, 5));
   await page.getByText('收回 5 = 有效 3 + 作废 1 + 重复 1').waitFor();
 
   await page.route('**/papers/return', (route) => route.fetch().then(() => route.abort()), { times: 1 });
-  await typeLines(page, serials.slice(6, 7));
+  await enter(page, serials.slice(6, 7));
   await page.getByText('还没有登记上').waitFor();
   await page.reload();
   await pressButton(page, '再试一次');
@@ -451,61 +449,60 @@ it('the second teller records envelopes, and a lost response neither drops nor d
   await page.getByText('收回 6 = 有效 4 + 作废 1 + 重复 1').waitFor();
 
   await page.getByLabel(/扫信封/).focus();
-  await typeLines(page, serials.slice(6, 7));
+  await enter(page, serials.slice(6, 7));
   await verdict.getByText('登记过了').waitFor();
   await inspect(page, 'envelopes');
 });
 
-it('an envelope found in a ballot box at closing counts once both tellers confirm the box', async () => {
-  await voting.end(latest);
-  const one = await openAs(first, '计票');
-  await one.getByRole('link', { name: '去登记票箱里的信封' }).click();
-  await one.getByLabel('里面有几个信封').fill('1');
-  await inspect(one, 'seals');
-  expect(await one.locator('main .button.main').allInnerTexts()).toEqual(['填好了，请另一位确认']);
-  await pressButton(one, '填好了，请另一位确认');
-  await one.getByText('等另一位计票人确认').waitFor();
-  expect(await one.getByRole('button', { name: '我是另一位，确认无误' }).count()).toBe(0);
-  const other = await openAs(second, '收票台');
-  await pressButton(other, '我是另一位，确认无误');
-  await other.getByLabel('从哪个票箱取出的').waitFor();
-  await typeLines(other, serials.slice(5, 6));
-  await other.getByText('两人已确认，截止以后计入 1 个').waitFor();
-  expect(await other.locator('.verdict').innerText()).toContain('截止以后留着计票');
-  await inspect(other, 'sealed-box');
-  expect(await other.getByLabel('现在登记').count()).toBe(0);
-  await openTab(other, '计票');
-  await other.getByText('请改成打开票箱的时间').waitFor();
-  // Two boxes were announced, and the service cannot know that the other one is empty.
-  await other.locator('.panel.warn').getByText('空的票箱不用登记').waitFor();
+it('the chair reverses a rejection, and helps to settle which of two envelopes is the owner’s', async () => {
+  await first.signIn();
+  await first.ok('POST', `${stage.path}/papers`, { body: { count: 1 } });
+  const { papers } = await first.ok<Schema<'PapersIssued'>>('POST', `${stage.path}/papers/issue`, {
+    body: { voters: [{ number: 7 }], again: true, handed: true },
+  });
+  const replacement = papers[0]?.serial ?? '';
+
+  const teller = await openAs(second, '收票台');
+  await teller.getByLabel('下一个信封').selectOption('unsigned');
+  await enter(teller, [replacement]);
+  await teller.getByRole('listitem').filter({ hasText: replacement }).getByText('请另一位登录来改').waitFor();
+
+  const chair = await openAs(stage.chair, '进度');
+  await chair.goto(teller.url());
+  await chair.getByRole('listitem').filter({ hasText: replacement }).getByRole('button').click();
+  await pressButton(chair, '完好，有签名');
+  await chair.getByText('还没有认定').waitFor();
+  await inspect(chair, 'envelope-review');
+
+  for (const [page, outcome] of [[chair, '等第二个人'], [teller, '计入，和有效的放在一起']] as const) {
+    const original = page.locator('.paper-row li', { hasText: serials[6] ?? '' });
+    await original.getByRole('button', { name: '这个是业主交的' }).click();
+    await original.getByText(outcome).waitFor();
+  }
 });
 
-it('after a network outage on the last evening, both tellers record an envelope late and open the boxes', async () => {
-  const { periods } = await program.ok<Schema<'Poll'>>('GET', `/api/v1/public/polls/${stage.poll}`);
-  const one = await openAs(first, '断网补录');
-  const other = await openAs(second, '断网补录');
-  await uploadScan(one, '断网登记表');
-  for (const [page, time, verdict] of [
-    [one, '19:40', '待第二人录入'],
-    [other, '19:04', '两人录的不一样'],
-    [other, '19:40', '已收回'],
-  ] as const) {
-    await page.getByLabel('收到时间 日期').fill(periods.find(({ period }) => period === 'vote_window')?.last_day ?? '');
-    await page.getByLabel('收到时间 时刻').fill(time);
-    await page.getByLabel(/扫信封/).focus();
-    await typeLines(page, serials.slice(7));
-    await page.locator('.verdict strong').getByText(verdict).waitFor();
-  }
-  await inspect(one, 'offline');
-  await openTab(one, '计票');
-  await one.getByLabel('开箱地点').fill('社区服务站');
-  await one.getByLabel(/^见证人/).fill('街道赵书记\n业主孙红梅');
-  await one.getByLabel('封条完好').check();
-  await one.getByLabel(/所有信封都已经/).check();
-  await one.getByText('开箱以前先给封条拍照').waitFor();
+it('the opening is offered only when the boxes balance, and a ballot without a recorded hand-out counts', async () => {
+  await voting.end(latest);
+  const one = await openAs(first, '计票');
+  await one.locator('.ballot-box').first().waitFor();
+  await inspect(one, 'seals');
+  const other = await openAs(second, '计票');
+  await confirmBoxes(one, other, 3);
+
+  await enter(other, [serials[5] ?? '', serials[7] ?? '']);
+  await other.getByText('已扫 2 个，还差 1 个').waitFor();
+  expect(await other.getByRole('button', { name: '登记开箱' }).count()).toBe(0);
+  await inspect(other, 'sealed-box');
+
+  await other.getByRole('button', { name: '填错了，或有扫不上的' }).first().click();
+  await other.getByLabel('里面有几个信封').fill('2');
+  await other.getByLabel('为什么要改').fill('有一个是物业费的信封');
+  await pressButton(other, '填好了，请另一位确认');
+  await pressButton(one, '我是另一位，确认无误');
+
+  await one.getByText('每个票箱都对上了').waitFor();
   await inspect(one, 'boxes');
-  await pressButton(one, '登记开箱');
-  await one.getByRole('button', { name: '打印开箱记录' }).waitFor();
+  await recordOpening(one);
 });
 
 it('the chair sees who the tellers are, their progress, and that counting is their job', async () => {
@@ -522,72 +519,23 @@ it('the chair sees who the tellers are, their progress, and that counting is the
   await page.locator('main').getByText('请计票人清点纸质选票').waitFor();
 });
 
-it('two tellers count independently, see where they differ, and seal the tally sheet', async () => {
-  const enterCount = async (teller: Person, last: string): Promise<Page> => {
-    const page = await openAs(teller, '去清点：纸质选票等您计票');
-    for (const [pile, number] of Object.entries({ 有效: '6', 作废: '1', 重复: '1' }))
-      await page.getByLabel(pile, { exact: true }).fill(number);
+it('two tellers count independently and seal the tally sheet', async () => {
+  const one = await openAs(first, '去清点：纸质选票等您计票');
+  const other = await openAs(second, '去清点：纸质选票等您计票');
+  await enter(one, ['28.56 1 1 1']);
+  await one.getByText('收回的有效票里没有这个面积').waitFor();
+  await enter(one, [`${areas[2]} 123456 1 0`]);
+  await one.getByText('选的人太多').waitFor();
+  await inspect(one, 'count');
 
-    const unused = page.getByLabel('未用', { exact: true });
-    expect(await unused.inputValue()).toBe('0');
-    await page.getByText('“未用”应是 0').waitFor();
-    await unused.fill('4');
-    await page.getByText('请改回 0。印发过的空白票不算“未用”').waitFor();
-    await shoot(page, 'desk-unused');
-    await unused.fill('0');
-
-    await page.getByLabel('面积（㎡）').focus();
-    await typeLines(page, ['28.56']);
-    await page.getByText('收回的有效票里没有这个面积').waitFor();
-    await typeLines(page, [areas[2] ?? '', '123456']);
-    await page.getByText('选的人太多').waitFor();
-    if (teller === first) await inspect(page, 'count');
-    await typeLines(page, [
-      '-',
-      '1',
-      '0',
-      ...[3, 4, 5, 7].flatMap((voter) => [areas[voter] ?? '', '12345', '1', '2']),
-      areas[6] ?? '',
-      '1.2.6',
-      last,
-      '3',
-    ]);
-    await page.getByText('6 张都录完了').waitFor();
-    await pressButton(page, '交上我的计票');
-    return page;
-  };
-
-  const one = await enterCount(first, '2');
-  await one.getByText('待第二人录入').waitFor();
-
-  const other = await enterCount(second, '1');
-  await other.getByText('两个人录的不一样').waitFor();
-  expect(await other.locator('.warn li').allInnerTexts()).toEqual([
-    '是否选聘绿园物业服务有限公司 · 同意',
-    '是否选聘绿园物业服务有限公司 · 反对',
+  await countTwice(one, other, [
+    `${areas[2]} - 1 0`,
+    ...[3, 4, 5, 7].map((voter) => `${areas[voter]} 12345 1 2`),
+    `${areas[6]}+1.2.6+2+3`,
   ]);
-
-  await other.getByText('已录的票').click();
-  await pressButton(other, '改 6');
-  await typeLines(other, ['', '', '2', '']);
-  await pressButton(other, '交上我的计票');
-  await other.getByText('待第二人录入').waitFor();
-
-  // The first teller resubmits the same count as totals, leaving out the zeros.
-  await pressButton(one, '看看好了没有');
-  await one.getByText('两个人录的不一样').waitFor();
-  const totals = (await one.locator('.totals tbody td').allInnerTexts()).map((text) => text.replace(/[^\d.]/g, ''));
-  await one.getByLabel('已经加好了，只填合计').check();
-  for (const [index, text] of totals.entries())
-    if (Number(text) > 0) await one.locator('.totals input').nth(index).fill(text);
-  await inspect(one, 'totals');
-  await pressButton(one, '交上我的计票');
   await pressButton(one, '打印计票单');
   await pressButton(one, '关闭');
-  expect(await one.evaluate(() => Object.keys(sessionStorage).filter((key) => key.includes('count/')))).toEqual([]);
   await one.getByLabel(/上传签好字的/).setInputFiles(SCAN);
-  await one.getByText('已经上传').waitFor();
-  await pressButton(other, '看看好了没有');
   await pressButton(other, '看上传的计票单');
   await other.getByText('还没有开箱照片').waitFor();
   expect(await other.getByRole('button', { name: '看过了，封存' }).isDisabled()).toBe(true);
@@ -756,13 +704,11 @@ it('the bundle is complete, and all its figures match the certificate', async ()
   );
 
   expect(text('会议记录和决定')).toMatch(
-    /&lt;i&gt;小李[^]*委托代投 1 户[^]*业主孙红梅[^]*收回 8 = 有效 6 \+ 作废 1 \+ 重复 1[^]*第 2 轮一致/,
+    /&lt;i&gt;小李[^]*委托代投 1 户[^]*业主孙红梅[^]*收回 9 = 有效 6 \+ 作废 1 \+ 重复 2[^]*第 1 轮一致/,
   );
   expect(unzip(findFile(bundle, 'record.zip')).get('envelopes.jsonl')?.toString()).toContain('"box":"社区服务站"');
 
-  // All eight owners received a paper ballot, and two also got a slip. The register counts both kinds of delivery
-  // alike.
-  expect(/交给本人 \d+ 户/.exec(text('送达登记表'))?.[0]).toBe('交给本人 8 户');
+  expect(text('送达登记表')).toContain('第 1 号签收表');
   expect(text('送达登记表')).toMatch(/单元402<[^]*家中无人/);
   expect(text('送达登记表')).not.toContain('纸质选票');
   expect(text('异议和答复')).toContain('车位面积不计入');
@@ -772,7 +718,6 @@ it('the bundle is complete, and all its figures match the certificate', async ()
       '签字材料/09-1.jpg',
       '委托与帮扶/03-1.jpg',
       '计票/开箱照片-1.jpg',
-      '计票/断网登记表-1.jpg',
       '计票/纸质票计票单.jpg',
       '计票/表决票样张.html',
     ]),

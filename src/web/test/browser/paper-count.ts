@@ -1,5 +1,5 @@
 /** Helpers for two tellers who issue, collect and count paper ballots in the browser. */
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { openTab } from './desk.ts';
 import { findLink, pressButton, printSheet, SCAN } from './story.ts';
 
@@ -12,8 +12,9 @@ export interface Paper {
 
 /** Types wherever the cursor is, as a barcode scanner does. */
 export async function enter(page: Page, texts: readonly string[]): Promise<void> {
+  await page.locator('input:focus').waitFor();
   for (const text of texts) {
-    await page.keyboard.insertText(text);
+    if (text) await page.keyboard.insertText(text);
     await page.keyboard.press('Enter');
   }
 }
@@ -24,13 +25,21 @@ export async function uploadScan(page: Page, name: string): Promise<void> {
   await group.getByRole('button', { name: /文件 1|1 个文件/ }).waitFor();
 }
 
-/** `stairs` are named as on the screen, such as `1栋2单元`. */
-export async function printPapers(teller: Page, stairs: readonly string[]): Promise<Paper[]> {
-  await openTab(teller, '印发纸质选票');
+/** Follows a task's link if the page shows one, and uses the menu otherwise. */
+async function openScreen(page: Page, path: string, tab: string): Promise<void> {
+  if (page.url().endsWith(`/${path}`)) return;
+
+  if (await findLink(page, path).isVisible()) await findLink(page, path).click();
+  else await openTab(page, tab);
+}
+
+/** `buildings` are named as on the screen, such as `1栋`. */
+export async function printPapers(teller: Page, buildings: readonly string[]): Promise<Paper[]> {
+  await openScreen(teller, 'papers', '印发纸质选票');
 
   const papers: Paper[] = [];
-  for (const stair of stairs) {
-    await pressButton(teller, `印发 ${stair}`);
+  for (const building of buildings) {
+    await pressButton(teller, `印发 ${building}`);
     await teller.locator('.serial').first().waitFor();
     const serials = await teller.locator('.serial').allInnerTexts();
     const areas = await teller.locator('.label ~ .mark span').allInnerTexts();
@@ -42,51 +51,97 @@ export async function printPapers(teller: Page, stairs: readonly string[]): Prom
   return papers;
 }
 
-export async function handOver(teller: Page, serials: readonly string[]): Promise<void> {
-  await openTab(teller, '收票台');
-  const job = teller.getByLabel('现在登记');
-  if ((await job.inputValue()) !== 'true') await job.selectOption({ label: '交给业主的票' });
+/** Follows `printPapers`. `stairs` are named as on the screen, such as `1栋2单元`. */
+export async function handOver(teller: Page, stairs: readonly string[]): Promise<void> {
+  for (const stair of stairs) {
+    const group = teller.getByRole('group', { name: stair, exact: true });
+    await teller.locator('.paper-row').first().waitFor();
+    if (!(await group.isVisible())) await teller.getByLabel('登记哪一栋').selectOption({ label: stair.replace(/\d+单元$/, '') });
 
-  await enter(teller, serials);
-  await teller
-    .locator('.verdict', { hasText: serials.at(-1) ?? '' })
-    .getByText('已交给业主')
-    .waitFor();
+    await group.getByLabel(/上传签收表/).setInputFiles(SCAN);
+    await group.getByRole('button', { name: /文件 1/ }).waitFor();
+  }
 }
 
-/** Both tellers confirm the ballot box, starting from Today. `second`, who issued no ballots, records the envelopes. */
+async function listBoxes(teller: Page): Promise<Locator[]> {
+  if (!/\/(?:envelopes|count)$/.test(teller.url())) await findLink(teller, 'envelopes').click();
+  await teller.locator('.ballot-box').first().waitFor();
+  return teller.locator('.ballot-box').all();
+}
+
+/** Both tellers confirm that the first box holds `count` envelopes, and that any others are empty. */
+export async function confirmBoxes(first: Page, second: Page, count: number): Promise<void> {
+  for (const [index, box] of (await listBoxes(first)).entries()) {
+    await box.getByLabel('里面有几个信封').fill(String(index === 0 ? count : 0));
+    await first.keyboard.press('Enter');
+    await box.getByText('等另一位计票人确认').waitFor();
+  }
+
+  for (const box of await listBoxes(second)) {
+    await box.getByRole('button', { name: '我是另一位，确认无误' }).click();
+    await box.getByText(/都扫完了|还差/).waitFor();
+  }
+}
+
+export async function recordOpening(teller: Page): Promise<void> {
+  await teller.getByLabel(/^见证人/).fill('街道赵书记\n业主孙红梅');
+  await teller.getByLabel('封条完好').check();
+  await pressButton(teller, '登记开箱');
+  await teller.locator('.count-head').waitFor();
+}
+
+/** Starts from Today. `second`, who issued no ballots, scans the envelopes and records the opening. */
 export async function emptyBox(first: Page, second: Page, serials: readonly string[]): Promise<void> {
-  await findLink(first, 'envelopes').click();
-  await first.getByLabel('里面有几个信封').fill(String(serials.length));
-  await pressButton(first, '填好了，请另一位确认');
-  await first.getByText('等另一位计票人确认').waitFor();
+  await confirmBoxes(first, second, serials.length);
+  for (const serial of serials) {
+    await enter(second, [serial]);
+    await second.locator('.verdict.good', { hasText: serial }).waitFor();
+  }
 
-  await findLink(second, 'envelopes').click();
-  await pressButton(second, '我是另一位，确认无误');
-  await second.getByLabel('从哪个票箱取出的').waitFor();
-  await enter(second, serials);
-  await second.getByText(`两人已确认，截止以后计入 ${serials.length} 个`).waitFor();
-
-  await findLink(second, 'count').click();
   await uploadScan(second, '开箱照片');
-  await second.getByLabel(/^见证人/).fill('街道赵书记\n业主孙红梅');
-  await second.getByLabel('封条完好').check();
-  await second.getByLabel(/所有信封都已经/).check();
-  await pressButton(second, '登记开箱');
-  await second.getByRole('button', { name: '打印开箱记录' }).waitFor();
+  await recordOpening(second);
 }
 
-/** Enters every paper with the same `marks`, one for each item, and submits the count. */
-export async function tally(
-  teller: Page,
-  papers: readonly Pick<Paper, 'area'>[],
-  marks: readonly string[],
-): Promise<void> {
-  await teller.getByLabel('有效', { exact: true }).fill(String(papers.length));
-  await teller.getByLabel('面积（㎡）').click();
-  for (const { area } of papers) await enter(teller, [area, ...marks]);
-  await teller.getByText(`${papers.length} 张都录完了`).waitFor();
-  await pressButton(teller, '交上我的计票');
+export const splitIntoBundles = <T>(papers: readonly T[]): T[][] =>
+  Array.from({ length: Math.ceil(papers.length / 25) }, (_, index) => papers.slice(index * 25, (index + 1) * 25));
+
+/** Presses Enter to get the bundle's check code, and again once it is written on the cover. */
+export async function writeCover(teller: Page): Promise<string> {
+  await enter(teller, ['']);
+  const code = await teller.locator('.check-code').innerText();
+  await enter(teller, ['']);
+  return code;
+}
+
+/** Enters each ballot's line as the first teller, and returns the codes on the covers. */
+export async function enterFirst(teller: Page, lines: readonly string[]): Promise<string[]> {
+  await teller.locator('.count-entry').waitFor();
+
+  const covers: string[] = [];
+  for (const bundle of splitIntoBundles(lines)) {
+    await enter(teller, bundle);
+    covers.push(await writeCover(teller));
+  }
+  return covers;
+}
+
+/** Both tellers enter the same lines and submit. `first` ends up with the tally sheet to print. */
+export async function countTwice(first: Page, second: Page, lines: readonly string[]): Promise<void> {
+  const covers = await enterFirst(first, lines);
+  await second.locator('.count-entry').waitFor();
+  for (const [index, bundle] of splitIntoBundles(lines).entries()) await enter(second, [...bundle, covers[index] ?? '']);
+
+  await pressButton(second, '交上我的计票');
+  await pressButton(first, '交上我的计票');
+}
+
+export async function sealSheet(uploader: Page, reviewer: Page): Promise<void> {
+  await pressButton(uploader, '打印计票单');
+  await printSheet(uploader);
+  await uploader.getByLabel(/上传签好字的/).setInputFiles(SCAN);
+
+  for (const name of ['看上传的计票单', '看过了，封存']) await pressButton(reviewer, name);
+  await reviewer.getByText('计票单已封存').waitFor();
 }
 
 /** Follows `emptyBox`. Both enter every paper with the same `marks`, one for each item, and seal the tally sheet. */
@@ -96,16 +151,7 @@ export async function countPapers(
   papers: readonly Paper[],
   marks: readonly string[],
 ): Promise<void> {
-  await tally(second, papers, marks);
-  await second.getByText('待第二人录入').waitFor();
-  await findLink(first, 'count').click();
-  await tally(first, papers, marks);
-
-  await pressButton(first, '打印计票单');
-  await printSheet(first);
-  await first.getByLabel(/上传签好字的/).setInputFiles(SCAN);
-  await first.getByText('已经上传').waitFor();
-
-  for (const name of ['看看好了没有', '看上传的计票单', '看过了，封存']) await pressButton(second, name);
-  await second.getByText('计票单已封存').waitFor();
+  const lines = papers.map(({ area }) => [area, ...marks].join(' '));
+  await countTwice(second, first, lines);
+  await sealSheet(second, first);
 }

@@ -7,7 +7,7 @@ import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
 import { confirmWarnings, inspect, open, sitDown, type Clerk } from './desk.ts';
 import { SPRING } from './engines.ts';
-import { tally } from './paper-count.ts';
+import { countTwice, sealSheet } from './paper-count.ts';
 import { Program, type Person } from './program.ts';
 import { launch, shoot } from './site.ts';
 import { OWNERS, Stage } from './stage.ts';
@@ -179,21 +179,13 @@ it('the chair proposes a recount, and a teller confirms it', async () => {
 });
 
 it('the chair and a teller recount, and both results stay readable', async () => {
-  const areas = papers.map(({ area }) => ({ area: (area / 100).toFixed(2) }));
+  const lines = papers.map(({ area }) => `${(area / 100).toFixed(2)} 1 2 3 4 5`);
   const chair = await openAs(stage.chair, 'result');
   await chair.getByRole('link', { name: '去重新计票' }).click();
-  await tally(chair, areas, ['12345']);
-  await chair.getByText('待第二人录入').waitFor();
-
   const teller = await openAs(first);
   await findLink(teller, 'count').click();
-  await tally(teller, areas, ['12345']);
-  await teller.getByLabel(/上传签好字的/).setInputFiles(SCAN);
-  await teller.getByText('已经上传').waitFor();
-  await shoot(teller, 'recount-seal');
-
-  for (const name of ['看看好了没有', '看上传的计票单', '看过了，封存']) await pressButton(chair, name);
-  await chair.getByText('计票单已封存').waitFor();
+  await countTwice(chair, teller, lines);
+  await sealSheet(chair, teller);
 
   const owner = await openPublicPage('result');
   await owner.getByText('这是重新计票以后更正的结果').waitFor();
@@ -212,10 +204,12 @@ it('Today leads the chair to a notice of the corrected result', async () => {
   await chair.locator('main a[href*="/notices/write/"][href*="result"]').first().click();
   await chair.getByRole('button', { name: /定稿$/ }).click();
   const confirm = chair.getByRole('dialog').getByRole('button', { name: '定稿' });
-  await confirm.or(chair.getByText('还没有照片的位置')).waitFor();
-  if (await confirm.isVisible()) await confirm.click();
+  await confirm.or(chair.locator('.sheet-paper')).waitFor();
+  if (await confirm.isVisible()) {
+    await confirm.click();
+    await chair.getByRole('button', { name: /^打印/ }).click();
+  }
 
-  await chair.getByRole('button', { name: /^打印/ }).click();
   const notice = await chair.locator('.sheet-paper .notice', { hasText: '（更正）' }).first().innerText();
   await shoot(chair, 'notice-corrected');
   expect(notice).toContain('两行抄反了');

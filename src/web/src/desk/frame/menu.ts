@@ -14,7 +14,7 @@ import {
 } from 'lucide';
 import { said, type Said } from '../../audit/said.ts';
 import { linkTo } from '../link.ts';
-import type { Audience, Screen } from '../screen.ts';
+import type { Screen } from '../screen.ts';
 import { ESTATE_TABS, SCREENS } from '../screens.ts';
 import { W } from '../words.ts';
 import type { Task } from '../work.ts';
@@ -44,7 +44,7 @@ export const ENTRIES: readonly Entry[] = [
     name: said('业主名册', 'Owners'),
     icon: Users,
     group: PREPARATION_GROUP,
-    tabs: ['roll', 'roll/voters', 'roll/import', 'claims'],
+    tabs: ['roll', 'roll/voters', 'roll/import', 'claims', 'owner-changes'],
   },
   {
     name: said('事项与候选人', 'Ballot'),
@@ -57,7 +57,7 @@ export const ENTRIES: readonly Entry[] = [
     name: said('投票', 'Voting'),
     icon: Vote,
     group: VOTING_GROUP,
-    tabs: ['turnout', 'deliveries', 'requests', 'papers', 'envelopes', 'offline', 'witness', 'mandates', 'opening'],
+    tabs: ['turnout', 'deliveries', 'requests', 'papers', 'envelopes', 'witness', 'mandates', 'opening'],
     opens: { tab: 'opening', states: BEFORE_VOTING },
   },
   {
@@ -79,7 +79,6 @@ export const ENTRIES: readonly Entry[] = [
 
 /** The user and location that the menu is built for. */
 export interface Viewpoint extends Situation {
-  readonly roles: readonly Audience[];
   /** The id of the current community, or empty if there is none. */
   readonly community: string;
   /** The user's pending tasks across all of the community's polls. */

@@ -1,4 +1,5 @@
 /** Decides which tabs are relevant to a community at the moment. */
+import type { Audience } from '../screen.ts';
 
 interface MenuPoll {
   readonly id: string;
@@ -9,6 +10,7 @@ interface MenuPoll {
 }
 
 export interface Situation {
+  readonly roles: readonly Audience[];
   readonly poll: MenuPoll | undefined;
   /** Whether the community has never had a committee on record. */
   readonly lacksCommittee?: boolean;
@@ -31,11 +33,22 @@ const SHOWN_FROM: Readonly<Record<string, string>> = {
   envelopes: 'announced',
   mandates: 'announced',
   turnout: 'open',
-  offline: 'open',
   // Voting closes by itself, often while the tellers have the console open.
   count: 'open',
   result: 'closed',
   filing: 'counted',
+};
+
+/** The states in which a teller has work on each tab. A tab with a task is shown regardless. */
+const TELLER_STATES: Readonly<Record<string, readonly string[]>> = {
+  papers: ['announced', 'open'],
+  requests: ['announced', 'open'],
+  mandates: ['announced', 'open'],
+  // After voting, the count screen includes the envelope desk.
+  envelopes: ['open'],
+  deliveries: ['announced', 'open'],
+  turnout: ['open'],
+  opening: [],
 };
 
 function isTooEarly(path: string, state: string): boolean {
@@ -45,13 +58,25 @@ function isTooEarly(path: string, state: string): boolean {
 
 export function isTabRelevant(
   path: string,
-  { poll, lacksCommittee, lacksSms, lacksPublicAddress }: Situation,
+  { roles, poll, lacksCommittee, lacksSms, lacksPublicAddress }: Situation,
 ): boolean {
   if (lacksCommittee && poll && isTooEarly(path, poll.state)) return false;
 
+  const isTeller = roles.includes('teller') && !roles.includes('chair');
+  if (isTeller && poll && TELLER_STATES[path]?.includes(poll.state) === false) return false;
+
   switch (path) {
+    case 'deliveries':
+      // Tellers record the hand-out of paper ballots where they print them.
+      return !(isTeller && poll?.isPaperOnly);
+    case 'envelopes':
+      // The chair only stands in for a teller, and gets here from the count screen.
+      return roles.includes('teller');
     case 'polls/new':
       return poll === undefined;
+    case 'owner-changes':
+      // It is rarely needed, so only tasks and the tellers' screens lead to it.
+      return false;
     case 'nominations':
       return poll?.elects !== false;
     case 'messages':

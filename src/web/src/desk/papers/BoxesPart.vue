@@ -7,52 +7,34 @@ import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
-import TickField from '../../base/parts/TickField.vue';
 import { serviceNow } from '../../base/service.ts';
 import { moment } from '../calendar.ts';
 import { api } from '../client.ts';
 import { useDraft } from '../draft.ts';
-import { linkTo } from '../link.ts';
 import FolderPart from '../parts/FolderPart.vue';
 import MinuteField from '../parts/MinuteField.vue';
 import SheetButton from '../parts/SheetButton.vue';
+import { suggestBoxNames } from './issue.ts';
 import { splitNames } from './witnesses.ts';
-import { BOXES as T, describeSeal, SEALS } from './words.ts';
+import { BOXES as T, describeSeal } from './words.ts';
 
-const { poll, boxes, returned, isTeller } = defineProps<{
-  poll: Schema<'Poll'>;
-  boxes: Schema<'Boxes'>;
-  /** The total number of recorded envelopes, including those that did not come from a box. */
-  returned: number;
-  isTeller: boolean;
-}>();
-const emit = defineEmits<{ done: []; uploaded: [] }>();
+const { poll, boxes } = defineProps<{ poll: Schema<'Poll'>; boxes: Schema<'Boxes'>; canRecord: boolean }>();
+const emit = defineEmits<{ changed: [] }>();
 
 const path = { community: poll.community, poll: poll.id };
 const { fields, clear } = useDraft(`boxes/${poll.id}`, {
   place: poll.contact?.place ?? '',
-  boxes: poll.contact?.boxes?.join('、') ?? '',
+  boxes: suggestBoxNames({ details: poll, boxes }).join('、'),
   witnesses: '',
   seals: '',
   remark: '',
 });
 const openedAt = ref(new Date(Math.floor(serviceNow() / 60_000) * 60_000).toISOString());
 const isAddingAnother = ref(false);
-const areAllEntered = ref(false);
 const seals = computed(() => [
   { value: 'intact', name: say(T.intact) },
   { value: 'broken', name: say(T.broken) },
 ]);
-
-/** Whether two tellers have confirmed every announced box. */
-const isConfirmed = computed(
-  () =>
-    boxes.seals.length >= Math.max(1, poll.contact?.boxes?.length ?? 0) &&
-    boxes.seals.every(({ tellers }) => tellers.length > 1),
-);
-/** Whether all envelopes in the boxes were accepted. This can stay false if some were recorded during voting. */
-const isEmptied = computed(() => isConfirmed.value && boxes.seals.every(({ valid, envelopes }) => valid >= envelopes));
-const unrecorded = computed(() => boxes.seals.reduce((sum, { envelopes }) => sum + envelopes, 0) - returned);
 
 const { sending, problem, wrong, key, send } = useForm();
 const record = (): Promise<void> =>
@@ -74,7 +56,7 @@ const record = (): Promise<void> =>
 
     clear();
     isAddingAnother.value = false;
-    emit('done');
+    emit('changed');
   });
 </script>
 
@@ -85,30 +67,22 @@ const record = (): Promise<void> =>
       {{ say(moment(opening.opened_at)) }} · {{ say(opening.seals_intact ? T.intact : T.broken) }} ·
       <span lang="zh-CN">{{ opening.place }} · {{ opening.witnesses.join('、') }} {{ opening.remark }}</span>
     </p>
-    <p v-for="seal in boxes.seals" :key="seal.box"
-      ><strong lang="zh-CN">{{ seal.box }}</strong> {{ say(describeSeal(seal)) }}</p
-    >
+    <p v-if="boxes.takes_entries && canRecord" class="panel good">{{ say(T.ready) }}</p>
+    <template v-for="{ box, seal } in boxes.boxes" v-else :key="box">
+      <p v-if="seal"><strong lang="zh-CN">{{ box }}</strong> {{ say(describeSeal(seal)) }}</p>
+    </template>
     <div
-      v-if="isTeller && boxes.takes_entries && !isEmptied"
-      class="panel"
-      :class="{ warn: !isConfirmed || unrecorded > 0 }"
-    >
-      <p v-if="unrecorded > 0">{{ say(SEALS.unrecorded(unrecorded)) }}</p>
-      <p v-else>{{ say(isConfirmed ? SEALS.rest : SEALS.first) }}</p>
-      <RouterLink class="button" :to="linkTo('envelopes', poll.community, poll.id)">{{ say(SEALS.toDesk) }}</RouterLink>
-    </div>
-    <div
-      v-if="isTeller || boxes.openings.length > 0"
+      v-if="canRecord || boxes.openings.length > 0"
       class="box-photos"
       :class="{ 'panel warn': boxes.photos === 0 && boxes.openings.length > 0 }"
     >
       <h3>{{ say(T.photos) }}</h3>
-      <FolderPart v-bind="path" folder="boxes" :name="say(T.photos)" @changed="$emit('uploaded')" />
+      <FolderPart v-bind="path" folder="boxes" :name="say(T.photos)" @changed="$emit('changed')" />
       <span v-if="boxes.photos === 0 && poll.state !== 'filed'" class="small">{{
         say(boxes.openings.length > 0 ? T.photosNeeded : T.takePhotos)
       }}</span>
     </div>
-    <form v-if="isTeller && (isAddingAnother || boxes.openings.length === 0)" @submit.prevent="record">
+    <form v-if="canRecord && (isAddingAnother || boxes.openings.length === 0)" @submit.prevent="record">
       <p class="hint">{{ say(T.asFound) }}</p>
       <div class="grid halves">
         <MinuteField v-model="openedAt" :label="say(T.time)" :wrong="wrong['opened_at']" />
@@ -130,14 +104,13 @@ const record = (): Promise<void> =>
           :wrong="wrong['remark']"
         />
       </div>
-      <TickField v-if="boxes.takes_entries" v-model="areAllEntered">{{ say(T.allEntered) }}</TickField>
       <FormProblem :problem="problem" />
       <button type="submit" class="button main" :disabled="sending">{{ say(T.record) }}</button>
     </form>
     <p v-else-if="boxes.openings.length === 0">{{ say(T.none) }}</p>
     <p v-else>
       <SheetButton v-bind="path" sheet="boxes" :name="say(T.heading)" />
-      <button v-if="isTeller && poll.state !== 'filed'" type="button" class="quiet" @click="isAddingAnother = true">{{
+      <button v-if="canRecord && poll.state !== 'filed'" type="button" class="quiet" @click="isAddingAnother = true">{{
         say(T.further)
       }}</button>
     </p>

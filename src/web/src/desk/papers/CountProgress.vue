@@ -1,28 +1,20 @@
 <script setup lang="ts">
 /** Shows other staff who the tellers are, how far the count has got, and what they can do while they wait. */
-import { RefreshCw } from 'lucide';
 import { computed } from 'vue';
 import { say } from '../../base/lang.ts';
-import AppIcon from '../../base/parts/AppIcon.vue';
 import { linkTo } from '../link.ts';
 import StageList from '../parts/StageList.vue';
-import { W } from '../words.ts';
 import { rolesIn, usePlace } from '../work.ts';
+import type { PaperOverview } from './papers.ts';
 import TellerNames from './TellerNames.vue';
 import { PROGRESS as T } from './words.ts';
 
-const { isOpened, isAgreed } = defineProps<{
-  community: string;
-  poll: string;
-  /** Whether the ballot boxes have been opened. */
-  isOpened: boolean;
-  isAgreed: boolean;
-}>();
-defineEmits<{ refresh: [] }>();
+const { overview } = defineProps<{ overview: PaperOverview }>();
+const { community, id: poll } = overview.details;
 const context = usePlace();
 const stages = computed(() => [
-  { name: T.open, isDone: isOpened },
-  { name: T.count, isDone: isAgreed },
+  { name: T.open, isDone: overview.boxes.openings.length > 0 },
+  { name: T.count, isDone: overview.papers.agreed },
   { name: T.seal, isDone: false },
 ]);
 const OTHER_TASKS = [
@@ -40,14 +32,14 @@ const OTHER_TASKS = [
       >
       <TellerNames :community="community" :poll="poll" />
       <StageList :stages="stages" />
-      <button type="button" class="button" @click="$emit('refresh')"
-        ><AppIcon :icon="RefreshCw" />{{ say(W.refresh) }}</button
-      >
     </section>
     <section v-if="rolesIn(context.community.value).includes('chair')" class="card">
       <header><h2>{{ say(T.meanwhile) }}</h2></header>
       <ul class="lines">
-        <li>{{ say(T.trustees) }}</li>
+        <li v-if="!overview.details.paper_only">{{ say(T.trustees) }}</li>
+        <li v-if="overview.boxes.takes_entries">
+          <RouterLink :to="linkTo('envelopes', community, poll)">{{ say(T.standIn) }}</RouterLink>
+        </li>
         <li v-for="[ path, name ] in OTHER_TASKS" :key="path"
           ><RouterLink :to="linkTo(path, community, poll)">{{ say(name) }}</RouterLink></li
         >

@@ -1,12 +1,14 @@
 <script setup lang="ts">
-/** Issues and prints paper ballots by stairwell, and reprints damaged ones. */
-import { shallowRef } from 'vue';
-import { ask, asRefused, type Schema } from '../../base/asked.ts';
+/** Issues and prints paper ballots by building, records their hand-out, and reprints damaged ones. */
+import { computed, ref, shallowRef } from 'vue';
+import { ask, type Schema } from '../../base/asked.ts';
 import { room } from '../../base/figures.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
+import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
+import TextField from '../../base/parts/TextField.vue';
 import { api, read } from '../client.ts';
 import { countPaperSlips } from '../opening/steps.ts';
 import type { ListQuery } from '../pages.ts';
@@ -14,10 +16,13 @@ import ListFrame from '../parts/ListFrame.vue';
 import SheetView from '../parts/SheetView.vue';
 import TestPage from '../parts/TestPage.vue';
 import { readSlips } from '../voting/stairs.ts';
-import { nameStair } from '../words.ts';
+import { nameBuilding } from '../words.ts';
 import { loadWork } from '../work.ts';
 import BalancePart from './BalancePart.vue';
+import HandOutPart from './HandOutPart.vue';
+import { issuePapers, readBallots, suggestBoxNames } from './issue.ts';
 import { usePapers } from './papers.ts';
+import { splitNames } from './witnesses.ts';
 import { STATES, T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: string }>();
@@ -34,50 +39,39 @@ const stairs = ask(async () => {
     return { ...stair, voters: countPaperSlips(stair) + stair.sent + stair.not_sent + stair.without - skipped.length };
   });
 });
+const buildings = computed(() => {
+  const voterCounts = new Map<string, number>();
+  for (const { building, voters } of stairs.value ?? []) voterCounts.set(building, (voterCounts.get(building) ?? 0) + voters);
+  return voterCounts;
+});
+const printedBuildings = ref<string[]>([]);
+const canIssue = computed(() => ['announced', 'open'].includes(asked.value?.details.state ?? ''));
+
+const typedBoxes = ref<string>();
+const suggestedBoxes = computed(() => (asked.value ? suggestBoxNames(asked.value) : []));
+const namedBoxes = computed(() => asked.value?.boxes.boxes?.map(({ box }) => box) ?? []);
+const boxNames = computed(() =>
+  typedBoxes.value === undefined ? suggestedBoxes.value : [...new Set([...namedBoxes.value, ...splitNames(typedBoxes.value)])],
+);
+
 const sheet = shallowRef<string>();
+const isListOpen = ref(false);
+const handOutCount = ref(0);
 const { sending, problem, send } = useForm();
 
-/** The maximum number of serials that the service creates per request. */
-const MAX_BATCH_SIZE = 500;
-const SPARE_COUNT = 20;
-
-async function addStock(count: number): Promise<void> {
-  for (let remaining = count; remaining > 0; remaining -= MAX_BATCH_SIZE) {
-    await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/papers', {
-        params,
-        body: { count: Math.min(remaining, MAX_BATCH_SIZE) },
-      }),
-    );
-  }
-  await asked.again();
-}
-
-/** Returns false if the stock is too small. */
-async function issue(body: Schema<'NewIssue'>): Promise<boolean> {
-  try {
-    await read(api.POST('/api/v1/communities/{community}/polls/{poll}/papers/issue', { params, body }));
-  } catch (reason) {
-    const { code } = asRefused(reason);
-    if (code === 'papers_out') return false;
-    if (code !== 'papers_complete') throw reason;
-  }
-  return true;
-}
-
 async function showBallots(body: Schema<'VotersAsked'>): Promise<void> {
-  sheet.value = await read(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/papers/forms', { params, body, parseAs: 'text' }),
-  );
+  sheet.value = await readBallots(params.path, body);
   await Promise.all([asked.again(), loadWork()]);
 }
 
-const printStair = ({ building, stair, voters }: Schema<'SlipsOfStair'> & { voters: number }): Promise<void> =>
+const printBuilding = (building: string): Promise<void> =>
   send(async () => {
-    // Another teller may use the new stock first.
-    while (!(await issue({ building, stair, boxes: true })))
-      await addStock(Math.max(1, voters - (asked.value?.papers.balance.unused ?? 0)));
-    await showBallots({ building, stair });
+    const ownStairs = (stairs.value ?? []).filter((stair) => stair.building === building && stair.voters > 0);
+    for (const { stair, voters } of ownStairs)
+      await issuePapers(params.path, { building, stair, box_names: boxNames.value }, voters);
+
+    await showBallots({ building });
+    typedBoxes.value = undefined;
   });
 
 const loadPage = ({ q, cursor }: ListQuery) =>
@@ -94,50 +88,64 @@ const loadPage = ({ q, cursor }: ListQuery) =>
   <AskedPart v-else v-slot="{ value: { details, papers } }" :asked="asked">
     <FormProblem :problem="problem" />
     <AskedPart v-slot="{ value }" :asked="stairs">
-      <p v-if="value.length === 0 || !['announced', 'open'].includes(details.state)" class="empty">{{
+      <p v-if="value.length === 0 || !canIssue" class="empty">{{
         say(T.printWhen)
       }}</p>
       <section v-else class="card">
+        <h2>{{ say(T.printHeading) }}</h2>
         <p>{{ say(T.printHow) }}</p>
+        <p v-if="details.state === 'announced'">{{ say(T.tooEarly) }}</p>
+        <p v-if="namedBoxes.length > 0">{{ say(T.namedBoxes) }}<b lang="zh-CN">{{ namedBoxes.join('、') }}</b></p>
+        <TextField
+          :model-value="typedBoxes ?? (namedBoxes.length > 0 ? '' : suggestedBoxes.join('、'))"
+          :label="say(namedBoxes.length > 0 ? T.moreBoxes : T.boxNames)"
+          :optional="namedBoxes.length > 0"
+          :hint="say(T.boxNamesHint)"
+          :most="800"
+          :wrong="boxNames.length === 0 ? say(T.boxNeeded) : problem?.fields[0]?.detail"
+          @update:model-value="typedBoxes = $event"
+        />
         <TestPage :poll="poll" />
         <table class="list">
           <thead>
-            <tr
-              ><th scope="col">{{ say(T.stair) }}</th><th scope="col" class="number">{{ say(T.voters) }}</th
-              ><td></td></tr
-            >
+            <tr><th scope="col">{{ say(T.building) }}</th><th scope="col" class="number">{{ say(T.voters) }}</th><td></td></tr>
           </thead>
           <tbody>
-            <tr v-for="stair in value" :key="nameStair(stair).zh">
-              <th scope="row">{{ say(nameStair(stair)) }}</th>
-              <td class="number">{{ stair.voters }}</td>
+            <tr v-for="[building, voters] in buildings" :key="building">
+              <th scope="row">{{ say(nameBuilding(building)) }}</th>
+              <td class="number">{{ voters }}</td>
               <td>
                 <button
                   type="button"
                   class="small-button"
-                  :disabled="sending"
-                  :aria-label="`${say(T.printStair)} ${say(nameStair(stair))}`"
-                  @click="printStair(stair)"
-                  >{{
-                    say(T.printStair)
-                  }}</button
-                >
+                  :disabled="sending || boxNames.length === 0"
+                  :aria-label="`${say(T.printBuilding)} ${say(nameBuilding(building))}`"
+                  @click="printBuilding(building)"
+                >{{ say(T.printBuilding) }}</button>
+                <span v-if="printedBuildings.includes(building)" class="soft apart">{{ say(T.hasPapers) }}</span>
               </td>
             </tr>
           </tbody>
         </table>
-        <p class="actions"
-          ><button type="button" class="button" :disabled="sending" @click="send(() => addStock(SPARE_COUNT))">{{
-            say(T.spare)
-          }}</button></p
-        >
       </section>
     </AskedPart>
-    <template v-if="papers.balance.printed > 0">
-      <BalancePart :balance="papers.balance" />
-      <h2>{{ say(T.all) }}</h2>
+    <HandOutPart
+      v-if="papers.balance.issued > 0"
+      :path="params.path"
+      :issued-count="papers.balance.issued"
+      :can-record="canIssue"
+      @loaded="printedBuildings = $event"
+      @changed="handOutCount += 1"
+    />
+    <BalancePart :balance="papers.balance" />
+    <FoldPart
+      v-if="papers.balance.printed > 0"
+      :title="say(T.all)"
+      @toggle="isListOpen = ($event.target as HTMLDetailsElement).open"
+    >
       <ListFrame
-        :key="JSON.stringify(papers.balance)"
+        v-if="isListOpen"
+        :key="JSON.stringify([papers.balance, handOutCount])"
         v-slot="{ rows }"
         :page="loadPage"
         :search="say(T.search)"
@@ -158,7 +166,7 @@ const loadPage = ({ q, cursor }: ListQuery) =>
                 <td>{{ say(STATES[state]) }}</td>
                 <td>
                   <button
-                    v-if="number && ['issued', 'handed_over'].includes(state)"
+                    v-if="canIssue && number && ['issued', 'handed_over'].includes(state)"
                     type="button"
                     class="small-button"
                     :disabled="sending"
@@ -173,7 +181,7 @@ const loadPage = ({ q, cursor }: ListQuery) =>
           </table>
         </div>
       </ListFrame>
-    </template>
+    </FoldPart>
   </AskedPart>
-  <SheetView v-if="sheet" :html="sheet" :name="say(T.ballots)" @close="sheet = undefined" />
+  <SheetView v-if="sheet" :html="sheet" :name="say(T.ballots)" prints-at-once @close="sheet = undefined" />
 </template>

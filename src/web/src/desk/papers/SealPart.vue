@@ -131,7 +131,7 @@ const restartCount = (): Promise<void> =>
           <button
             type="button"
             class="button"
-            :class="{ main: reviewedDigest !== papers.scan }"
+            :class="{ main: reviewedDigest !== papers.scan && papers.own_step === 'entered' }"
             :disabled="sending"
             @click="downloadScan"
             >{{
@@ -139,7 +139,7 @@ const restartCount = (): Promise<void> =>
             }}</button
           >
           <button
-            v-if="reviewedDigest === papers.scan"
+            v-if="reviewedDigest === papers.scan && papers.own_step === 'entered'"
             type="button"
             class="button main"
             :disabled="sending || (needsPhotos && !sealsWithoutPhotos)"
@@ -149,7 +149,6 @@ const restartCount = (): Promise<void> =>
             }}</button
           >
         </p>
-        <button v-else type="button" class="small-button" @click="$emit('done')">{{ say(T.look) }}</button>
       </li>
     </ol>
     <FoldPart :title="say(T.anew)">
@@ -159,5 +158,5 @@ const restartCount = (): Promise<void> =>
       </form>
     </FoldPart>
   </template>
-  <SheetView v-if="sheet" :html="sheet" :name="say(T.sheet)" @close="sheet = undefined" />
+  <SheetView v-if="sheet" :html="sheet" :name="say(T.sheet)" prints-at-once @close="sheet = undefined" />
 </template>

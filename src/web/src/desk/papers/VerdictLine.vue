@@ -22,5 +22,6 @@ watch(
       <strong>{{ verdict.good ? '✓' : '✗' }} {{ say(verdict.word) }}</strong>
       {{ verdict.flat && say(verdict.flat) }} {{ verdict.serial }} {{ verdict.advice && say(verdict.advice) }}
     </p>
+    <p v-if="verdict?.ownerNote" class="panel warn">{{ say(verdict.ownerNote) }}</p>
   </div>
 </template>

@@ -1,34 +1,27 @@
-/** The lines of a tally sheet. */
+/** Names the lines of a tally sheet. */
 import { said, type Said } from '../../audit/said.ts';
-import { listQuestions, type Counted, type Item, type Weight } from './tally.ts';
+import { listQuestions, type Item } from './tally.ts';
 import { ANSWERS, T } from './words.ts';
 
 interface Line {
-  /** The JSON pointer that the API uses for this line in mismatches and errors, such as `/0/options/1`. */
+  /** The JSON pointer that the API uses for this line, such as `/0/options/1`. */
   readonly pointer: string;
+  readonly title: string;
   readonly name: Said;
-  readonly weight: Weight;
 }
 
-/** Lists the lines for each question: the valid, blank and invalid totals, followed by the options. */
-export function listTallyRows(items: readonly Item[], totals: readonly Counted[]): { title: string; lines: Line[] }[] {
-  const questions = items.flatMap(listQuestions);
-  return totals.map(({ valid, blank, invalid, options }, index) => {
-    const { title = '', names } = questions[index] ?? {};
+/** Lists the lines that the API's `differences` point into. */
+export function listDifferingLines(items: readonly Item[], differences: readonly string[]): Line[] {
+  const lines = items.flatMap(listQuestions).flatMap(({ title, names }, index) => {
     const answers = names?.map((name) => said(name, name)) ?? ANSWERS;
-    const line = (key: string, name: Said, weight: Weight): Line => ({ pointer: `/${index}/${key}`, name, weight });
-    const optionLines = options.map((weight, answer) =>
-      line(`options/${answer}`, answers[answer] ?? T.invalid, weight),
-    );
-
-    return {
-      title,
-      lines: [
-        line('valid', T.validPapers, valid),
-        line('blank', T.blank, blank),
-        line('invalid', T.invalid, invalid),
-        ...optionLines,
-      ],
-    };
+    const line = (key: string, name: Said): Line => ({ pointer: `/${index}/${key}`, title, name });
+    return [
+      line('valid', T.validPapers),
+      line('blank', T.blank),
+      line('invalid', T.invalid),
+      ...answers.map((name, answer) => line(`options/${answer}`, name)),
+    ];
   });
+
+  return lines.filter(({ pointer }) => differences.some((difference) => `${difference}/`.startsWith(`${pointer}/`)));
 }

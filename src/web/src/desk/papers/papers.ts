@@ -1,20 +1,38 @@
-/** Loads a poll and the state of its paper ballots. */
+/** Loads a poll with the state of its paper ballots and boxes. */
 import { computed } from 'vue';
-import { ask } from '../../base/asked.ts';
+import { ask, type Schema } from '../../base/asked.ts';
 import { api, read } from '../client.ts';
 import { rolesIn, usePlace } from '../work.ts';
 import './papers.css';
 
+export interface PollPath {
+  readonly community: string;
+  readonly poll: string;
+}
+
+export interface PaperOverview {
+  readonly details: Schema<'Poll'>;
+  readonly papers: Schema<'Papers'>;
+  readonly boxes: Schema<'Boxes'>;
+}
+
+export async function readOverview(path: PollPath): Promise<PaperOverview> {
+  const params = { path };
+  const [details, papers, boxes] = await Promise.all([
+    read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
+    read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers', { params })),
+    read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers/boxes', { params })),
+  ]);
+  return { details, papers, boxes };
+}
+
 export function usePapers(community: string, poll: string) {
   const params = { path: { community, poll } };
-  const asked = ask(async () => {
-    const [details, papers] = await Promise.all([
-      read(api.GET('/api/v1/communities/{community}/polls/{poll}', { params })),
-      read(api.GET('/api/v1/communities/{community}/polls/{poll}/papers', { params })),
-    ]);
-    return { details, papers };
-  });
-
   const context = usePlace();
-  return { params, asked, isTeller: computed(() => rolesIn(context.community.value).includes('teller')) };
+  return {
+    params,
+    asked: ask(() => readOverview(params.path)),
+    isTeller: computed(() => rolesIn(context.community.value).includes('teller')),
+    isChair: computed(() => rolesIn(context.community.value).includes('chair')),
+  };
 }

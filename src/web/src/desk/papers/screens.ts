@@ -13,15 +13,8 @@ export const SCREENS: readonly Screen[] = [
     path: 'envelopes',
     of: 'poll',
     name: said('收票台', 'Envelope desk'),
-    roles: ['teller'],
+    roles: ['teller', 'chair'],
     load: () => import('./EnvelopesScreen.vue'),
-  },
-  {
-    path: 'offline',
-    of: 'poll',
-    name: said('断网补录', 'Offline entries'),
-    roles: ['teller'],
-    load: () => import('./OfflineScreen.vue'),
   },
   {
     path: 'count',

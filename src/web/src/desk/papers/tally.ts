@@ -33,7 +33,7 @@ export function listQuestions(item: Item): Question[] {
 }
 
 /** Converts the full-width digits and full stops produced by Chinese input methods to ASCII. */
-const normalizeInput = (text: string): string => text.normalize('NFKC').replace(/。/g, '.').trim();
+export const normalizeInput = (text: string): string => text.normalize('NFKC').replace(/。/g, '.').trim();
 
 export const readCount = (text: string): number | undefined =>
   /^\d{1,6}$/.test(normalizeInput(text)) ? Number(normalizeInput(text)) : undefined;
@@ -41,20 +41,6 @@ export const readCount = (text: string): number | undefined =>
 export function readArea(text: string): number | undefined {
   const [, whole, fraction = ''] = /^(\d{1,9})(?:\.(\d{0,2}))?$/.exec(normalizeInput(text)) ?? [];
   return whole === undefined ? undefined : Number(whole + fraction.padEnd(2, '0'));
-}
-
-/**
- * Checks an entered area against the `areas` of the valid ballots. Returns `unknown` if no ballot has that area, and
- * `used` if all such ballots are already among the `others` entered.
- */
-export function findAreaError(
-  area: number,
-  areas: readonly number[],
-  others: readonly Paper[],
-): 'unknown' | 'used' | undefined {
-  const expected = areas.filter((known) => known === area).length;
-  if (expected === 0) return 'unknown';
-  return others.filter(([typed = '']) => readArea(typed) === area).length >= expected ? 'used' : undefined;
 }
 
 /** Parses the marks entered for one item. An overvote may be a typo, so it is reported instead of marked invalid. */
@@ -102,29 +88,4 @@ export function addPapers(items: readonly Item[], papers: readonly Paper[]): Cou
       invalid: sum((marks) => marks === 'invalid'),
     }));
   });
-}
-
-/**
- * Parses manually entered totals, keyed by JSON pointer (`/0/options/1/area`). Empty fields count as 0, and
- * `unreadable` lists the lines that could not be parsed.
- */
-export function readTotals(
-  items: readonly Item[],
-  typed: Readonly<Record<string, string>>,
-): { totals: Counted[]; unreadable: string[] } {
-  const unreadable: string[] = [];
-  const weight = (line: string): Weight => {
-    const people = readCount(typed[`${line}/people`] || '0');
-    const area = readArea(typed[`${line}/area`] || '0');
-    if (people === undefined || area === undefined) unreadable.push(line);
-    return { people: people ?? 0, area: area ?? 0 };
-  };
-
-  const totals = addPapers(items, []).map(({ options }, question) => ({
-    options: options.map((_, answer) => weight(`/${question}/options/${answer}`)),
-    valid: weight(`/${question}/valid`),
-    blank: weight(`/${question}/blank`),
-    invalid: weight(`/${question}/invalid`),
-  }));
-  return { totals, unreadable };
 }

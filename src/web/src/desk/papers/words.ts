@@ -18,7 +18,7 @@ export const BALANCE: Readonly<Record<keyof Schema<'PaperBalance'>, Said>> = {
 /** Labels for the states of a paper ballot. */
 export const STATES: Readonly<Record<PaperState, Said>> = {
   unused: BALANCE.unused,
-  issued: said('还没交给业主', 'not handed over yet'),
+  issued: said('还没登记送达', 'no hand-out recorded'),
   handed_over: said('已交给业主', 'handed over'),
   valid: said('已收回', 'received'),
   void: BALANCE.void,
@@ -36,26 +36,12 @@ export const ENVELOPES: Readonly<Record<Schema<'EnvelopeSeen'>, Said>> = {
   other: said('别的问题', 'faulty in another way'),
 };
 
+export const REJECTIONS: Readonly<Partial<Record<Schema<'RejectedEnvelope'>['because'], Said>>> = {
+  ...ENVELOPES,
+  late: said('过了截止时间', 'too late'),
+};
+
 export const ANSWERS = [said('同意', 'for'), said('反对', 'against'), said('弃权', 'abstain')] as const;
-
-/** Explains the expected number of unused ballots, and what to do with leftover blank ones. */
-export function explainUnused({ unused, outstanding }: Schema<'PaperBalance'>): Said {
-  const spare = said(
-    `“未用”应是 ${unused}，已经填好：它只算还没分给哪一户的备用编号。`,
-    `“Unused” is prefilled with ${unused}. It counts only spare serial numbers that were never assigned to a voter.`,
-  );
-  const blank = said(
-    `手里剩下的空白票已经算在“未收回 ${outstanding}”里，不用填，另外捆好保存。`,
-    `Leftover blank ballots are included in the ${outstanding} “not returned”. Bundle and keep them, but do not enter them.`,
-  );
-  return outstanding > 0 ? said(spare.zh + blank.zh, spare.en + ' ' + blank.en) : spare;
-}
-
-export const askForUnused = (unused: number): Said =>
-  said(
-    `请改回 ${unused}。印发过的空白票不算“未用”`,
-    `Change this back to ${unused}. Blank ballots that were issued do not count as “unused”`,
-  );
 
 export const T = {
   balance: said('纸质选票的张数', 'Paper ballot totals'),
@@ -71,14 +57,23 @@ export const T = {
     '从名册锁定到投票截止，可以印发纸质选票。',
     'You can print paper ballots once the voter list is locked and until voting ends.',
   ),
+  printHeading: said('一、按楼印票', '1. Print the ballots by building'),
   printHow: said(
-    '按单元印，每户一张；再点一次，印出的还是原来的编号。交给业主时，要在“收票台”选“交给业主的票”登记，否则收不回来；把票交给业主的人，不能再收回这张票。只给一户的，到“名册”里点那一户。',
-    'Print one ballot (in Chinese) per voter, by stairwell. Reprints keep the same serials. Record each hand-over at the envelope desk, or the ballot cannot be accepted. Whoever hands out a ballot cannot also receive it. For a single voter, open their flat in the roll.',
+    '每户一张，每个单元附一张签收表。把票上方带二维码的一条剪下，贴在信封上，和票一起送去。请由同一位计票人印票、登记送达，另一位收信封。再印一次，编号不变；只给一户的，到“名册”里点那一户。',
+    'Each voter gets a ballot (in Chinese), and each stairwell gets a signature list. Cut off the stub with the QR code and glue it to the voter’s envelope. One teller should print and record the hand-out, so that the other can receive the envelopes. Reprints keep their serials. For a single voter, open their flat in the roll.',
   ),
-  spare: said('加 20 张备用票', 'Add 20 spare ballots'),
-  stair: said('单元', 'Stairwell'),
+  boxNames: said('票箱放在哪里', 'Ballot box locations'),
+  boxNamesHint: said(
+    '会印在票上，印了就不能改。有几个票箱写几个，用顿号或逗号隔开。',
+    'These are printed on the ballots and cannot be changed afterwards. Separate the boxes with commas.',
+  ),
+  moreBoxes: said('印下一栋时再加的票箱（可以不填）', 'Boxes to add with the next building (optional)'),
+  boxNeeded: said('请至少写一个票箱', 'Name at least one box'),
+  namedBoxes: said('票箱：', 'Ballot boxes: '),
+  building: said('楼栋', 'Building'),
+  hasPapers: said('这栋发过票', 'has issued ballots'),
   voters: said('户数', 'Voters'),
-  printStair: said('印发', 'Issue and print'),
+  printBuilding: said('印发', 'Issue and print'),
   all: said('每一张票', 'All paper ballots'),
   search: said('房号或编号', 'Flat or serial'),
   serial: said('编号', 'Serial'),
@@ -89,8 +84,8 @@ export const T = {
 
   desk: said('收票台', 'Envelope desk'),
   deskWhen: said(
-    '从发布会议公告到开始计票，在这里登记纸质选票。',
-    'Paper ballots are recorded here from the announcement until the count begins.',
+    '从投票开始到开始计票，在这里登记收回的信封。',
+    'Envelopes are recorded here from the start of voting until the count begins.',
   ),
   recordBefore: said(
     '票箱里的信封，也要在截止以前登记：',
@@ -100,20 +95,26 @@ export const T = {
     '还没有给哪一户印过纸质选票。要发纸质选票，请先去：',
     'No paper ballots have been printed yet. To hand one out, first go to:',
   ),
-  job: said('现在登记', 'Record'),
-  taking: said('收回的信封', 'returned envelopes'),
-  handing: said('交给业主的票', 'ballots handed to owners'),
   tooEarly: said(
     '投票还没有开始。提前交回的信封不要拆，请收好，等投票开始再登记。',
     'Voting has not opened yet. If an envelope is returned early, keep it sealed and record it once voting opens.',
   ),
-  voidAfterClose: said(
-    '不要拆封。投票已经截止，不能再补领。',
-    'Keep the envelope sealed. Voting has ended, so the ballot cannot be replaced.',
-  ),
+  late: said('收票已经结束。现在登记的信封，一律作废。', 'The collection has ended. Any envelope recorded now will be void.'),
   sameHand: said(
-    '这张票记在您名下发出（没有登记交给业主的，算印票的人），要另一个人来收。如果还没截止，现在是把票交给业主，请把上面的“现在登记”改成“交给业主的票”，再扫一次。',
-    'Someone else must receive this ballot, because you handed it out (or printed it, if no hand-over was recorded). If voting has not ended and you are handing it out now, choose “ballots handed to owners” above and scan it again.',
+    '这张票是您印发或登记送达的，请另一位计票人用自己的账号来扫。信封没有作废。',
+    'You issued this ballot or recorded its hand-out, so the other teller must scan it. The envelope is not void.',
+  ),
+  confirmBoxFirst: said('投票已经截止。请先由两人确认票箱，再扫一次。', 'Voting has ended. Have two people confirm the box, then scan this again.'),
+  scannedTwice: said('多扫一次没有关系，以第一次的结果为准。', 'Scanning twice does no harm. The first result stands.'),
+  sortFirst: said(
+    '先挑出没有签名、有破损的信封，最后选好情况再扫。信封都不要拆。',
+    'Set unsigned and damaged envelopes aside, and scan them last with their condition selected. Do not open any envelope.',
+  ),
+  startCamera: said('用摄像头连续扫', 'Scan with the camera'),
+  stopCamera: said('关掉摄像头', 'Turn off the camera'),
+  noCamera: said(
+    '打不开摄像头。请允许浏览器使用它，或者用扫码枪、输入编号。',
+    'The camera could not be opened. Allow the browser to use it, use a barcode reader, or type the serials.',
   ),
   envelope: said('下一个信封', 'The next envelope is'),
   scan: said('扫信封上的码，或输入编号后按回车', 'Scan the envelope, or type its serial and press Enter'),
@@ -125,8 +126,8 @@ export const T = {
   ),
   recordedBefore: said('登记过了', 'already recorded'),
   unsent: said(
-    '还没有登记上，请先把这些信封放在一边：',
-    'Set these envelopes aside. They have not been recorded yet: ',
+    '这些信封还没有登记上，请再试一次。投票期间一直连不上的，把它们投进票箱就行：',
+    'These envelopes are not recorded yet, so try again. If the connection stays down during voting, put them in a ballot box: ',
   ),
   retry: said('再试一次', 'Try again'),
   before: said('刚才登记的', 'Recorded just now'),
@@ -136,69 +137,10 @@ export const T = {
     '投票截止以后，两位计票人在这里各自计票。',
     'After voting ends, two tellers enter their counts here independently.',
   ),
-  noPapers: said(
-    '没有收回纸质选票，这一页不用清点。手机上投的票，由钥匙保管人开票。',
-    'No paper ballots were returned, so there is nothing to count here. The trustees decrypt the online totals.',
-  ),
-  toTrustees: said('看开票进展和结果', 'See the progress and result'),
-  waitsForSecond: said('待第二人录入。已经录入：', 'Waiting for the second teller. Entered by: '),
-  look: said('看看好了没有', 'Check again'),
-  differ: said(
-    '两个人录的不一样。请各自重数下面几项，再交一次：',
-    'The two entries differ. Both tellers must recount these and submit again:',
-  ),
-  piles: said('一、点张数', '1. Count the piles'),
-  pilesHint: said(
-    '请点收回的信封：有效、作废、重复各几个。作废的和重复的不拆封。',
-    'Count the valid, void and duplicate envelopes. Do not open the void or duplicate ones.',
-  ),
-  votes: said('二、录票', '2. Enter the votes'),
-  how: said('怎么录', 'Entry method'),
-  byPaper: said('一张一张录，电脑来加', 'one ballot at a time'),
-  byTotals: said('已经加好了，只填合计', 'totals only'),
-  staysHere: said(
-    '每张票的内容只留在这个页面里，交上去的只有合计。关闭页面或退出登录，录的就清掉了。两人轮流用一台电脑的，交以前请抄下自己的合计，不给对方看；不一致时只重数有出入的几项，再选“已经加好了，只填合计”。',
-    'Only the totals are sent. Individual ballots stay in this tab and are erased when you close it or sign out. If you share a computer, write down your totals before submitting, and keep them to yourself. If the counts differ, recount only the figures that differ and choose “totals only”.',
-  ),
-  keys: said(
-    '回车到下一格。没有填的写 0，无效的写减号（-）。',
-    'Press Enter for the next field. Type 0 for a blank answer, - for an invalid one.',
-  ),
-  area: said('面积（㎡）', 'Area (m²)'),
-  people: said('人数', 'People'),
-  threeAnswers: said('1 同意　2 反对　3 弃权', '1 for, 2 against, 3 abstain'),
-  eachCandidate: said(
-    '按顺序每位候选人一个数字：1 同意　2 反对　3 弃权',
-    'One digit for each candidate, in order: 1 for, 2 against, 3 abstain',
-  ),
-  badArea: said('请照票上写，例如 89.56', 'Enter the area shown on the ballot, such as 89.56'),
-  unknownArea: said(
-    '收回的有效票里没有这个面积，请照票上再输一遍',
-    'No valid ballot has this floor area. Check the ballot and try again',
-  ),
-  areaUsed: said(
-    '这个面积的票都录过了。请看是不是输错了，或者在“已录的票”里录重了',
-    'All ballots with this floor area have been entered. Check for a typo or a duplicate entry',
-  ),
-  badMarks: said('看不懂，请照上面的说明写', 'Please use the format described above'),
-  tooMany: said(
-    '选的人太多。票上真是这样，这一项就无效：请写 -',
-    'Too many candidates. If the ballot really has this many, type - to mark it invalid',
-  ),
-  onlyOne: said(
-    '只能选一个。票上真是选了几个，这一项就无效：请写 -',
-    'Only one option is allowed. If the ballot has several, type - to mark it invalid',
-  ),
-  badNumber: said('人数写整数，面积最多两位小数', 'Use a whole number for voters and at most two decimals for areas'),
-  add: said('录下这一张', 'Add this ballot'),
-  entered: said('已录的票', 'Ballots entered'),
-  change: said('改', 'Change'),
-  remove: said('删', 'Delete'),
-  totals: said('三、看合计，交上去', '3. Check the totals and submit'),
+  noPapers: said('没有收回纸质选票，这一页不用清点。', 'No paper ballots were returned, so there is nothing to count here.'),
   validPapers: said('有效票', 'valid ballots'),
   blank: said('空白', 'blank'),
   invalid: said('无效', 'invalid'),
-  handIn: said('交上我的计票', 'Submit my count'),
 
   agreed: said('两个人录的一致。', 'Both entries agree.'),
   sheet: said('计票单', 'Tally sheet'),
@@ -216,8 +158,8 @@ export const T = {
     'The other teller reviews and seals the tally sheet. After that, only a recount can correct it, so store the ballots under seal.',
   ),
   recountHow: said(
-    '正在重新计票。请两个人当着见证人，照纸质选票各数一遍，不要照抄原来的计票单。至少一人要是上次没有数过的，负责人也可以。',
-    'This is a recount. Two people each count the ballots before the witnesses, without copying the old sheet. At least one must be new to the count, and can be the chair.',
+    '正在重新计票。请两个人当着见证人，照纸质选票各录一遍。每捆 25 张，换上新封面，不用原来的核对码。至少一人要是上次没有数过的，负责人也可以。',
+    'This is a recount. Two people each count the ballots before the witnesses, in bundles of 25 with new covers and new check codes. At least one must be new to the count, and can be the chair.',
   ),
   cannotRecount: said(
     '这一遍不能由您来数，请找一位上次没有数过的同事。',
@@ -248,106 +190,93 @@ export const T = {
   beginAnew: said('重新计票', 'Count again'),
 };
 
-export const paperNumber = (number: number, total: number): Said =>
-  said(`第 ${number} 张，共 ${total} 张`, `Ballot ${number} of ${total}`);
-export const allEntered = (total: number): Said => said(`${total} 张都录完了。`, `All ${total} have been entered.`);
-export const answersHint = (answers: readonly string[]): Said => said(answers.join('\u3000'), answers.join(', '));
-export const candidatesHint = (maximum: number): Said =>
-  said(
-    `打了勾的序号，用空格或小数点隔开；最多 ${maximum} 人`,
-    `Enter up to ${maximum} ticked numbers, separated by spaces or dots`,
-  );
-
-export const OFFLINE = {
-  heading: said('断网补录', 'Enter offline envelopes'),
-  form: said('断网登记表', 'offline log'),
-  prepare: said(
-    '请打印一份断网登记表备用：不能上网时照表收票，事后两人补录。',
-    'Print an offline log in case the network fails. List envelopes on it while you are offline, and have two tellers enter them later.',
+export const HAND_OUT = {
+  heading: said('二、送完以后，按单元登记', '2. Record the hand-out by stairwell'),
+  how: said(
+    '照签收表，只给送到了的户留着勾，再上传签收表的照片。忘了登记的，票照样算数，结果里会写明。',
+    'Leave only the flats that received a ballot ticked, then upload a photo of the signature list. A ballot counts even without this record, but the result will say so.',
   ),
-  until: said(
-    '投票已经截止。票箱里的信封和断网时收的信封，都要在登记开箱以前录完，最晚到 ',
-    'Voting has ended. Enter all envelopes from the boxes and the offline log before you record the box opening. The deadline is ',
-  ),
-  late: said('投票已经截止。现在登记的信封，一律作废。', 'Voting has ended. Any envelope recorded now will be void.'),
-  upload: said('1. 上传两人签字的登记表', '1. Upload the log signed by both tellers'),
-  enter: said('2. 两人用自己的账号，照表各录一遍', '2. Each teller enters the log using their own account'),
-  received: said('收到时间', 'Received'),
-  waiting: said('待第二人录入', 'waiting for a second teller'),
-  differing: said('两人录的不一样，请对表重录', 'entries differ, please re-enter from the log'),
-  open: said('还没有录完的信封', 'Incomplete entries'),
-  discard: said('编号录错了，删除', 'Discard (wrong serial)'),
+  ended: said('投票已经截止，不能再登记送达；签收表的照片还可以补传。', 'Voting has ended, so you can only add photos to the lists already recorded.'),
+  building: said('登记哪一栋', 'Building to record'),
+  progress: (handed: number, total: number): Said => said(`${total} 户，已送 ${handed} 户`, `${handed} of ${total} handed out`),
+  list: (number: number): Said => said(`第 ${number} 号签收表`, `Signature list ${number}`),
+  record: (count: number): Said => said(`这 ${count} 户送到了，上传签收表`, `Confirm these ${count} and upload the list`),
+  withoutPhoto: said('先登记，照片以后补', 'Confirm now and add the photo later'),
 };
 
 export const SEALS = {
   sealBefore: said(
-    '票箱里的信封，截止后 48 小时内还能登记。截止以前，要登记完交给业主的票，并由两人给票箱贴封条、写时间。截止：',
-    'Envelopes in ballot boxes can be recorded up to 48 hours after voting ends. Before voting ends, record every ballot handed to an owner, and have two tellers seal each box and note the time. Voting ends: ',
+    '票箱里的信封等截止以后再扫。当面交来的可以现在扫，扫过的另装一袋封好。到截止时，两人给票箱贴封条、写时间。截止：',
+    'Scan the envelopes in the boxes after voting ends. You can scan those handed to you now, and keep them in a separate sealed bag. Two tellers seal each box and note the time by the end of voting: ',
   ),
-  heading: said('票箱里的信封：先确认封箱', 'Confirm the ballot box seals first'),
+  heading: said('每个票箱的信封都扫完，才能计票', 'Scan every box before you count'),
   how: said(
-    '先请见证人看封条，拍照，记下开箱的时间。两位计票人再当着见证人取出信封，数一数，不要拆。一人填写，另一人用自己的账号确认，然后在下面逐个扫码。显示“登记过了”的不用管。',
-    'Show the seals to the witnesses, take photos and note the time. Two tellers then count the unopened envelopes in front of the witnesses. One fills in this form and the other confirms it from their own account. Then scan the envelopes below. You can ignore “already recorded” messages.',
+    '到了公告的开箱时间，请见证人看封条，拍照。当着他们取出信封，数一数，不要拆。印票的那位填个数，另一位用自己的账号确认，接着扫信封。',
+    'At the announced time, show the seals to the witnesses and take photos. Count the unopened envelopes in front of them. The teller who printed the ballots enters the numbers. The other confirms them from their own account and scans the envelopes.',
   ),
   box: said('哪个票箱（会公开）', 'Box name (published)'),
-  envelopes: said('里面有几个信封', 'Number of envelopes'),
-  sealed: said('封箱时间', 'Sealed'),
-  sealedHint: said(
-    '已经填上截止时间，请照封条上写的改。截止以后才封的票箱，里面的信封不能计入。',
-    'Change this to the time written on the seal. If a box was sealed after voting ended, its envelopes cannot be counted.',
+  envelopes: said('里面有几个信封（空的填 0）', 'Number of envelopes (0 if empty)'),
+  badNumber: said('请只写数字', 'Use digits only'),
+  sealed: said('封条上写的封箱时间', 'Time written on the seal'),
+  lateWarning: said(
+    '这个时间在截止以后，这一箱的信封都不能计入。这里填的是贴封条的时间，不是开箱的时间，请再看一遍。',
+    'This is after voting ended, so none of this box’s envelopes will count. Check that you entered when it was sealed, not when it was opened.',
   ),
+  reason: said('为什么要改（会公开）', 'Reason for the correction (published)'),
   describe: said('填好了，请另一位确认', 'Save it for the other teller'),
-  confirm: said('我是另一位，确认无误', 'Confirm as second teller'),
-  correct: said('不对，重填', 'Correct this entry'),
-  further: said('下一个票箱', 'Next box'),
-  look: said('另一位已经填了，看一看', 'Review the other teller’s entry'),
+  waiting: said('等另一位计票人确认', 'Waiting for the other teller'),
+  confirm: said('我是另一位，确认无误', 'Confirm as the second person'),
+  correct: said('填错了，或有扫不上的', 'Correct this box'),
+  further: said('还有别的票箱', 'Add another box'),
   from: said('从哪个票箱取出的', 'Ballot box'),
-  first: said(
-    '打开票箱以后，先登记里面的信封，再填这份开箱记录。按时投进票箱的信封，登记了才能计入。空的票箱不用登记。',
-    'Record the envelopes from the boxes before you record the box opening. Even envelopes that arrived on time count only if they are recorded. You can skip empty boxes.',
-  ),
-  unconfirmed: said(
-    '请先填好上面的票箱，由两人确认，再扫里面的信封。',
-    'Enter the box details above and have them confirmed before scanning its envelopes.',
-  ),
-  rest: said(
-    '票箱里的信封都扫过了，就在下面登记开箱。还有没扫的，请先去登记。',
-    'Once every envelope in the boxes is scanned, record the box opening below. Record any other envelopes first.',
-  ),
-  unrecorded: (count: number) =>
-    said(
-      `票箱里至少还有 ${count} 个信封没有登记。请先去登记；登记不上的，不要拆，在下面的说明里写明。`,
-      `At least ${count} of the envelopes in the boxes still need recording. Do that first. If one is rejected, keep it sealed and explain why in the notes.`,
-    ),
-  toDesk: said('去登记票箱里的信封', 'Record the envelopes in the boxes'),
-  toCount: said('信封都登记完了，去登记开箱', 'Continue to the box opening'),
+  balanced: said('都扫完了', 'All scanned'),
+  remaining: (scanned: number, remaining: number): Said =>
+    said(`已扫 ${scanned} 个，还差 ${remaining} 个`, `${scanned} scanned, ${remaining} to go`),
 };
 
-export function describeSeal({ sealed_at: sealed, envelopes, tellers, valid }: Schema<'BoxSeal'>): Said {
-  const state =
-    tellers.length > 1
-      ? said(`两人已确认，截止以后计入 ${valid} 个`, `confirmed by both tellers, ${valid} accepted after voting ended`)
-      : said('等另一位计票人确认', 'waiting for the other teller');
-  const earlier =
-    tellers.length > 1 && valid < envelopes
-      ? said(
-          '（不含作废的、重复的；如有截止以前登记过的，照样算数）',
-          ' (excluding void and duplicate envelopes; those recorded earlier still count)',
-        )
-      : said('', '');
-  return said(
-    `${moment(sealed).zh} 封箱，${envelopes} 个信封。${state.zh}${earlier.zh}`,
-    `sealed ${moment(sealed).en} with ${envelopes} envelope${envelopes === 1 ? '' : 's'}: ${state.en}${earlier.en}`,
-  );
+export function describeSeal({ sealed_at, envelopes, late }: Schema<'BoxStatement'>): Said {
+  const time = moment(sealed_at);
+  const seal = said(`${time.zh} 封箱，${envelopes} 个信封。`, `Sealed ${time.en}. Envelopes: ${envelopes}. `);
+  return late ? said(`${seal.zh}封箱晚了，不能计入。`, `${seal.en}It was sealed too late for them to count. `) : seal;
 }
+
+export const REVIEW = {
+  doubles: said('一户交回了两个信封', 'Two envelopes from one voter'),
+  doublesHow: withTitles(({ chair }) =>
+    said(
+      `两个都找出来，不要拆。对签名或者问业主，由两个人选出同一个，才能计票。补发这张票的人不能选，可以请${chair.zh}来。`,
+      `Find both and keep them sealed. Compare the signatures or ask the owner. Before the count, two people must choose the same envelope. Whoever issued the replacement cannot take part, but the ${chair.en} can.`,
+    ),
+  ),
+  settled: said('已认定', 'Settled'),
+  unsettled: said('还没有认定', 'Not settled'),
+  original: said('原来的', 'Original'),
+  replacement: said('补发的', 'Replacement'),
+  counts: said('计入，和有效的放在一起', 'Put it with the valid envelopes'),
+  staysSealed: said('不计入，不要拆', 'Keep it sealed and do not count it'),
+  proposed: (name: string): Said => said(`${name}选了这个，等第二个人`, `Chosen by ${name}, awaiting a second person`),
+  choose: said('这个是业主交的', 'This one is the owner’s'),
+  rejected: said('作废的信封', 'Rejected envelopes'),
+  rejectedHow: said(
+    '请另一位把这些信封再看一遍。判错了的，登记开箱以前都能改回来。',
+    'The other teller should look at these again. A mistake can be reversed until the box opening is recorded.',
+  ),
+  own: said('判错了，请另一位登录来改', 'Only a colleague can reverse your rejection'),
+  reverse: said('判错了，改为有效', 'Reverse the rejection'),
+  actually: said('这个信封其实是：', 'The envelope is actually:'),
+};
 
 export const BOXES = {
   heading: said('开箱记录', 'Ballot box opening'),
   none: said('计票人还没有登记开箱。', 'The tellers have not recorded the box opening yet.'),
   time: said('开箱时间', 'Opened'),
+  ready: said(
+    '上面的每个票箱都对上了。填好这份记录就开始计票，以后不能再收信封。',
+    'Every box listed above balances. Recording the opening starts the count, and no envelope can be added afterwards.',
+  ),
   asFound: said(
-    '公告过开箱时间的，请到那个时间再开箱。时间先填的是现在，请改成打开票箱的时间。封条照打开以前看到的填。',
-    'If a time for opening the boxes was announced, wait until then. Enter the time when you opened the boxes, and the condition of the seals beforehand.',
+    '时间先填的是现在，请改成打开票箱的时间。封条照打开以前看到的填。',
+    'Enter the time when you opened the boxes, and the condition of the seals beforehand.',
   ),
   place: said('开箱地点', 'Place'),
   which: said('哪几个票箱', 'Boxes opened'),
@@ -356,10 +285,6 @@ export const BOXES = {
   intact: said('封条完好', 'seals intact'),
   broken: said('封条有破损', 'a seal is broken'),
   remark: said('说明（有破损的必须写）', 'Notes (required if a seal is broken)'),
-  allEntered: said(
-    '所有信封都已经登记，票箱里的也登记了；登记不上的写在了说明里。登记开箱以后，再找到的信封一律作废。',
-    'All envelopes, including those from the boxes, have been recorded or explained in the notes. Any found later will be void.',
-  ),
   record: said('登记开箱', 'Record the opening'),
   photos: said('开箱照片', 'Photos of the box opening'),
   takePhotos: said(
@@ -382,13 +307,14 @@ export const PROGRESS = {
     '当着见证人开箱，登记箱里的信封，再登记开箱',
     'Open the boxes in front of witnesses, then record the envelopes and the box opening',
   ),
-  count: said('两人各数一遍，数字要一致', 'Count separately until your figures match'),
+  count: said('把票分捆，两人各录一遍', 'Bundle the ballots, and each enter them all'),
   seal: said('在计票单上签字，上传并封存', 'Sign, upload and seal the tally sheet'),
   meanwhile: said('这段时间您可以做', 'What you can do meanwhile'),
   trustees: said(
     '请钥匙保管人准备好钥匙文件和口令：封存以后就轮到他们。',
     'Ask the trustees to have their key files and passphrases ready. They are needed once the sheet is sealed.',
   ),
+  standIn: said('作为第二个人，确认票箱或复核信封', 'Confirm a box or review envelopes as the second person'),
   answer: said('看看有没有异议要答复', 'Check for unanswered objections'),
   post: said('看看有没有公告要张贴', 'See whether a notice is due'),
   replace: said('计票人来不了：另外指定一位', 'Replace a teller who cannot attend'),

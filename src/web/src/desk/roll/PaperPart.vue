@@ -7,6 +7,10 @@ import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { said } from '../../audit/said.ts';
 import { api, read } from '../client.ts';
+import OwnerChangeHelp from '../owner-changes/OwnerChangeHelp.vue';
+import { issuePapers, readBallots, suggestBoxNames } from '../papers/issue.ts';
+import { readOverview } from '../papers/papers.ts';
+import SheetView from '../parts/SheetView.vue';
 import { tell } from '../told.ts';
 import { F, PAPERS } from './words.ts';
 
@@ -22,46 +26,44 @@ const path = { community, poll };
 const T = {
   replace: said('选票丢了或没寄到，补发一张', 'Replace a lost ballot'),
   replaceWarning: said(
-    '补发以后，原来那张再交回来也作废。请先向业主核实。',
-    'The previous ballot will be void if it is returned. Check with the owner first.',
+    '请先向业主核实。一户只算一张；两张都交回来的，要另外两个人认定。',
+    'Check with the owner first. Only one ballot counts. If both are returned, two other people must settle which.',
   ),
   disowned: said('业主说不是本人投的，补发一张', 'Replace a ballot that the owner did not cast'),
   disownedWarning: said(
     '请先看业主的证件。这一户“不是本人投的票”的异议已经答复为成立，新的一张才算数。只能换一次，要在截止以前由另一位计票人收回。',
     'Check the owner’s ID first. The new ballot counts only if their “I did not vote” objection has been upheld. This works once, and another teller must receive it before voting ends.',
   ),
-  replaced: said('已经补发，这一张交回来也作废', 'Replaced (void if returned)'),
+  print: said('打印这张票', 'Print this ballot'),
   confirmReplace: said('确定补发', 'Replace the ballot'),
 };
 
 const isOutstanding = ({ state }: Schema<'PaperListed'>): boolean => state === 'issued' || state === 'handed_over';
-/** Only the most recently issued ballot counts. It is the last one in the list. */
-const isReplaced = (paper: Schema<'PaperListed'>): boolean =>
-  isOutstanding(paper) && paper !== papers[papers.length - 1];
 const hasVoted = computed(() => papers.some(({ state }) => state === 'valid'));
-const mayReplace = computed(() => hasVoted.value || papers.slice(-1).some(isOutstanding));
+const sheet = ref<string>();
 const isReplacing = ref(false);
 
 const { sending, problem, key, send } = useForm();
 const issue = (): Promise<void> =>
   send(async () => {
-    const body = { voters: [{ number }], handed: true, boxes: true, again: papers.length > 0 };
-    const issued = await read(
-      api.POST('/api/v1/communities/{community}/polls/{poll}/papers/issue', {
-        params: { path, header: key(body) },
-        body,
-      }),
-    );
+    const boxNames = suggestBoxNames(await readOverview(path));
+    const body = { voters: [{ number }], handed: true, boxes: true, box_names: boxNames, again: papers.length > 0 };
+    const [issued] = await issuePapers(path, body, 1, key(body));
 
-    const serial = issued.papers[0]?.serial ?? '';
+    const serial = issued?.serial ?? '';
     isReplacing.value = false;
     tell(
       said(
-        `请把编号 ${serial} 的信封和选票交给或寄给业主`,
-        `Give or mail envelope ${serial} and a ballot to the owner`,
+        `请把编号 ${serial} 的选票打印出来，连信封交给或寄给业主`,
+        `Print ballot ${serial}, and give or mail it to the owner with an envelope`,
       ),
     );
     emit('changed');
+  });
+
+const print = (): Promise<void> =>
+  send(async () => {
+    sheet.value = await readBallots(path, { number });
   });
 
 const handOver = ({ serial }: Schema<'PaperListed'>): Promise<void> =>
@@ -85,10 +87,10 @@ const handOver = ({ serial }: Schema<'PaperListed'>): Promise<void> =>
   </template>
   <ul v-else class="lines">
     <li v-for="paper in papers" :key="paper.serial">
-      {{ say(isReplaced(paper) ? T.replaced : (PAPERS[paper.state] ?? F.paper)) }}
+      {{ say(PAPERS[paper.state] ?? F.paper) }}
       <small>{{ say(F.serial) }} {{ paper.serial }}</small>
       <button
-        v-if="paper.state === 'issued' && !isReplaced(paper)"
+        v-if="paper.state === 'issued'"
         type="button"
         class="small-button"
         :disabled="sending"
@@ -99,7 +101,10 @@ const handOver = ({ serial }: Schema<'PaperListed'>): Promise<void> =>
       >
     </li>
   </ul>
-  <template v-if="mayReplace">
+  <template v-if="papers.length > 0">
+    <p v-if="papers.slice(-1).some(isOutstanding)">
+      <button type="button" class="button" :disabled="sending" @click="print">{{ say(T.print) }}</button>
+    </p>
     <p v-if="isReplacing" class="panel warn" role="alert">{{ say(hasVoted ? T.disownedWarning : T.replaceWarning) }}</p>
     <button v-if="isReplacing" type="button" class="button main" :disabled="sending" @click="issue">{{
       say(T.confirmReplace)
@@ -108,4 +113,6 @@ const handOver = ({ serial }: Schema<'PaperListed'>): Promise<void> =>
       say(hasVoted ? T.disowned : T.replace)
     }}</button>
   </template>
+  <OwnerChangeHelp />
+  <SheetView v-if="sheet" :html="sheet" :name="say(F.paper)" prints-at-once @close="sheet = undefined" />
 </template>

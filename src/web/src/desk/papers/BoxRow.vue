@@ -1,0 +1,94 @@
+<script setup lang="ts">
+/** Lets two people confirm, or correct, when a ballot box was sealed and how many envelopes it held. */
+import { computed, reactive, ref } from 'vue';
+import type { Schema } from '../../base/asked.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import TextField from '../../base/parts/TextField.vue';
+import { api } from '../client.ts';
+import MinuteField from '../parts/MinuteField.vue';
+import { closeOf } from '../road/dates.ts';
+import { readCount } from './tally.ts';
+import { describeSeal, SEALS } from './words.ts';
+
+const { poll, box } = defineProps<{
+  poll: Schema<'Poll'>;
+  /** Omitted for a box that was not named when the ballots were printed. */
+  box?: Schema<'BallotBox'>;
+}>();
+const emit = defineEmits<{ changed: [] }>();
+
+type Statement = Pick<Schema<'BoxStatement'>, 'sealed_at' | 'envelopes' | 'late' | 'reason'>;
+
+const closesAt = closeOf(poll) ?? '';
+const fields = reactive({ name: box?.box ?? '', sealedAt: closesAt, envelopes: '', reason: '' });
+const isCorrecting = ref(false);
+const latest = computed(() => box?.proposal ?? box?.seal);
+const isLate = computed(() => Date.parse(fields.sealedAt) > Date.parse(closesAt));
+const count = computed(() => readCount(fields.envelopes));
+const { sending, problem, wrong, send } = useForm();
+
+const confirm = ({ sealed_at, envelopes, late, reason }: Statement): Promise<void> =>
+  send(async () => {
+    await api.POST('/api/v1/communities/{community}/polls/{poll}/papers/boxes/seals', {
+      params: { path: { community: poll.community, poll: poll.id } },
+      body: { box: fields.name, sealed_at, envelopes, late, ...(reason && { reason }) },
+    });
+
+    isCorrecting.value = false;
+    emit('changed');
+  });
+
+async function propose(): Promise<void> {
+  if (count.value === undefined) return;
+
+  await confirm({ sealed_at: fields.sealedAt, envelopes: count.value, late: isLate.value, reason: fields.reason });
+}
+
+function toggleCorrection({ sealed_at, envelopes }: Statement): void {
+  fields.sealedAt = sealed_at;
+  fields.envelopes = String(envelopes);
+  isCorrecting.value = !isCorrecting.value;
+}
+</script>
+
+<template>
+  <div class="paper-row ballot-box" role="group" :aria-label="box?.box ?? say(SEALS.further)">
+    <div v-if="box" class="side-by-side">
+      <h3 lang="zh-CN">{{ box.box }}</h3>
+      <template v-if="box.seal">
+        <span>{{ say(describeSeal(box.seal)) }}</span>
+        <b v-if="box.scanned >= box.seal.envelopes" class="is-good">✓ {{ say(SEALS.balanced) }}</b>
+        <b v-else>{{ say(SEALS.remaining(box.scanned, box.seal.envelopes - box.scanned)) }}</b>
+      </template>
+      <button v-if="latest" type="button" class="small-button" :aria-expanded="isCorrecting" @click="toggleCorrection(latest)">{{
+        say(SEALS.correct)
+      }}</button>
+    </div>
+    <p v-if="box?.proposal && !isCorrecting" class="panel" :class="{ warn: box.proposal.late }">
+      <span lang="zh-CN">{{ box.proposal.tellers.join('、') }}</span> · <b>{{ say(describeSeal(box.proposal)) }}</b>
+      <span lang="zh-CN">{{ box.proposal.reason }}</span>
+      <span v-if="box.proposal.mine" class="apart">{{ say(SEALS.waiting) }}</span>
+      <button v-else type="button" class="button main apart" :disabled="sending" @click="confirm(box.proposal)">{{
+        say(SEALS.confirm)
+      }}</button>
+    </p>
+    <form v-if="isCorrecting || !latest" @submit.prevent="propose">
+      <div class="grid halves">
+        <TextField v-if="!box" v-model="fields.name" :label="say(SEALS.box)" :most="40" :wrong="wrong['box']" />
+        <TextField
+          v-model="fields.envelopes"
+          :label="say(SEALS.envelopes)"
+          inputmode="numeric"
+          :wrong="fields.envelopes && count === undefined ? say(SEALS.badNumber) : wrong['envelopes']"
+        />
+        <MinuteField v-model="fields.sealedAt" :label="say(SEALS.sealed)" :wrong="wrong['sealed_at']" />
+        <TextField v-if="box?.seal" v-model="fields.reason" :label="say(SEALS.reason)" :most="100" :wrong="wrong['reason']" />
+      </div>
+      <p v-if="isLate" class="panel warn" role="alert">{{ say(SEALS.lateWarning) }}</p>
+      <button type="submit" class="button main" :disabled="sending">{{ say(SEALS.describe) }}</button>
+    </form>
+    <FormProblem :problem="problem" />
+  </div>
+</template>

@@ -1,0 +1,51 @@
+<script setup lang="ts">
+/** Everything that happens to envelopes: confirming the boxes, scanning, reviewing, and recording the opening. */
+import { computed } from 'vue';
+import { say } from '../../base/lang.ts';
+import { deadline } from '../calendar.ts';
+import { linkTo } from '../link.ts';
+import { closeOf } from '../road/dates.ts';
+import BalancePart from './BalancePart.vue';
+import BoxesPart from './BoxesPart.vue';
+import type { PaperOverview } from './papers.ts';
+import ReviewPart from './ReviewPart.vue';
+import ScanPart from './ScanPart.vue';
+import SealsPart from './SealsPart.vue';
+import UnfinishedEntries from './UnfinishedEntries.vue';
+import { SEALS, T } from './words.ts';
+
+const { overview, isTeller } = defineProps<{ overview: PaperOverview; isTeller: boolean }>();
+defineEmits<{ changed: [] }>();
+
+const path = { community: overview.details.community, poll: overview.details.id };
+const isEmptyingBoxes = computed(() => overview.boxes.takes_entries);
+const confirmedBoxes = computed(() => (isEmptyingBoxes.value ? (overview.boxes.boxes ?? []).filter(({ seal }) => seal) : []));
+// The service is lenient with polls that named no boxes, but the console still asks for them.
+const isBalanced = computed(
+  () => overview.boxes.balanced && confirmedBoxes.value.length >= Math.max(1, overview.boxes.boxes?.length ?? 0),
+);
+const canScan = computed(() => (isEmptyingBoxes.value ? confirmedBoxes.value.length > 0 : isTeller));
+</script>
+
+<template>
+  <SealsPart v-if="isEmptyingBoxes" :poll="overview.details" :boxes="overview.boxes.boxes ?? []" @changed="$emit('changed')" />
+  <p v-else-if="overview.details.state === 'closed'" class="panel warn">{{ say(T.late) }}</p>
+  <p v-else-if="overview.papers.balance.issued === 0" class="panel">
+    {{ say(T.nonePrinted) }} <RouterLink :to="linkTo('papers', path.community, path.poll)">{{ say(T.print) }}</RouterLink>
+  </p>
+  <p v-else class="panel">
+    {{ say(overview.boxes.emptied_afterwards ? SEALS.sealBefore : T.recordBefore)
+    }}<strong>{{ say(deadline(closeOf(overview.details) ?? '')) }}</strong>
+  </p>
+  <UnfinishedEntries v-if="isEmptyingBoxes && isTeller" :path="path" @changed="$emit('changed')" />
+  <ScanPart v-if="canScan" :path="path" :boxes="confirmedBoxes" @recorded="$emit('changed')" />
+  <ReviewPart :path="path" :papers="overview.papers" @changed="$emit('changed')" />
+  <BoxesPart
+    v-if="isBalanced"
+    :poll="overview.details"
+    :boxes="overview.boxes"
+    can-record
+    @changed="$emit('changed')"
+  />
+  <BalancePart :balance="overview.papers.balance" />
+</template>

@@ -1,0 +1,82 @@
+<script setup lang="ts">
+/** Records one stairwell's signature list. Choosing its photo confirms the hand-out to every ticked flat. */
+import { computed, reactive } from 'vue';
+import type { Schema } from '../../base/asked.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { api, read } from '../client.ts';
+import { SCANS, uploadDocuments } from '../documents.ts';
+import FolderPart from '../parts/FolderPart.vue';
+import { nameStair } from '../words.ts';
+import type { PollPath } from './papers.ts';
+import { HAND_OUT as T } from './words.ts';
+
+const { path, stairwell } = defineProps<{
+  path: PollPath;
+  stairwell: Schema<'HandOutStairwell'>;
+  canRecord: boolean;
+}>();
+const emit = defineEmits<{ changed: [] }>();
+
+const pending = computed(() => stairwell.flats.filter(({ handed }) => !handed));
+// Flats that an earlier list left out stay unticked until somebody reaches them.
+const unticked = reactive(new Set(stairwell.lists.length > 0 ? pending.value.map(({ number }) => number) : []));
+const tickedCount = computed(() => pending.value.filter(({ number }) => !unticked.has(number)).length);
+
+function toggle(number: number): void {
+  if (!unticked.delete(number)) unticked.add(number);
+}
+
+const { sending, problem, key, send } = useForm();
+
+async function record(photos: readonly File[]): Promise<void> {
+  const body = { building: stairwell.building, stair: stairwell.stair, except: [...unticked] };
+  await send(async () => {
+    const { folder } = await read(
+      api.POST('/api/v1/communities/{community}/polls/{poll}/papers/hand-outs', {
+        params: { path, header: key(body) },
+        body,
+      }),
+    );
+    await uploadDocuments({ ...path, folder }, photos);
+  });
+
+  // The hand-out may have been recorded even if its photo was refused.
+  emit('changed');
+}
+
+async function recordWithPhotos(event: Event): Promise<void> {
+  const input = event.target as HTMLInputElement;
+  if (input.files?.length) await record([...input.files]);
+  input.value = '';
+}
+</script>
+
+<template>
+  <div class="paper-row" role="group" :aria-label="say(nameStair(stairwell))">
+    <h3>
+      {{ say(nameStair(stairwell)) }}
+      <span class="tag">{{ say(T.progress(stairwell.flats.length - pending.length, stairwell.flats.length)) }}</span>
+    </h3>
+    <div v-for="{ number, folder } in stairwell.lists" :key="number" class="side-by-side">
+      <span>{{ say(T.list(number)) }}</span>
+      <FolderPart v-bind="path" :folder="folder" :name="say(T.list(number))" />
+    </div>
+    <template v-if="canRecord && pending.length > 0">
+      <div class="side-by-side flat-ticks">
+        <label v-for="{ number, room } in pending" :key="number">
+          <input type="checkbox" :checked="!unticked.has(number)" @change="toggle(number)" /> {{ room }}
+        </label>
+      </div>
+      <p v-if="tickedCount > 0" class="actions">
+        <label class="button file"
+          >{{ say(T.record(tickedCount))
+          }}<input type="file" multiple :accept="SCANS" :disabled="sending" @change="recordWithPhotos"
+        /></label>
+        <button type="button" class="quiet" :disabled="sending" @click="record([])">{{ say(T.withoutPhoto) }}</button>
+      </p>
+    </template>
+    <FormProblem :problem="problem" />
+  </div>
+</template>

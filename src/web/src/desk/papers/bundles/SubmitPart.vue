@@ -1,0 +1,111 @@
+<script setup lang="ts">
+/** The last step of a teller's count, and the only one that sends anything: the grand totals. */
+import { computed, useTemplateRef, watch } from 'vue';
+import type { Schema } from '../../../base/asked.ts';
+import { useForm } from '../../../base/form.ts';
+import { say } from '../../../base/lang.ts';
+import { api } from '../../client.ts';
+import { listDifferingLines } from '../lines.ts';
+import { addPapers, listQuestions, readArea } from '../tally.ts';
+import { balanceAreas, listEntered, stateOf, type Bundle } from './bundle.ts';
+import MissingAreas from './MissingAreas.vue';
+import { BUNDLES, SUBMIT as T } from './words.ts';
+
+const { poll, papers, areas, bundles } = defineProps<{
+  poll: Schema<'Poll'>;
+  papers: Schema<'Papers'>;
+  areas: readonly number[];
+  bundles: readonly Bundle[];
+}>();
+const emit = defineEmits<{ open: [bundle: number, paper?: number]; submitted: [] }>();
+
+const states = computed(() => bundles.map(stateOf));
+const unsettled = computed(() =>
+  states.value.flatMap((state, index) => (state === 'unfinished' || state === 'differs' ? [index] : [])),
+);
+const suspects = computed(() => {
+  const { surplus } = balanceAreas(areas, bundles);
+  return bundles.flatMap((entered, bundle) =>
+    entered.papers.flatMap((line, paper) => (surplus.includes(readArea(line?.[0] ?? '') ?? 0) ? [{ bundle, paper }] : [])),
+  );
+});
+/** Whoever compared the codes submits first, so that the server never receives two counts that differ by a ballot. */
+const isCompared = computed(() => papers.entered.length > 0 || !states.value.includes('written'));
+
+const card = useTemplateRef<HTMLElement>('card');
+const button = useTemplateRef<HTMLElement>('button');
+watch([card, button], () => (button.value ?? card.value)?.focus(), { flush: 'post' });
+
+/** Finds the title for a JSON pointer such as `/questions/2/blank`. */
+const nameQuestion = (pointer: string): string | undefined =>
+  poll.items.flatMap(listQuestions)[Number(pointer.split('/')[2])]?.title;
+
+const { sending, problem, send } = useForm();
+
+async function submit(): Promise<void> {
+  const { valid, void: voided, duplicate, unused } = papers.balance;
+  const body = {
+    pile: { valid, void: voided, duplicate, unused },
+    questions: addPapers(poll.items, bundles.flatMap(listEntered)),
+  };
+
+  // An idempotency key would make the server keep a digest of the totals. A repeat is refused anyway.
+  await send(async () => {
+    await api.POST('/api/v1/communities/{community}/polls/{poll}/papers/tally', {
+      params: { path: { community: poll.community, poll: poll.id } },
+      body,
+    });
+  });
+  emit('submitted');
+}
+</script>
+
+<template>
+  <section ref="card" class="card count-submit" tabindex="-1">
+    <div v-if="papers.differences.length > 0 && !papers.own_step" class="panel warn" role="status">
+      <p>{{ say(T.differ) }}</p>
+      <ul>
+        <li v-for="{ title, name, pointer } in listDifferingLines(poll.items, papers.differences)" :key="pointer">
+          <span lang="zh-CN">{{ title }}</span> · {{ say(name) }}
+        </li>
+      </ul>
+    </div>
+    <p v-if="papers.own_step" class="panel good" role="status">✓ {{ say(T.submitted) }}</p>
+    <template v-else-if="unsettled.length > 0">
+      <p>{{ say(T.unfinished) }}</p>
+      <p class="actions">
+        <button v-for="index in unsettled" :key="index" type="button" class="button" @click="$emit('open', index)">{{
+          say(BUNDLES.name(index + 1))
+        }}</button>
+      </p>
+      <p v-if="states.includes('differs')">{{ say(BUNDLES.askColleague) }}</p>
+    </template>
+    <template v-else>
+      <p v-if="!isCompared">{{ say(T.wait) }}</p>
+      <template v-if="suspects.length > 0">
+        <p class="panel warn">{{ say(T.surplus) }}</p>
+        <p class="actions">
+          <button
+            v-for="({ bundle, paper }, index) in suspects"
+            :key="index"
+            type="button"
+            class="button"
+            @click="$emit('open', bundle, paper)"
+          >{{ say(BUNDLES.paper(bundle + 1, paper + 1)) }}</button>
+        </p>
+        <MissingAreas :areas="areas" :bundles="bundles" />
+      </template>
+      <template v-else-if="isCompared">
+        <p>{{ say(T.ready) }}</p>
+        <button ref="button" type="button" class="button main" :disabled="sending" @click="submit">{{ say(T.submit) }}</button>
+      </template>
+      <button v-else type="button" class="quiet" :disabled="sending" @click="submit">{{ say(T.submitFirst) }}</button>
+      <div v-if="problem" class="panel bad" role="alert" tabindex="-1">
+        <p v-if="problem.fields.length === 0">{{ problem.message }}</p>
+        <p v-for="({ pointer, detail }, index) in problem.fields" :key="index">
+          <b lang="zh-CN">{{ nameQuestion(pointer) }}</b> {{ detail }}
+        </p>
+      </div>
+    </template>
+  </section>
+</template>

@@ -1,0 +1,81 @@
+/** Reads the line that a teller types for one ballot, and spells out what it means. */
+import { said, type Said } from '../../../audit/said.ts';
+import { area } from '../../../base/figures.ts';
+import { listQuestions, normalizeInput, readArea, readMarks, type Item, type Paper } from '../tally.ts';
+import { ANSWERS, T } from '../words.ts';
+import { LINE } from './words.ts';
+
+/** What one part of a line means. A part that has not been typed yet has no `words`. */
+export interface Reading {
+  readonly title: Said;
+  readonly hint: Said;
+  readonly words: readonly Said[];
+  readonly error?: Said;
+}
+
+const verbatim = (text: string): Said => said(text, text);
+
+/** A plus sign separates the parts as a space does, so that the numeric keypad is enough. */
+export function splitLine(items: readonly Item[], line: string): Paper {
+  const parts = normalizeInput(line).match(/[^\s+]+/g) ?? [];
+  const [typedArea = '', ...marks] = parts;
+  return items.length === 1 && marks.length > 1 ? [typedArea, marks.join('.')] : parts;
+}
+
+function describeKeys(item: Item): Said {
+  const names = listQuestions(item)[0]?.names ?? [];
+  if (item.type === 'choice') return said(names.join('\u3000'), names.join(', '));
+  if (item.type === 'matter') return LINE.threeAnswers;
+  return item.vote === 'each' ? LINE.eachCandidate : LINE.candidates(item.seats);
+}
+
+function readAreaPart(areas: ReadonlySet<number>, text: string | undefined): Reading {
+  const part = { title: LINE.area, hint: LINE.areaHint, words: [] };
+  if (text === undefined) return part;
+
+  const value = readArea(text);
+  if (value === undefined) return { ...part, error: LINE.areaHint };
+  return areas.has(value) ? { ...part, words: [area(value)] } : { ...part, error: LINE.unknownArea };
+}
+
+function readItemPart(item: Item, text: string | undefined): Reading {
+  const part = { title: verbatim(item.title), hint: describeKeys(item), words: [] };
+  if (text === undefined) return part;
+
+  const marks = readMarks(item, text);
+  if (marks === 'unreadable') return { ...part, error: LINE.badMarks };
+  if (marks === 'too_many') return { ...part, error: item.type === 'choice' ? LINE.onlyOne : LINE.tooMany };
+  if (marks === 'blank' || marks === 'invalid') return { ...part, words: [T[marks]] };
+
+  const names = listQuestions(item)[0]?.names;
+  const words = marks.flat().map((answer, question) => {
+    if (names) return verbatim(names[answer] ?? '');
+
+    const { zh, en } = ANSWERS[answer] ?? T.invalid;
+    const candidate = item.type === 'committee' ? `${item.candidates[question]?.name} ` : '';
+    return said(candidate + zh, candidate + en);
+  });
+  return { ...part, words };
+}
+
+/** Returns the reading of the area, followed by one for each item. `areas` are those of the valid ballots. */
+export function readPaper(items: readonly Item[], areas: ReadonlySet<number>, paper: Paper): Reading[] {
+  return [readAreaPart(areas, paper[0]), ...items.map((item, index) => readItemPart(item, paper[index + 1]))];
+}
+
+/** Explains why a ballot cannot be saved, if there is a reason. */
+export function findLineError(items: readonly Item[], areas: ReadonlySet<number>, paper: Paper): Said | undefined {
+  if (paper.length > items.length + 1) return LINE.tooLong;
+
+  const unread = readPaper(items, areas, paper).find(({ words }) => words.length === 0);
+  return unread && LINE.about(unread.title, unread.error ?? LINE.missing);
+}
+
+/** Writes a sample line that fits this poll's items. */
+export function writeExample(items: readonly Item[]): string {
+  const marks = items.map((item) => {
+    if (item.type !== 'committee') return '1';
+    return item.vote === 'each' ? '1'.repeat(item.candidates.length) : [1, 2, 3].slice(0, item.seats).join('.');
+  });
+  return ['89.56', ...marks].join(' ');
+}
