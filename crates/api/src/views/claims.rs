@@ -1,9 +1,11 @@
-//! Owner registrations, as shown to the person who submitted them.
+//! Owner registrations, as shown to the person who submitted them, and their second review.
 
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_flows::owners::claims;
+use yepiao_flows::voting::late_owners::{OwnerChange, Verdict};
 use yepiao_store::owners::claim::{Claim, ClaimStatus};
+use yepiao_store::voting::late_owner::LateOwnerState;
 use zeroize::Zeroizing;
 
 use crate::to_rfc3339;
@@ -52,6 +54,49 @@ impl From<claims::OwnClaim> for OwnClaim {
             created_at: to_rfc3339(claim.created_at),
             decided_at: claim.decided_at.map(to_rfc3339),
             answer,
+        }
+    }
+}
+
+/// Whether a change of owners applies to a poll that had already been announced.
+#[derive(Serialize, ToSchema)]
+pub struct SecondReview {
+    /// The change applies once this is `approved`.
+    state: LateOwnerState,
+    /// Whether the caller made the change, and therefore cannot review it.
+    is_confirmed_by_caller: bool,
+    /// The full names of the owners who are added.
+    #[schema(required = false)]
+    added: Vec<String>,
+    /// The full names of the owners who are removed.
+    #[schema(required = false)]
+    removed: Vec<String>,
+}
+
+impl SecondReview {
+    pub fn new(change: &OwnerChange, caller: &str) -> Self {
+        Self {
+            state: change.row.state,
+            is_confirmed_by_caller: change.row.confirmed_by == caller,
+            added: change.content.added.clone(),
+            removed: change.content.removed.clone(),
+        }
+    }
+}
+
+/// `approve` lets the new owner vote. `decline` raises an objection in their name.
+#[derive(Deserialize, ToSchema)]
+#[serde(rename_all = "snake_case")]
+pub enum SecondVerdict {
+    Approve,
+    Decline,
+}
+
+impl From<SecondVerdict> for Verdict {
+    fn from(verdict: SecondVerdict) -> Self {
+        match verdict {
+            SecondVerdict::Approve => Self::Approve,
+            SecondVerdict::Decline => Self::Decline,
         }
     }
 }

@@ -2,10 +2,12 @@
 
 use serde::Serialize;
 use utoipa::ToSchema;
-use yepiao_flows::owners::identity_checks::{Check, CheckState};
+use yepiao_flows::Refusal;
+use yepiao_flows::owners::identity_checks::{BallotAccess, Check, CheckState};
 use yepiao_store::owners::identity_check::CheckEnd;
 
 use crate::state::clock::to_rfc3339;
+use crate::views::polls::BilingualText;
 
 /// Whether a check is valid, or why it is not. `roll_changed` usually means that the flat was sold.
 #[derive(Serialize, ToSchema)]
@@ -17,6 +19,28 @@ enum AdvanceCheckState {
     Replaced,
     Revoked,
     SignedOut,
+}
+
+/// Whether a check opens the owner's ballot in a poll.
+#[derive(Serialize, ToSchema)]
+struct CheckedBallot {
+    /// The poll's id.
+    poll: String,
+    /// The error code that using the check would return. Missing if it opens the ballot.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    hindrance: Option<&'static str>,
+    /// What the owner can do about the hindrance.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    advice: Option<BilingualText>,
+}
+
+impl From<BallotAccess> for CheckedBallot {
+    fn from(BallotAccess { poll, hindrance }: BallotAccess) -> Self {
+        let advice = hindrance.map(|refusal| refusal.messages().into());
+        Self { poll, hindrance: hindrance.map(Refusal::code), advice }
+    }
 }
 
 /// A witness's confirmation that they saw an owner with their identity document.
@@ -38,6 +62,10 @@ pub struct AdvanceCheck {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     ended_at: Option<String>,
+    /// For a valid check, one entry for each running poll that covers the owner and accepts checks.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    ballots: Vec<CheckedBallot>,
 }
 
 impl From<Check> for AdvanceCheck {
@@ -58,6 +86,7 @@ impl From<Check> for AdvanceCheck {
             expires_at: to_rfc3339(check.expires_at),
             ended_by: check.ended_by_name,
             ended_at: check.row.ended_at.map(to_rfc3339),
+            ballots: check.ballots.into_iter().map(CheckedBallot::from).collect(),
         }
     }
 }

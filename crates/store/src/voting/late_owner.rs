@@ -1,39 +1,90 @@
-//! Confirmed claims to flats whose owner was unknown when a poll's roll was frozen.
+//! Changes of a flat's owners that were made after a poll's roll was frozen.
+
+use yepiao_election::roll::UnitAddress;
 
 use crate::base::prelude::*;
 use crate::base::schema::late_owners;
-use crate::{Connection, Millis, Result, column_enum};
+use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum, insert_many, load_where_in};
 
 column_enum! {
-    /// Whether a second person has agreed that the claimant may vote.
+    /// Whether a second person has agreed that the change applies to the poll.
     pub enum LateOwnerState { Waiting, Approved, Declined }
 }
 
-/// The state of one claim in one poll.
-#[derive(Queryable, Selectable, Insertable)]
+/// The state of one change in one poll.
+#[derive(Clone, Queryable, Selectable, Insertable)]
 #[diesel(table_name = late_owners, treat_none_as_default_value = false)]
 pub struct LateOwner {
+    pub id: String,
     pub poll_id: String,
-    pub claim_id: String,
+    pub building: String,
+    pub stair: String,
+    pub room: String,
+    /// The version of the roll that made the change.
+    pub roll_number: i64,
+    pub claim_id: Option<String>,
+    /// The names, as encrypted JSON. Rows from 0.5.0 have none, and add the claimant.
+    pub content: Option<String>,
     pub state: LateOwnerState,
-    /// The account that confirmed the claim.
+    /// The account that changed the roll or confirmed the claim.
     pub confirmed_by: String,
+    pub confirmed_at: Millis,
     /// The account that approved or declined it afterwards.
     pub reviewed_by: Option<String>,
     pub reviewed_at: Option<Millis>,
 }
 
-pub fn add(conn: &mut Connection, row: &LateOwner) -> Result<()> {
-    diesel::insert_into(late_owners::table).values(row).execute(conn)?;
+impl LateOwner {
+    pub fn address(&self) -> UnitAddress {
+        UnitAddress {
+            building: self.building.clone(),
+            stair: self.stair.clone(),
+            room: self.room.clone(),
+        }
+    }
+}
+
+pub fn add(conn: &mut Connection, rows: &[LateOwner]) -> Result<()> {
+    insert_many!(conn, late_owners::table, rows);
     Ok(())
 }
 
-/// Lists a poll's rows in this state, oldest claim first.
-pub fn list(conn: &mut Connection, poll: &str, state: LateOwnerState) -> Result<Vec<LateOwner>> {
+pub fn by_id(conn: &mut Connection, poll: &str, id: &str) -> Result<Option<LateOwner>> {
+    let row = late_owners::table.find(id).filter(late_owners::poll_id.eq(poll));
+    Ok(row.select(LateOwner::as_select()).first(conn).optional()?)
+}
+
+/// Lists up to `limit` of a poll's rows in this state, oldest first.
+pub fn list(
+    conn: &mut Connection,
+    poll: &str,
+    state: LateOwnerState,
+    limit: i64,
+) -> Result<Vec<LateOwner>> {
     let rows = late_owners::table
         .filter(late_owners::poll_id.eq(poll))
-        .filter(late_owners::state.eq(state));
-    Ok(rows.order(late_owners::claim_id).select(LateOwner::as_select()).load(conn)?)
+        .filter(late_owners::state.eq(state))
+        .order((late_owners::roll_number, late_owners::id));
+    Ok(rows.limit(limit).select(LateOwner::as_select()).load(conn)?)
+}
+
+/// Lists a poll's rows for these room numbers in any building. Each room's rows are ordered oldest
+/// first.
+pub fn list_by_rooms(
+    conn: &mut Connection,
+    poll: &str,
+    rooms: &[String],
+) -> Result<Vec<LateOwner>> {
+    let mut changes = Vec::new();
+    for rooms in rooms.chunks(BATCH_SIZE) {
+        let rows = late_owners::table
+            .filter(late_owners::poll_id.eq(poll))
+            .order((late_owners::roll_number, late_owners::id))
+            .select(LateOwner::as_select());
+        let found: Vec<LateOwner> = load_where_in!(conn, rows, late_owners::room, rooms);
+        changes.extend(found);
+    }
+    Ok(changes)
 }
 
 /// Lists a claim's rows, ordered by poll.
@@ -42,20 +93,20 @@ pub fn list_by_claim(conn: &mut Connection, claim: &str) -> Result<Vec<LateOwner
     Ok(rows.order(late_owners::poll_id).select(LateOwner::as_select()).load(conn)?)
 }
 
-/// Stores the second person's decision.
-pub fn save_review(
-    conn: &mut Connection,
-    poll: &str,
-    claim: &str,
-    state: LateOwnerState,
-    account: &str,
-    now: Millis,
-) -> Result<()> {
+/// Stores a row's claim, content and review.
+pub fn update(conn: &mut Connection, row: &LateOwner) -> Result<()> {
     let change = (
-        late_owners::state.eq(state),
-        late_owners::reviewed_by.eq(account),
-        late_owners::reviewed_at.eq(now),
+        late_owners::claim_id.eq(&row.claim_id),
+        late_owners::content.eq(&row.content),
+        late_owners::state.eq(row.state),
+        late_owners::reviewed_by.eq(&row.reviewed_by),
+        late_owners::reviewed_at.eq(row.reviewed_at),
     );
-    diesel::update(late_owners::table.find((poll, claim))).set(change).execute(conn)?;
+    diesel::update(late_owners::table.find(&row.id)).set(change).execute(conn)?;
+    Ok(())
+}
+
+pub fn delete(conn: &mut Connection, id: &str) -> Result<()> {
+    diesel::delete(late_owners::table.find(id)).execute(conn)?;
     Ok(())
 }

@@ -13,6 +13,8 @@ use yepiao_api::{Answer, Body, Call, CommunityPath, PathParams, Router, add_rout
 use yepiao_flows::base::fields;
 use yepiao_flows::base::files::Kind;
 use yepiao_flows::owners::claims::{self, ClaimInput};
+use yepiao_flows::voting::late_owners;
+use yepiao_store::voting::late_owner::LateOwnerState;
 use yepiao_store::owners::claim::{ClaimStatus, RejectionReason};
 use zeroize::Zeroizing;
 
@@ -94,6 +96,10 @@ struct ClaimState {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     reason: Option<RejectionReason>,
+    /// Whether the claimant may vote in a running poll that was announced before the claim.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    second_review: Option<LateOwnerState>,
     /// The preparatory group's answer.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(value_type = String, nullable = false)]
@@ -172,7 +178,9 @@ async fn show_claim_state(call: Call, path: PathParams<ClaimNumberPath>) -> Answ
     let state = call.query_anonymous_value(move |ctx| {
         let claim = claims::find_by_secret(ctx, &path.number, &secret)?;
         let (person, files) = claims::load_private_data(ctx, &claim)?;
+        let reviews = late_owners::list_reviews(ctx, &claim)?;
         let state = ClaimState {
+            second_review: reviews.first().map(|change| change.row.state),
             due_on: claims::find_due_day(&claim).map(|day| day.to_string()),
             unit: to_claimed_unit(&claim),
             number: claim.number,

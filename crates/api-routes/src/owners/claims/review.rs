@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
+use yepiao_api::views::claims::SecondReview;
 use yepiao_api::views::voters::Claim;
 use yepiao_api::{
     Answer, Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, QueryParams, Router,
@@ -24,7 +25,6 @@ use zeroize::Zeroizing;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, send_list};
 use crate::owners::claims::StoredFile;
-use crate::owners::claims::second_review::SecondReview;
 
 /// Path parameters of a claim.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

@@ -129,7 +129,7 @@ pub fn confirm(
         }
     };
 
-    let confirmed = late::Confirmed { claim: &claim, changed_area: area, has_title_document };
+    let confirmed = late::Confirmed { claim: &claim, changed_area: area };
     let objection_count = late::report_to_polls(ctx, access, &frozen_polls, &confirmed)?;
     messages::notify_of_decision(
         ctx,

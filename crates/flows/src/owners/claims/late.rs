@@ -17,7 +17,7 @@ use crate::{CommunityAccess, Context, Result, reactions};
 pub(crate) enum LateClaim {
     /// The claimant is not on the frozen roll.
     NotOnRoll,
-    /// The claimant can vote for a flat whose owner was unknown, but may have another vote already.
+    /// The claimant can vote after a second review, but may have another vote already.
     MayCountTwice,
     /// The second approver did not allow the claimant to vote.
     Declined,
@@ -42,7 +42,6 @@ pub(super) struct Confirmed<'c> {
     pub(super) claim: &'c Claim,
     /// The unit's area, unless only a phone number changed.
     pub(super) changed_area: Option<u64>,
-    pub(super) has_title_document: bool,
 }
 
 /// Passes a claim on to these polls, and returns the number of objections that it raised.
@@ -56,11 +55,7 @@ pub(super) fn report_to_polls(
     let mut count: u64 = 0;
 
     for poll in polls {
-        let area_in_review = if confirmed.has_title_document {
-            reactions::offer_late_owner(ctx, access, poll, claim)?
-        } else {
-            None
-        };
+        let area_in_review = reactions::offer_late_owner(ctx, access, poll, claim)?;
         let objection = match area_in_review {
             Some(area) => has_other_unit(ctx, claim)?.then_some((area, LateClaim::MayCountTwice)),
             None => confirmed.changed_area.map(|area| (area, LateClaim::NotOnRoll)),

@@ -42,6 +42,8 @@ pub struct CorrectedOwner {
     /// Whether `phone` replaces the stored mobile numbers, rather than being added in front of
     /// them.
     pub replaces_phones: bool,
+    /// Whether the owner has died; `None` keeps what the roll says.
+    pub is_deceased: Option<bool>,
 }
 
 impl CorrectedOwner {
@@ -130,7 +132,8 @@ fn build_amendment(
             let owner = build_corrected_owner(ctx, community, &old_owners, corrected);
             let phone = corrected.read_phone();
             faults.extend([owner.as_ref().err().copied(), phone.as_ref().err().copied()]);
-            let Ok(owner) = owner else { continue };
+            let Ok(mut owner) = owner else { continue };
+            owner.is_deceased = corrected.is_deceased.unwrap_or(owner.is_deceased);
             if let Ok(Some(phone)) = phone {
                 phones.insert(owner.key(ctx.vault, community, &address), phone);
             }

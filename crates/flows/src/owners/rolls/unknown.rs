@@ -12,6 +12,8 @@ use crate::owners::rolls::content::{Owner, UnitContent};
 
 /// Takes the place of the masked name on screens and printouts.
 pub const LABEL: &str = "业主不详，请登记";
+/// The same for a flat whose owners have all died.
+pub const DECEASED_LABEL: &str = "业主已故，请登记";
 
 /// An import stores the first of these. API clients can also confirm the word in their file.
 const PLACEHOLDERS: &[&str] = &[

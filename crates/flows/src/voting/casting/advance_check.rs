@@ -3,10 +3,9 @@
 //! A check belongs to the community, so it outlasts the poll for which its witness was appointed.
 
 use yepiao_assembly::course::Phase;
-use yepiao_assembly::spelling::name;
 use yepiao_election::rules::Identification;
+use yepiao_store::accounts::community;
 use yepiao_store::owners::{check_request, identity_check};
-use yepiao_store::voting::voter::{self, Voter};
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
@@ -14,12 +13,11 @@ use crate::owners::identity_checks::requests::{self, WaitingRequest};
 use crate::owners::identity_checks::{self, Check};
 use crate::owners::pass::{self, Owner};
 use crate::owners::remembered::MAX_OWNERS;
-use crate::owners::rolls::{self, lookup, version};
+use crate::owners::rolls::version;
 use crate::voting::casting::factor::{confirm_session, load_voter};
-use crate::voting::casting::independence::WitnessAccount;
+use crate::voting::casting::holders::Household;
 use crate::voting::casting::session::{IdentifiedVoter, load_active_session};
-use crate::voting::casting::{CastingPoll, holders};
-use crate::voting::opening;
+use crate::voting::casting::{CastingPoll, ballot_access, independence};
 use crate::voting::polls::{self, Poll, check_offer};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
@@ -36,28 +34,27 @@ pub enum Step {
 }
 
 /// Carries out a step and returns the owner. A name that is not on the roll is refused inside `Ok`,
-/// so that the audit log keeps a trace of staff who guess names.
+/// so that the audit log keeps a trace of staff who guess names. `poll_id` is `None` between polls.
 pub fn handle_request(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll_id: &str,
+    poll_id: Option<&str>,
     serial: &str,
     step: Step,
 ) -> Result<Result<Owner, Refusal>> {
-    let poll = polls::lock(ctx, access, poll_id)?;
-    access.check_witness(ctx, poll_id)?;
-    polls::check_no_conflict(ctx, &poll, &access.caller().account)?;
-    if !check_offer::staff_may_check(&poll) {
-        return Err(Refusal::ChecksNotOffered.into());
-    }
+    community::lock(ctx.conn, access.community())?;
+    let poll = poll_id.map(|id| lock_poll_as_witness(ctx, access, id)).transpose()?;
+    let subject = poll_id.unwrap_or(access.community());
 
     let request = requests::load_by_serial(ctx, access.community(), serial)?;
     let details = [("check", request.id.as_str().into())];
     let Some(owner) = find_owner(ctx, access, &request)? else {
-        audit::record_in_community(ctx, access, Action::LookedAtVoter, poll_id, &details)?;
+        audit::record_in_community(ctx, access, Action::LookedAtVoter, subject, &details)?;
         return Ok(Err(Refusal::CheckNotOnRoll));
     };
-    check_has_not_handled_slip(ctx, access, &poll, &owner)?;
+    if let Some(poll) = &poll {
+        check_has_not_handled_slip(ctx, access, poll, &owner)?;
+    }
 
     let action = match step {
         Step::LookUp => Action::LookedAtVoter,
@@ -70,8 +67,18 @@ pub fn handle_request(
             Action::CheckDeclined
         }
     };
-    audit::record_in_community(ctx, access, action, poll_id, &details)?;
+    audit::record_in_community(ctx, access, action, subject, &details)?;
     Ok(Ok(owner))
+}
+
+fn lock_poll_as_witness(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<Poll> {
+    let poll = polls::lock(ctx, access, id)?;
+    access.check_witness(ctx, id)?;
+    polls::check_no_conflict(ctx, &poll, &access.caller().account)?;
+    if !check_offer::staff_may_check(&poll) {
+        return Err(Refusal::ChecksNotOffered.into());
+    }
+    Ok(poll)
 }
 
 fn find_owner(
@@ -89,7 +96,16 @@ fn find_owner(
     if unit.content.is_owner_unknown() {
         return Err(Refusal::OwnerUnknown.into());
     }
-    Ok(request.identity.list_named_owners(ctx, community, &unit).into_iter().next())
+
+    let has_died = |owner: &Owner| {
+        unit.content.owners.iter().any(|listed| listed.is_deceased && listed.name == *owner.name)
+    };
+    let named = request.identity.list_named_owners(ctx, community, &unit);
+    let living = named.into_iter().find(|owner| !has_died(owner));
+    if living.is_none() && unit.content.has_deceased_owner() {
+        return Err(Refusal::OwnerDeceased.into());
+    }
+    Ok(living)
 }
 
 /// Refuses a witness who has handled the owner's slip. Their check would be rejected when the owner
@@ -104,13 +120,10 @@ fn check_has_not_handled_slip(
         return Ok(());
     }
 
-    let witness = WitnessAccount::load(ctx, &access.caller().account)?;
-    for rolls::Unit { address, .. } in
-        lookup::list_held_units(ctx, access.community(), &owner.holder)?
-    {
-        if let Some(number) = voter::find_number(ctx.conn, &poll.row.id, &address)? {
-            witness.check_independent(ctx, &poll.row.id, number)?;
-        }
+    let witness = poll.identify(ctx, &access.caller().account)?;
+    let households = ballot_access::list_households(ctx, poll, &owner.unit, &owner.holder)?;
+    for number in households.iter().filter_map(Household::number) {
+        independence::check_independent(ctx, poll, &witness, number)?;
     }
     Ok(())
 }
@@ -128,14 +141,17 @@ pub fn identify_voter(
         return Err(Refusal::ChecksNotOffered.into());
     }
     let voter = load_voter(ctx, casting, &session)?;
+    let household = Household::of_voter(ctx, &casting.community, &voter)?;
 
     let mut refusal = Refusal::CheckMissing;
     for pass in passes.iter().take(MAX_OWNERS) {
-        let Some(check) = find_voters_check(ctx, &casting.community, &voter, pass)? else {
+        let Some(check) = find_valid_check(ctx, &casting.community, pass)? else { continue };
+        if !ballot_access::is_for_voter(&check, &household, &voter)? {
             continue;
-        };
-        if !is_witness_eligible(ctx, &poll, &voter, &check)? {
-            refusal = Refusal::CheckWitnessBarred;
+        }
+
+        if let Some(hindrance) = ballot_access::find_hindrance(ctx, &poll, &household, &check)? {
+            refusal = hindrance;
         } else if identity_check::attach_session(ctx.conn, &check.row.id, &session.id)? {
             let attested_by = [format!("{}{IN_ADVANCE}", check.witness_name)];
             return confirm_session(ctx, session, Identification::Witness, &attested_by);
@@ -144,47 +160,10 @@ pub fn identify_voter(
     Err(refusal.into())
 }
 
-/// Returns the identity check linked to an owner token, if it is valid and belongs to this voter.
-fn find_voters_check(
-    ctx: &mut Context<'_>,
-    community: &str,
-    voter: &Voter,
-    secret: &str,
-) -> Result<Option<Check>> {
-    let owner = match pass::authenticate_remembered(ctx, community, secret) {
-        Err(Error::Refused(_)) => return Ok(None),
-        owner => owner?,
-    };
-
-    // Staff can edit the newest roll, so the name that the witness saw must be on the frozen one.
-    let expected = holders::load_expected_owners(ctx, community, voter)?;
-    let is_owner = |listed: &String| name::is_same(listed, &owner.name);
-    let may_vote = !expected.is_developer && expected.names.iter().any(is_owner);
-    let has_flat = owner.unit == opening::to_address(voter)
-        || holders::parse_holder_keys(voter)?.contains(&owner.holder);
-    if !(may_vote && has_flat) {
-        return Ok(None);
-    }
-
-    identity_checks::find_for_sign_in(ctx, community, &owner)
-}
-
-/// Applies the rules for witnesses again, because the witness may since have handled the slip or
-/// become a candidate.
-fn is_witness_eligible(
-    ctx: &mut Context<'_>,
-    poll: &Poll,
-    voter: &Voter,
-    check: &Check,
-) -> Result<bool> {
-    let witness =
-        WitnessAccount { id: check.row.witness_id.clone(), reset_by: check.row.reset_by.clone() };
-    let outcome = polls::check_no_conflict(ctx, poll, &witness.id)
-        .and_then(|()| witness.check_independent(ctx, &poll.row.id, voter.number));
-
-    match outcome {
-        Ok(()) => Ok(true),
-        Err(Error::Refused(_)) => Ok(false),
-        Err(error) => Err(error),
+/// Returns the identity check linked to an owner token, if it is still valid.
+fn find_valid_check(ctx: &mut Context<'_>, community: &str, secret: &str) -> Result<Option<Check>> {
+    match pass::authenticate_remembered(ctx, community, secret) {
+        Err(Error::Refused(_)) => Ok(None),
+        owner => identity_checks::find_for_sign_in(ctx, community, &owner?),
     }
 }

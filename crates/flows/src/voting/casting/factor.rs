@@ -12,7 +12,7 @@ use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
 use crate::voting::casting::session::{
     IdentifiedVoter, RENEWAL_PERIOD_MS, load_active_session, require_identified,
 };
-use crate::voting::casting::{CastingPoll, holders};
+use crate::voting::casting::{CastingPoll, holders, id_digits};
 use crate::voting::opening;
 use crate::{Context, Fault, Refusal, Result};
 
@@ -120,7 +120,7 @@ pub fn confirm_id_digits(
         return Ok(Err(Refusal::CodeWorthless));
     }
 
-    if !holders::matches_last_four(ctx, &poll.community, &voter, last_four)? {
+    if !id_digits::matches_last_four(ctx, &poll.community, &voter, last_four)? {
         return Ok(Err(Refusal::CodeWrong));
     }
     confirm_session(ctx, session, Identification::Digits, &[]).map(Ok)

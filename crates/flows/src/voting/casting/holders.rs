@@ -1,142 +1,353 @@
-//! A voter's right holders on the frozen roll. They determine who can be identified as the voter,
-//! and by which methods.
+//! Decides who may vote for a flat now. Identity checks, ballots and envelopes all get their answer
+//! from [`Household::load_expected_owners`].
 //!
-//! A roll can have ten thousand units, so only the unit that receives the slip is read. This is
-//! enough, because all units of a voter have the same right holders. The developer's units can
-//! differ, but their right holders are never compared. Instead, a witness checks the documents of
-//! the developer, and of voters who have no natural person on the roll.
+//! The answer is the living owners on the frozen roll, with the changes that two people have
+//! [approved](late_owners) since. A change that is still waiting neither gives nor takes a vote.
 
-use subtle::ConstantTimeEq as _;
+use yepiao_assembly::course::Phase;
 use yepiao_assembly::roll_import::typed;
-use yepiao_assembly::spelling::name;
-use yepiao_election::roll::{DeveloperHolding, IdentityKind, UnitAddress};
+use yepiao_election::language::Text;
+use yepiao_election::roll::{self, Counting, IdentityKind, Roll, UnitAddress, UnitUse, masked_name};
 use yepiao_election::rules::Identification;
+use yepiao_store::Millis;
+use yepiao_store::voting::log as log_rows;
 use yepiao_store::voting::voter::{self, Voter};
-use zeroize::Zeroizing;
 
 use crate::base::column;
-use crate::owners::rolls::{self, Owner, Unit};
-use crate::voting::late_owners;
+use crate::owners::rolls::lookup::{self, VoterCriteria};
+use crate::owners::rolls::{self, Owner, Unit, UnitContent, unknown, voting_names};
+use crate::voting::late_owners::{self, OwnerChange, has_name};
+use crate::voting::polls::Poll;
+use crate::voting::{log, opening};
 use crate::{Context, Fault, Refusal, Result};
 
 pub(crate) fn parse_holder_keys(voter: &Voter) -> Result<Vec<String>> {
     Ok(column::from_json("poll_voters.holders", &voter.holders)?)
 }
 
-fn load_home_unit(ctx: &mut Context<'_>, community: &str, voter: &Voter) -> Result<Unit> {
-    let list = voter::find_voter_list(ctx.conn, &voter.poll_id)?
-        .ok_or(Fault::Impossible("a voter of no list"))?;
-    let Voter { building, stair, room, .. } = voter;
-    let address =
-        UnitAddress { building: building.clone(), stair: stair.clone(), room: room.clone() };
-    rolls::get_unit(ctx, community, &list.roll_version_id, &address)
+/// The units that share one vote in a poll.
+pub(crate) struct Household {
+    community: String,
+    poll_id: String,
+    version: String,
+    /// The unit that receives the slip comes first.
+    units: Vec<UnitAddress>,
+    /// The number and public credential on the voter list, once that has been made.
+    number: Option<i64>,
+    credential: Option<String>,
 }
 
-/// Loads the voter's right holders from the unit to which the slip is delivered.
-fn load_holders(ctx: &mut Context<'_>, community: &str, voter: &Voter) -> Result<Vec<Owner>> {
-    let holder_keys = parse_holder_keys(voter)?;
-    let Unit { address, content } = load_home_unit(ctx, community, voter)?;
-    let holders = content
-        .owners
-        .into_iter()
-        .filter(|owner| holder_keys.contains(&owner.key(ctx.vault, community, &address)));
-    Ok(holders.collect())
+impl Household {
+    pub(crate) fn of_voter(ctx: &mut Context<'_>, community: &str, voter: &Voter) -> Result<Self> {
+        let list = voter::find_voter_list(ctx.conn, &voter.poll_id)?
+            .ok_or(Fault::Impossible("a voter of no list"))?;
+        let mut units: Vec<UnitAddress> =
+            column::from_json("poll_voters.other_units", &voter.other_units)?;
+        units.insert(0, opening::to_address(voter));
+
+        Ok(Self {
+            community: community.to_owned(),
+            poll_id: voter.poll_id.clone(),
+            version: list.roll_version_id,
+            units,
+            number: Some(voter.number),
+            credential: voter.point.clone(),
+        })
+    }
+
+    pub(crate) fn on_roll(poll: &Poll, version: &str, roll: &Roll, voter: &roll::Voter) -> Self {
+        let counting = Counting { parking_as_area: poll.rules.rules().parking_as_area.value };
+        let mut units: Vec<&roll::Unit> =
+            voter.units.iter().filter_map(|index| roll.units().get(*index)).collect();
+        if units.iter().any(|unit| counting.counts(unit.purpose)) {
+            units.retain(|unit| counting.counts(unit.purpose));
+        }
+
+        Self {
+            community: poll.row.community_id.clone(),
+            poll_id: poll.row.id.clone(),
+            version: version.to_owned(),
+            units: units.into_iter().map(|unit| unit.address.clone()).collect(),
+            number: None,
+            credential: None,
+        }
+    }
+
+    /// Finds the household to which a unit belongs. Until the announcement, the newest roll applies.
+    pub(crate) fn find(
+        ctx: &mut Context<'_>,
+        poll: &Poll,
+        address: &UnitAddress,
+    ) -> Result<Option<Self>> {
+        if let Some(household) = Self::find_by_home(ctx, poll, address)? {
+            return Ok(Some(household));
+        }
+
+        let community = poll.row.community_id.as_str();
+        let version = if poll.phase() < Phase::Announced {
+            rolls::latest(ctx, community)?.map(|version| version.id)
+        } else {
+            poll.row.roll_version_id.clone()
+        };
+        let Some(version) = version else { return Ok(None) };
+
+        let wanted = VoterCriteria::Units(std::slice::from_ref(address));
+        let (roll, _) = lookup::load_voters(ctx, community, &version, &poll.extent, wanted)?;
+        let position = roll.units().iter().position(|unit| unit.address == *address);
+        let has_unit = |voter: &&roll::Voter| position.is_some_and(|at| voter.units.contains(&at));
+        let Some(voter) = roll.voters().iter().find(has_unit) else { return Ok(None) };
+
+        let household = Self::on_roll(poll, &version, &roll, voter);
+        let listed = Self::find_by_home(ctx, poll, household.home()?)?;
+        Ok(Some(listed.unwrap_or(household)))
+    }
+
+    fn find_by_home(
+        ctx: &mut Context<'_>,
+        poll: &Poll,
+        home: &UnitAddress,
+    ) -> Result<Option<Self>> {
+        let poll_id = poll.row.id.as_str();
+        if voter::find_voter_list(ctx.conn, poll_id)?.is_none() {
+            return Ok(None);
+        }
+
+        let Some(number) = voter::find_number(ctx.conn, poll_id, home)? else { return Ok(None) };
+        let row = voter::by_number(ctx.conn, poll_id, number)?;
+        row.map(|row| Self::of_voter(ctx, &poll.row.community_id, &row)).transpose()
+    }
+
+    fn home(&self) -> Result<&UnitAddress> {
+        Ok(self.units.first().ok_or(Fault::Impossible("a voter without a unit"))?)
+    }
+
+    pub(crate) const fn number(&self) -> Option<i64> {
+        self.number
+    }
+
+    pub(crate) fn has_unit(&self, address: &UnitAddress) -> bool {
+        self.units.contains(address)
+    }
+
+    /// Decides who may cast this household's ballot. If the names are shown to a person, the caller
+    /// must record that in the audit log.
+    pub(crate) fn load_expected_owners(&self, ctx: &mut Context<'_>) -> Result<ExpectedOwners> {
+        // The units had the same owners when they were frozen, so one of them is usually enough.
+        let frozen = rolls::get_unit(ctx, &self.community, &self.version, self.home()?)?.content;
+        let changes = late_owners::list_for_units(ctx, &self.poll_id, &self.units)?;
+        let (waiting, approved): (Vec<_>, Vec<_>) =
+            changes.into_iter().partition(OwnerChange::is_waiting);
+
+        let mut owners = ExpectedOwners {
+            names: frozen.list_voting_names(),
+            representative: frozen.representative.clone(),
+            is_developer: frozen.developer.is_some(),
+            frozen,
+            waiting,
+            unit_owners: Vec::new(),
+            succession: Succession::Unchanged,
+        };
+        if approved.is_empty() {
+            return Ok(owners);
+        }
+
+        let units = voting_names::load_units(ctx, &self.community, &self.version, &self.units)?;
+        owners.apply(&units, &approved);
+
+        let removals = approved.iter().filter(|change| !change.content.removed.is_empty());
+        if owners.has_lost_owner()
+            && let Some(at) = removals.filter_map(|change| change.row.reviewed_at).max()
+            && self.has_ballot_before(ctx, at)?
+        {
+            owners.succession = Succession::AfterBallot;
+        }
+        Ok(owners)
+    }
+
+    fn has_ballot_before(&self, ctx: &mut Context<'_>, time: Millis) -> Result<bool> {
+        let Some(credential) = &self.credential else { return Ok(false) };
+        let participation = log_rows::participation(ctx.conn, &self.poll_id, credential)?;
+        let Some(index) = participation.and_then(|row| row.paper_idx.or(row.ballot_idx)) else {
+            return Ok(false);
+        };
+        Ok(Millis::try_from(log::leaf(ctx, &self.poll_id, index)?.time)? < time)
+    }
+}
+
+/// Whether a vote has passed to other people since the roll was frozen.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Succession {
+    Unchanged,
+    Changed,
+    /// An owner left after the household had voted. That ballot cannot be replaced.
+    AfterBallot,
 }
 
 /// The people who are entitled to cast a voter's ballot.
 pub struct ExpectedOwners {
-    /// Their full names. Empty if the owner is unknown, or if the developer is not named.
+    /// Their full names. Empty if the owner is unknown or has died, or if the developer is not
+    /// named.
     pub names: Vec<String>,
     /// The person whom several owners have chosen to vote for them.
     pub representative: Option<String>,
     /// Whether the voter is the developer.
     pub is_developer: bool,
+    frozen: UnitContent,
+    waiting: Vec<OwnerChange>,
+    /// After a change, everybody who owns at least one of the household's units.
+    unit_owners: Vec<String>,
+    succession: Succession,
 }
 
-/// Loads the names on the frozen roll, or those approved later if it has none. If they are shown to
-/// a person, the caller must record that in the audit log.
-pub(crate) fn load_expected_owners(
-    ctx: &mut Context<'_>,
-    community: &str,
-    voter: &Voter,
-) -> Result<ExpectedOwners> {
-    let Unit { address, content } = load_home_unit(ctx, community, voter)?;
-    let names = if content.is_owner_unknown() {
-        late_owners::list_names(ctx, &voter.poll_id, &address)?
-    } else if content.developer == Some(DeveloperHolding::Undelivered) {
-        // The roll lists the buyer, who has no vote yet.
-        Vec::new()
-    } else {
-        let known_owners = content.owners.into_iter().filter(|owner| !owner.is_unknown());
-        known_owners.map(|owner| owner.name).collect()
-    };
+impl ExpectedOwners {
+    fn apply(&mut self, units: &[Unit], approved: &[OwnerChange]) {
+        // Parking spaces and storage rooms follow the flats, so that an heir need not claim each.
+        let is_flat =
+            |unit: &Unit| matches!(unit.content.purpose, UnitUse::Residential | UnitUse::Shop);
+        let has_flat = units.iter().any(is_flat);
 
-    let is_developer = content.developer.is_some();
-    Ok(ExpectedOwners { names, representative: content.representative, is_developer })
+        let mut names_by_flat = Vec::new();
+        let mut developer_remains = false;
+        for unit in units {
+            let original = unit.content.list_voting_names();
+            let mut names = original.clone();
+            for change in approved.iter().filter(|change| change.row.address() == unit.address) {
+                change.content.apply_to(&mut names);
+            }
+
+            self.unit_owners.extend_from_slice(&names);
+            developer_remains |= unit.content.developer.is_some() && names == original;
+            if is_flat(unit) || !has_flat {
+                names_by_flat.push(names);
+            }
+        }
+
+        let names = choose_voters(&self.names, names_by_flat);
+        let is_same = names.len() == self.names.len()
+            && names.iter().all(|name| has_name(&self.names, name));
+        if !developer_remains && !is_same {
+            self.names = names;
+            self.representative = None;
+            self.is_developer = false;
+            self.succession = Succession::Changed;
+        }
+    }
+
+    fn has_lost_owner(&self) -> bool {
+        self.frozen.list_voting_names().iter().any(|name| !has_name(&self.names, name))
+    }
+
+    pub(crate) fn has_changed(&self) -> bool {
+        self.succession != Succession::Unchanged
+    }
+
+    pub(crate) const fn is_change_pending(&self) -> bool {
+        !self.waiting.is_empty()
+    }
+
+    pub(crate) fn differs_from_roll(&self) -> bool {
+        self.has_changed() || self.frozen.has_deceased_owner() || self.frozen.is_owner_unknown()
+    }
+
+    /// Refuses if nobody is entitled to vote yet, because whoever has the slip may be a tenant.
+    pub(crate) fn check_known(&self) -> Result<(), Refusal> {
+        if self.is_developer || !self.names.is_empty() {
+            Ok(())
+        } else if self.is_change_pending() && !self.frozen.is_owner_unknown() {
+            Err(Refusal::OwnerChangePending)
+        } else if self.frozen.has_deceased_owner() {
+            Err(Refusal::OwnerDeceased)
+        } else {
+            Err(Refusal::OwnerUnknown)
+        }
+    }
+
+    /// Refuses if no ballot can be accepted from this household, whoever brings it.
+    pub(crate) fn check_may_vote(&self) -> Result<(), Refusal> {
+        if self.succession == Succession::AfterBallot {
+            return Err(Refusal::EarlierBallotStands);
+        }
+        self.check_known()
+    }
+
+    /// Refuses unless the person with this name may cast the ballot by themselves.
+    pub(crate) fn check_person(&self, name: &str) -> Result<(), Refusal> {
+        if has_name(&self.names, name) {
+            if self.is_developer { Err(Refusal::WitnessOnly) } else { self.check_may_vote() }
+        } else if self.waiting.iter().any(|change| has_name(&change.content.added, name)) {
+            Err(Refusal::OwnerChangePending)
+        } else if has_name(&self.unit_owners, name) {
+            Err(Refusal::VoteNotDivisible)
+        } else {
+            Err(Refusal::NotOnFrozenRoll)
+        }
+    }
+
+    /// Returns the identification levels that this voter can use. A witness must check companies,
+    /// and also new owners, because the frozen phone and ID numbers are not theirs.
+    pub(super) fn usable_levels(&self, allowed: &[Identification]) -> Vec<Identification> {
+        if self.check_known().is_err() {
+            return Vec::new();
+        }
+
+        let list_living = || self.frozen.owners.iter().filter(|owner| !owner.is_deceased);
+        let needs_witness = self.is_developer || self.has_changed() || list_living().all(is_company);
+        let has_id_number = list_living().any(|owner| owner.last_four().is_some());
+        let is_usable = |level: &&Identification| match level {
+            Identification::Witness => true,
+            Identification::Sms => !needs_witness,
+            Identification::Official | Identification::Digits => !needs_witness && has_id_number,
+        };
+        allowed.iter().filter(is_usable).copied().collect()
+    }
+
+    /// The masked names, or a request to register if there are none.
+    pub(crate) fn shown_name(&self) -> String {
+        if !self.names.is_empty() {
+            self.names.iter().map(|name| masked_name(name, None)).collect::<Vec<_>>().join("、")
+        } else if self.frozen.has_deceased_owner() {
+            unknown::DECEASED_LABEL.to_owned()
+        } else {
+            unknown::LABEL.to_owned()
+        }
+    }
+
+    /// Warns staff if the printed name may be out of date. It does not reveal whether anyone voted.
+    pub fn describe_change(&self) -> Option<Text<String>> {
+        if self.is_change_pending() {
+            let text = [
+                "这一户登记了业主变更，还没有复核。请先让另一位同事在“业主变更”里复核，再办投票。",
+                "A change of owners is waiting for approval. Ask a colleague to review it under \
+                 “Changes of owner” before this flat votes.",
+            ];
+            return Some(text.map(str::to_owned));
+        }
+        if let Err(refusal) = self.check_known() {
+            return Some(refusal.messages());
+        }
+
+        let name = self.shown_name();
+        self.differs_from_roll().then(|| {
+            [
+                format!("这一户的业主有变动，现在由{name}投票。原业主在变动以前交的票仍然算数。"),
+                format!("“{name}” now votes for this flat. A ballot returned before the change still counts."),
+            ]
+        })
+    }
 }
 
-/// Whether anyone is known to be entitled to cast this voter's ballot.
-pub(crate) fn is_owner_known(
-    ctx: &mut Context<'_>,
-    community: &str,
-    voter: &Voter,
-) -> Result<bool> {
-    let owners = load_expected_owners(ctx, community, voter)?;
-    Ok(owners.is_developer || !owners.names.is_empty())
-}
+/// Chooses who casts a vote that covers several flats, because a frozen weight cannot be split.
+/// Owners of all the flats come first, then original owners who have kept one, and then the owners
+/// of the first flat.
+fn choose_voters(original: &[String], names_by_flat: Vec<Vec<String>>) -> Vec<String> {
+    let mut owners_of_all = names_by_flat.first().cloned().unwrap_or_default();
+    owners_of_all.retain(|name| names_by_flat.iter().all(|names| has_name(names, name)));
 
-/// Refuses a voter whose owner is unknown, because whoever has the slip may be a tenant.
-pub(crate) fn check_owner_known(
-    ctx: &mut Context<'_>,
-    community: &str,
-    voter: &Voter,
-) -> Result<()> {
-    if is_owner_known(ctx, community, voter)? { Ok(()) } else { Err(Refusal::OwnerUnknown.into()) }
-}
+    let mut remaining = original.to_vec();
+    remaining.retain(|name| names_by_flat.iter().any(|names| has_name(names, name)));
 
-fn constant_time_eq(stored: &str, input: &str) -> bool {
-    stored.as_bytes().ct_eq(input.as_bytes()).into()
-}
-
-/// Normalises user input to the form used on identity documents: `１２３x ` → `123X`.
-fn normalise_last_four(input: &str) -> Zeroizing<String> {
-    Zeroizing::new(typed::half_width(input).to_uppercase())
-}
-
-/// Whether `typed` matches the last four characters of any right holder's ID number.
-pub(super) fn matches_last_four(
-    ctx: &mut Context<'_>,
-    community: &str,
-    voter: &Voter,
-    typed: &str,
-) -> Result<bool> {
-    let typed = normalise_last_four(typed);
-    let holders = load_holders(ctx, community, voter)?;
-    Ok(holders
-        .iter()
-        .filter_map(Owner::last_four)
-        .filter(|stored| constant_time_eq(stored, &typed))
-        .count()
-        > 0)
-}
-
-/// Whether one of the voter's right holders has this name and these last four characters of the ID
-/// number.
-pub(super) fn matches_any_holder(
-    ctx: &mut Context<'_>,
-    community: &str,
-    voter: &Voter,
-    typed_name: &str,
-    last_four: &str,
-) -> Result<bool> {
-    let typed_name = typed::name(typed_name);
-    let last_four = normalise_last_four(last_four);
-    let holders = load_holders(ctx, community, voter)?;
-    let is_match = |owner: &&Owner| {
-        name::is_same(&typed::name(&owner.name), &typed_name)
-            && owner.last_four().is_some_and(|stored| constant_time_eq(stored, &last_four))
-    };
-    Ok(holders.iter().filter(is_match).count() > 0)
+    let mut choices = [owners_of_all, remaining].into_iter().chain(names_by_flat);
+    choices.find(|names| !names.is_empty()).unwrap_or_default()
 }
 
 /// Whether the owner is a company. This is true if the ID is a registration number or the name
@@ -146,33 +357,44 @@ fn is_company(owner: &Owner) -> bool {
     kind == Some(IdentityKind::Organisation) || typed::is_organisation(&owner.name)
 }
 
-/// Returns the identification levels that this voter can use. If the voter is the developer or
-/// consists only of companies, a witness must check the documents. Levels that compare an ID number
-/// cannot be used if the roll has none for the voter.
-pub(super) fn usable_levels(
+pub(crate) fn load_expected_owners(
     ctx: &mut Context<'_>,
     community: &str,
     voter: &Voter,
-    allowed: &[Identification],
-) -> Result<Vec<Identification>> {
-    let Unit { content, .. } = load_home_unit(ctx, community, voter)?;
-    if content.is_owner_unknown() && !is_owner_known(ctx, community, voter)? {
-        return Ok(Vec::new());
-    }
+) -> Result<ExpectedOwners> {
+    Household::of_voter(ctx, community, voter)?.load_expected_owners(ctx)
+}
 
-    // An owner who was approved later needs a witness too, as the frozen phone number is not theirs.
-    let has_no_individual = content.developer.is_some()
-        || content.is_owner_unknown()
-        || content.owners.iter().all(is_company);
-    let has_no_id_number = content.owners.iter().all(|owner| owner.last_four().is_none());
-    let is_usable = |level: &&Identification| match level {
-        Identification::Witness => true,
-        Identification::Sms => !has_no_individual,
-        Identification::Official | Identification::Digits => {
-            !has_no_individual && !has_no_id_number
-        }
-    };
-    Ok(allowed.iter().filter(is_usable).copied().collect())
+/// Whether anyone is known to be entitled to cast this voter's ballot.
+pub(crate) fn is_owner_known(
+    ctx: &mut Context<'_>,
+    community: &str,
+    voter: &Voter,
+) -> Result<bool> {
+    Ok(load_expected_owners(ctx, community, voter)?.check_known().is_ok())
+}
+
+/// Call this before issuing anything to a voter. See [`ExpectedOwners::check_known`].
+pub(crate) fn check_owner_known(
+    ctx: &mut Context<'_>,
+    community: &str,
+    voter: &Voter,
+) -> Result<()> {
+    Ok(load_expected_owners(ctx, community, voter)?.check_known()?)
+}
+
+/// Call this before accepting a ballot or envelope. See [`ExpectedOwners::check_may_vote`].
+pub(crate) fn check_may_vote(ctx: &mut Context<'_>, community: &str, voter: &Voter) -> Result<()> {
+    Ok(load_expected_owners(ctx, community, voter)?.check_may_vote()?)
+}
+
+/// See [`ExpectedOwners::describe_change`].
+pub(crate) fn describe_change(
+    ctx: &mut Context<'_>,
+    community: &str,
+    voter: &Voter,
+) -> Result<Option<Text<String>>> {
+    Ok(load_expected_owners(ctx, community, voter)?.describe_change())
 }
 
 /// Refuses an identification level that cannot be used for this voter.
@@ -182,16 +404,10 @@ pub(crate) fn check_level_usable(
     voter: &Voter,
     level: Identification,
 ) -> Result<()> {
-    if usable_levels(ctx, community, voter, &[level])?.is_empty() {
-        check_owner_known(ctx, community, voter)?;
-        Err(Refusal::WitnessOnly.into())
-    } else {
-        Ok(())
+    let owners = load_expected_owners(ctx, community, voter)?;
+    owners.check_known()?;
+    if owners.usable_levels(&[level]).is_empty() {
+        return Err(Refusal::WitnessOnly.into());
     }
-}
-
-/// Whether the frozen roll has the last four characters of an ID number for any of the voter's
-/// right holders.
-pub(crate) fn has_last_four(ctx: &mut Context<'_>, community: &str, voter: &Voter) -> Result<bool> {
-    Ok(load_holders(ctx, community, voter)?.iter().any(|owner| owner.last_four().is_some()))
+    Ok(())
 }

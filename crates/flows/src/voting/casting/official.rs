@@ -22,7 +22,7 @@ use crate::voting::casting::factor::{
     check_level_allowed, code_subject, confirm_session, load_voter,
 };
 use crate::voting::casting::session::load_active_session;
-use crate::voting::casting::{CastingPoll, holders};
+use crate::voting::casting::{CastingPoll, holders, id_digits};
 use crate::voting::polls;
 use crate::{Context, Error, Fault, Refusal, Result};
 
@@ -95,7 +95,7 @@ pub fn handle_report(ctx: &mut Context<'_>, person: &IdentifiedPerson<'_>) -> Re
     let row = voter::by_number(ctx.conn, &session.poll_id, session.number)?;
     let voter = row.ok_or(Fault::Impossible("a session of nobody"))?;
     let matches_voter =
-        holders::matches_any_holder(ctx, &community.id, &voter, person.name, person.last_four)?;
+        id_digits::matches_any_holder(ctx, &community.id, &voter, person.name, person.last_four)?;
     let details = [
         ("voter", session.number.into()),
         ("session", session.short_id().into()),

@@ -55,6 +55,8 @@ pub struct NewVotingSession {
     pub levels: Vec<Identification>,
     /// Whether the voter list has no number to which a code could be sent.
     pub lacks_phone: bool,
+    /// Whether a change of the flat's owners is waiting for approval.
+    pub is_owner_change_pending: bool,
     /// The voter's details, as printed on the slip.
     pub voter: Voter,
     /// The voter's other units, whose area is included in the vote.
@@ -195,11 +197,20 @@ pub fn begin(
     // is used.
     let dry_run =
         log::dry_run(ctx, &[(poll.poll_id(), vec![(claim.credential, Digest([0; 32]))])])?;
-    let mut cast_refusal = dry_run.into_iter().flatten().find_map(Result::err);
+    let log_refusal = dry_run.into_iter().flatten().find_map(Result::err);
+
+    // An heir should learn that she has to register before voting begins.
+    let owners = holders::load_expected_owners(ctx, &poll.community, &voter)?;
+    let cast_refusal = match log_refusal {
+        None | Some(Refusal::NotOpenYet) => owners.check_may_vote().err().or(log_refusal),
+        Some(_) => log_refusal,
+    };
 
     let is_identified = match release {
-        Some(release) => remote::consume_release_secret(ctx, &slip_id, release)?,
-        None => false,
+        Some(release) if !owners.has_changed() => {
+            remote::consume_release_secret(ctx, &slip_id, release)?
+        }
+        _ => false,
     };
 
     let secret = token::generate(ctx.rng);
@@ -233,12 +244,8 @@ pub fn begin(
     cast_session::add(ctx.conn, &row)?;
 
     let rules = poll.rules.rules();
-    let mut levels =
-        holders::usable_levels(ctx, &poll.community, &voter, &rules.identity_level.value)?;
+    let mut levels = owners.usable_levels(&rules.identity_level.value);
     levels.retain(|level| *level != Identification::Sms || ctx.sms.is_available());
-    if levels.is_empty() && !holders::is_owner_known(ctx, &poll.community, &voter)? {
-        cast_refusal = cast_refusal.or(Some(Refusal::OwnerUnknown));
-    }
 
     // A number that cannot be decrypted must not keep the voter from using another method.
     let lacks_phone = matches!(voters::phone(ctx, &voter), Ok(None));
@@ -261,6 +268,7 @@ pub fn begin(
         expires_at: row.expires_at,
         levels,
         lacks_phone,
+        is_owner_change_pending: owners.is_change_pending(),
         voter,
         other_units,
         current_ballot,

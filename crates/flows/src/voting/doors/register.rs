@@ -11,13 +11,15 @@ use yepiao_store::voting::voter::VoterSummary;
 use yepiao_store::voting::{paper, slip_delivery, unreached};
 
 use crate::accounts::audit::{self, Action};
-use crate::voting::casting::participants;
+use crate::owners::rolls;
+use crate::voting::casting::{holders, participants};
 use crate::voting::doors::Household;
 use crate::voting::doors::photos::{self, PhotoRule};
 use crate::voting::doors::unreachable::DeliveryNotices;
 use crate::voting::doors::visits::Recipient;
 use crate::voting::late_owners;
 use crate::voting::opening::deliveries::{Filter, SlipSummary};
+use crate::voting::paper::hand_out_lists::{self, Citation};
 use crate::voting::polls::Poll;
 use crate::{CommunityAccess, Context, Result};
 
@@ -35,6 +37,11 @@ pub struct RegisterRow {
     pub notice_posted_since: Option<Millis>,
     /// When the voter received a paper ballot, and the name of the person who handed it over.
     pub paper_handover: Option<(Millis, String)>,
+    /// The stairwell list on which the household signed for its paper ballot.
+    pub signature_list: Option<Citation>,
+    /// Whether an owner was unknown, has died or has changed. The register must then not assume
+    /// that the person whom it names received the delivery.
+    pub is_recipient_uncertain: bool,
 }
 
 /// Returns when and by which account each voter was handed a paper. It must not show returned
@@ -113,7 +120,8 @@ fn has_unreached_known_owner(
 
         for unit in voters.iter().map(to_address) {
             if notices.posted_since(&unit).is_none()
-                && !late_owners::awaits_owner_registration(ctx, poll, &unit)?
+                && let Some(household) = holders::Household::find(ctx, poll, &unit)?
+                && household.load_expected_owners(ctx)?.check_known().is_ok()
             {
                 return Ok(true);
             }
@@ -146,6 +154,12 @@ pub fn mark_served(ctx: &mut Context<'_>, poll: &Poll, slips: &mut [SlipSummary]
     Ok(())
 }
 
+fn list_uncertain_recipients(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashSet<i64>> {
+    let Some(version) = &poll.row.roll_version_id else { return Ok(HashSet::new()) };
+    let roll = rolls::load_part(ctx, &poll.row.community_id, version, &poll.extent)?;
+    Ok(late_owners::list_shown_names(ctx, poll, &roll)?.into_keys().map(i64::from).collect())
+}
+
 /// Reads the register. The access is logged, because it shows names and signatures.
 pub fn read(
     ctx: &mut Context<'_>,
@@ -157,6 +171,8 @@ pub fn read(
     let notices = DeliveryNotices::read(ctx, poll)?;
     let rule = photos::read_rule(ctx, poll)?;
     let papers = load_paper_handouts(ctx, poll)?;
+    let citations = hand_out_lists::load_citations(ctx, poll)?;
+    let uncertain = list_uncertain_recipients(ctx, poll)?;
     let accounts: BTreeSet<&str> = papers.values().map(|(_, account)| account.as_str()).collect();
     let names: HashMap<String, String> =
         account::names(ctx.conn, &Vec::from_iter(accounts))?.into_iter().collect();
@@ -186,7 +202,15 @@ pub fn read(
         let paper_handover = papers
             .get(&household.summary.number)
             .map(|(at, by)| (*at, names.get(by).cloned().unwrap_or_default()));
-        Ok(RegisterRow { household, recipient, lacks_photo, notice_posted_since, paper_handover })
+        Ok(RegisterRow {
+            signature_list: citations.get(&household.summary.number).copied(),
+            is_recipient_uncertain: uncertain.contains(&household.summary.number),
+            household,
+            recipient,
+            lacks_photo,
+            notice_posted_since,
+            paper_handover,
+        })
     };
 
     households.into_iter().map(to_row).collect()

@@ -1,10 +1,12 @@
 //! Discloses the decisions about the roll that affect the quorum or let somebody vote.
 
 use yepiao_assembly::notice::{Kind, Notice, Part};
+use yepiao_election::package::extent_covers;
 use yepiao_election::roll::UnitAddress;
 
-use crate::owners::rolls::{self, namesakes, unknown};
+use crate::owners::rolls::{self, namesakes, unknown, voting_names};
 use crate::voting::late_owners;
+use crate::voting::nominations::{self, RollDoubt};
 use crate::voting::polls::{self, Poll};
 use crate::{Context, Result};
 
@@ -17,11 +19,7 @@ pub(super) fn add_to_notice(ctx: &mut Context<'_>, poll: &Poll, draft: &mut Noti
     let notes = match draft.kind {
         Kind::Roll => describe_roll(ctx, poll)?,
         Kind::Candidates => super::candidates::describe_excluded_forms(ctx, poll)?,
-        Kind::Result => {
-            let approvals = late_owners::list_disclosures(ctx, poll)?;
-            let units = approvals.into_iter().map(|approval| approval.unit).collect();
-            describe("名册锁定时业主不详，后经两人核对产权证明，准予投票的", &[units])
-        }
+        Kind::Result => describe_late_changes(ctx, poll)?,
         _ => return Ok(()),
     };
 
@@ -29,6 +27,22 @@ pub(super) fn add_to_notice(ctx: &mut Context<'_>, poll: &Poll, draft: &mut Noti
         part.text.push_str(&notes);
     }
     Ok(())
+}
+
+fn describe_late_changes(ctx: &mut Context<'_>, poll: &Poll) -> Result<String> {
+    let approvals = late_owners::list_disclosures(ctx, poll)?;
+    let mut units: Vec<UnitAddress> = approvals.into_iter().map(|approval| approval.unit).collect();
+    units.sort_by_key(UnitAddress::sort_key);
+    units.dedup();
+    let mut notes = describe("名册锁定后补登或变更业主，经两人核对产权证明的", &[units]);
+
+    for candidate in nominations::list_doubts(ctx, poll)? {
+        if candidate.doubt == RollDoubt::NotOnRoll {
+            let name = candidate.name;
+            notes.push_str(&format!("\n候选人{name}已不在最新的业主名册上，任职资格待核实。"));
+        }
+    }
+    Ok(notes)
 }
 
 fn describe_roll(ctx: &mut Context<'_>, poll: &Poll) -> Result<String> {
@@ -41,11 +55,16 @@ fn describe_roll(ctx: &mut Context<'_>, poll: &Poll) -> Result<String> {
     let unknown_units =
         voters.filter_map(|voter| unknown::find_unit(&roll, voter)).cloned().collect();
 
+    // A false report of death would take a vote away, so owners must be able to see it.
+    let mut bereaved = voting_names::list_bereaved_units(ctx, community, &version)?;
+    bereaved.retain(|unit| extent_covers(&poll.extent, unit));
+
     let notes = [
         describe("业主同名，经核对是同一个人的", &summary.merged),
         describe("业主同名，经核对不都是同一个人的", &summary.separate),
         describe("业主同名，尚未核对，暂按不同的人计算的", &summary.unanswered),
         describe("业主不详，已计入总数，请业主凭产权证明登记后投票的", &[unknown_units]),
+        describe("有业主已故，请继承人凭证明登记后投票的", &[bereaved]),
     ];
     Ok(notes.concat())
 }

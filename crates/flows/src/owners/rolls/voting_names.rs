@@ -1,0 +1,97 @@
+//! The names of the people who may vote for a unit, and how they differ between versions.
+
+use std::collections::HashMap;
+
+use yepiao_election::roll::{DeveloperHolding, UnitAddress};
+use yepiao_store::owners::{roll, roll_unit};
+
+use crate::base::expiry;
+use crate::owners::rolls::content::{Unit, UnitContent};
+use crate::{Context, Error, Result};
+
+impl UnitContent {
+    /// Lists the known, living owners. The buyer of an undelivered flat has no vote yet.
+    pub(crate) fn list_voting_names(&self) -> Vec<String> {
+        if self.developer == Some(DeveloperHolding::Undelivered) {
+            return Vec::new();
+        }
+
+        let owners = self.owners.iter().filter(|owner| !owner.is_unknown() && !owner.is_deceased);
+        owners.map(|owner| owner.name.clone()).collect()
+    }
+
+    pub(crate) fn has_deceased_owner(&self) -> bool {
+        self.developer.is_none() && self.owners.iter().any(|owner| owner.is_deceased)
+    }
+}
+
+/// A unit's voting names before and after a new version.
+pub(crate) struct Renaming {
+    /// `None` if the previous version did not have the unit.
+    pub(crate) before: Option<Vec<String>>,
+    pub(crate) after: Vec<String>,
+}
+
+/// Returns the units whose voting names were changed by the version with this number.
+pub(crate) fn list_renamed(
+    ctx: &mut Context<'_>,
+    community: &str,
+    number: i64,
+) -> Result<HashMap<UnitAddress, Renaming>> {
+    let mut old_names = HashMap::new();
+    let mut new_names = Vec::new();
+    for row in roll_unit::list_changed(ctx.conn, community, number)? {
+        let Unit { address, content } = Unit::open(ctx.vault, &row)?;
+        if row.since == number {
+            new_names.push((address, content.list_voting_names()));
+        } else {
+            old_names.insert(address, content.list_voting_names());
+        }
+    }
+
+    let mut renamed = HashMap::new();
+    for (address, after) in new_names {
+        let before = old_names.remove(&address);
+        if before.as_ref() != Some(&after) {
+            renamed.insert(address, Renaming { before, after });
+        }
+    }
+    Ok(renamed)
+}
+
+fn load_number(ctx: &mut Context<'_>, community: &str, version: &str) -> Result<i64> {
+    expiry::check_not_erased(ctx, version)?;
+    Ok(roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?.number)
+}
+
+/// Loads those of the units that a version has, in the order of the roll.
+pub(crate) fn load_units(
+    ctx: &mut Context<'_>,
+    community: &str,
+    version: &str,
+    addresses: &[UnitAddress],
+) -> Result<Vec<Unit>> {
+    let number = load_number(ctx, community, version)?;
+    let sort_keys: Vec<String> = addresses.iter().map(UnitAddress::sort_key).collect();
+
+    let mut rows = roll_unit::list_by_places(ctx.conn, community, &sort_keys)?;
+    rows.retain(|row| row.is_in_version(number));
+    rows.sort_by(|one, other| one.place.cmp(&other.place));
+    rows.iter().map(|row| Unit::open(ctx.vault, row)).collect()
+}
+
+/// Lists the units that have a deceased owner. This decrypts the whole roll.
+pub(crate) fn list_bereaved_units(
+    ctx: &mut Context<'_>,
+    community: &str,
+    version: &str,
+) -> Result<Vec<UnitAddress>> {
+    let number = load_number(ctx, community, version)?;
+    let mut addresses = Vec::new();
+    Unit::for_each_in_version(ctx, community, number, |_, unit| {
+        if unit.content.has_deceased_owner() {
+            addresses.push(unit.address);
+        }
+    })?;
+    Ok(addresses)
+}

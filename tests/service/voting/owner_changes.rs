@@ -1,0 +1,376 @@
+//! Heirs, buyers and co-owners who appear after the roll was frozen, and what they are told.
+
+use serde_json::{Value, json};
+
+use crate::owners::namesakes::import_without_ids;
+use crate::stories;
+use crate::support::owner::Browser;
+use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
+use crate::upkeep::tasks::read_list;
+use crate::voting::casting::world::{Open, number};
+use crate::voting::notices::begun;
+use crate::voting::opening::Announced;
+use crate::voting::paper::Desk;
+use crate::voting::polls::matter;
+
+const ROLL: &str = "楼栋,单元,房号,专有面积,权利人姓名\n\
+    1,1,101,80.00,王建国\n1,1,102,80.00,赵德明\n1,1,103,80.00,孙立军\n1,1,104,80.00,周桂应\n";
+
+fn announce<'s>(server: &'s Server, roll: &str) -> Announced<'s> {
+    let operator = server.operator();
+    let community = operator.create_community("棉纺厂宿舍");
+    let chair = operator.add_staff(&community, "chair");
+    let version = import_without_ids(&chair, &community, roll.as_bytes());
+    Announced::of(server, chair, community, &version, 0, &json!([matter("是否续聘物业")]), &[])
+}
+
+/// Replaces the owners of a flat on the newest roll.
+pub(crate) fn set_owners(staff: &Person<'_>, community: &str, room: &str, owners: &Value) {
+    let units = format!("/api/v1/communities/{community}/roll/units");
+    let found = staff.get(&format!("{units}?q={room}")).ok(200);
+    let id = found["items"][0]["id"].as_str().unwrap();
+    let correction = json!({ "reason": "看过产权证明", "owners": owners });
+    staff.post(&format!("{units}/{id}/correct"), &correction).ok(200);
+}
+
+fn person(room: &str, name: &str) -> Value {
+    json!({ "unit": { "building": "1", "stair": "1", "room": room }, "name": name })
+}
+
+/// What the owner's phone says about the poll's ballot.
+fn read_ballot_access(phone: &Browser<'_>) -> Value {
+    phone.request("GET", "resume").send().ok(200)["owners"][0]["check"]["ballots"][0].clone()
+}
+
+struct Fixture<'s> {
+    open: Open<'s>,
+    member: Person<'s>,
+    teller: Person<'s>,
+}
+
+impl<'s> Fixture<'s> {
+    fn open(server: &'s Server, poll: Announced<'s>) -> Self {
+        let open = Open::of(server, poll);
+        let member = open.poll.chair.add_staff(&open.poll.community, "member");
+        let teller = open.poll.appoints("teller");
+        Self { open, member, teller }
+    }
+
+    fn rename(&self, room: &str, names: &[&str]) {
+        let owners: Value = names.iter().map(|name| json!({ "name": name })).collect();
+        set_owners(&self.open.poll.chair, &self.open.poll.community, room, &owners);
+    }
+
+    fn list_waiting(&self) -> Vec<Value> {
+        let path = format!("{}/owner-changes/look", self.open.poll.path);
+        let list = self.open.poll.chair.request("POST", &path).send().ok(200);
+        list["changes"].as_array().unwrap().clone()
+    }
+
+    fn review(&self, reviewer: &Person<'_>, change: &Value, verdict: &str) -> Answer {
+        let body = json!({ "change": change["id"], "verdict": verdict });
+        reviewer.post(&format!("{}/owner-changes/review", self.open.poll.path), &body)
+    }
+
+    fn approve_all(&self) {
+        for change in self.list_waiting() {
+            self.review(&self.member, &change, "approve").ok(204);
+        }
+    }
+
+    fn check(&self, room: &str, name: &str) -> Browser<'s> {
+        let phone = Browser::new(self.open.server, &self.open.poll.community);
+        phone.get_checked(&self.open.poll, &self.teller, &person(room, name));
+        phone
+    }
+
+    fn look_up(&self, index: usize) -> Value {
+        let voter = &self.open.voters[index];
+        let body = json!({ "serial": voter.serial, "pairing": self.open.page(voter).pairing });
+        self.teller.post(&format!("{}/attestations/look", self.open.poll.path), &body).ok(200)
+    }
+
+    fn use_check(&self, phone: &Browser<'_>, index: usize) -> Answer {
+        self.open.use_check(&self.open.page(&self.open.voters[index]), &[&phone.resume()])
+    }
+
+    /// The phone says that its owner can vote, and the ballot is accepted.
+    #[track_caller]
+    fn assert_votes(&self, phone: &Browser<'_>, index: usize) {
+        assert_eq!(read_ballot_access(phone), json!({ "poll": self.open.poll.poll }));
+        let token = self.use_check(phone, index).ok(200);
+        let ballot = self.open.ballot(&self.open.voters[index], 0, u8::try_from(index).unwrap());
+        self.open.cast(token["access_token"].as_str().unwrap(), &ballot, None).ok(201);
+    }
+
+    /// The phone and the ballot give the same reason.
+    #[track_caller]
+    fn assert_hindered(&self, phone: &Browser<'_>, index: usize, status: u16, code: &str) {
+        self.use_check(phone, index).problem(status, code);
+        assert_eq!(read_ballot_access(phone)["hindrance"], code);
+    }
+
+    fn read_public(&self) -> Value {
+        self.open.server.get(&format!("/api/v1/public/polls/{}", self.open.poll.poll)).ok(200)
+    }
+
+    fn read_tasks(&self) -> String {
+        read_list(&self.open.poll.chair, &self.open.poll.community).to_string()
+    }
+}
+
+fn reset_password<'s>(server: &'s Server, poll: &Announced<'_>, staff: &Person<'_>) -> Person<'s> {
+    let path = format!("/api/v1/communities/{}/staff/{}/reset", poll.community, staff.id);
+    let reset = poll.chair.request("POST", &path).send().ok(201);
+    let body = json!({ "secret": secret(reset["link"].as_str().unwrap()), "password": PASSWORD });
+    server.post("/api/v1/invitations/reset", &body).ok(204);
+    server.sign_in(&staff.login, PASSWORD)
+}
+
+fn a_new_owner_votes_once_a_second_person_has_approved(server: &Server) {
+    let mut fixture = Fixture::open(server, announce(server, ROLL));
+    let frozen_roll = fixture.read_public()["roll"].clone();
+
+    // An heir, a buyer, an added spouse and a corrected name.
+    let changes: [(&str, &[&str]); 4] = [
+        ("101", &["李秀英"]),
+        ("102", &["高新民"]),
+        ("103", &["吴小梅", "孙立军"]),
+        ("104", &["周桂英"]),
+    ];
+    for (index, (room, names)) in changes.into_iter().enumerate() {
+        fixture.rename(room, names);
+        let phone = fixture.check(room, names[0]);
+        fixture.assert_hindered(&phone, index, 409, "owner_change_pending");
+
+        let poll = &fixture.open.poll;
+        let request = phone.request_check(&person(room, names[0]));
+        let shown = poll.handle_check(&fixture.teller, "look", &request).ok(200);
+        assert!(shown["owner_note"]["zh"].as_str().unwrap().contains("复核"));
+        assert!(fixture.read_tasks().contains(&format!("1-1-{room} 的业主变更")));
+
+        fixture.approve_all();
+        fixture.assert_votes(&phone, index);
+    }
+    assert_eq!(fixture.read_public()["roll"], frozen_roll);
+    assert_eq!(fixture.read_public()["late_owners"].as_array().unwrap().len(), 4);
+
+    let open = &mut fixture.open;
+    open.ends(None);
+    open.opens();
+    open.step("publish-result").ok(200);
+    let (_, notice) = begun(&open.poll.chair, &open.poll.path, &json!({ "kind": "result" }));
+    assert!(notice.to_string().contains("1-1-101、1-1-102、1-1-103、1-1-104"), "{notice}");
+}
+
+fn a_seller_is_flagged_and_then_loses_the_vote(server: &Server) {
+    let fixture = Fixture::open(server, announce(server, ROLL));
+    let open = &fixture.open;
+    fixture.rename("102", &["高新民"]);
+
+    // One person's edit must not take a vote away.
+    let shown = fixture.look_up(1);
+    assert_eq!(shown["names"], json!(["赵德明"]));
+    assert!(shown["owner_note"].is_object(), "the teller sees no warning");
+    let token = open.token(&fixture.teller, &open.voters[1]);
+
+    fixture.approve_all();
+    open.cast(&token, &open.ballot(&open.voters[1], 0, 1), None).problem(401, "cast_session_ended");
+    assert_eq!(fixture.look_up(1)["names"], json!(["高新民"]));
+    let session = open.begin(&open.voters[1]).ok(201);
+    assert_eq!(session["levels"], json!(["witness"]));
+    assert_eq!(session["voter"]["name"], "高**");
+}
+
+fn a_ballot_cast_before_a_sale_stands(server: &Server) {
+    let fixture = Fixture::open(server, announce(server, ROLL));
+    fixture.assert_votes(&fixture.check("102", "赵德明"), 1);
+    server.wait(60);
+    fixture.rename("102", &["高新民"]);
+    fixture.approve_all();
+    fixture.assert_hindered(&fixture.check("102", "高新民"), 1, 409, "earlier_ballot_stands");
+
+    let desk = Desk::of(fixture.open);
+    desk.does(0, "", &json!({ "count": 1 })).ok(201);
+    desk.takes(&desk.gives(1), "sound").problem(409, "earlier_ballot_stands");
+    assert_eq!(desk.open.turnout(), 1);
+}
+
+fn one_person_cannot_change_who_votes(server: &Server) {
+    let fixture = Fixture::open(server, announce(server, ROLL));
+    let poll = &fixture.open.poll;
+    fixture.rename("101", &["王建国", "李组长"]);
+    let change = &fixture.list_waiting()[0];
+    fixture.review(&poll.chair, change, "approve").problem(403, "claim_needs_second_person");
+    let taken_over = reset_password(server, poll, &poll.chair.add_staff(&poll.community, "member"));
+    fixture.review(&taken_over, change, "approve").problem(409, "accounts_linked");
+
+    fixture.review(&fixture.member, change, "decline").ok(204);
+    fixture.assert_hindered(&fixture.check("101", "李组长"), 0, 409, "not_on_frozen_roll");
+    let objections = poll.chair.get(&format!("{}/objections", poll.path)).ok(200);
+    assert_eq!(objections["items"].as_array().unwrap().len(), 1);
+
+    // A colleague's later edit does not vouch for the declined name.
+    let owners = json!([{ "name": "王建国" }, { "name": "李组长" }, { "name": "李秀英" }]);
+    set_owners(&fixture.member, &poll.community, "101", &owners);
+    fixture.review(&poll.chair, &fixture.list_waiting()[0], "approve").ok(204);
+    assert_eq!(fixture.look_up(0)["names"], json!(["王建国", "李秀英"]));
+}
+
+fn a_mistaken_change_can_be_undone(server: &Server) {
+    let fixture = Fixture::open(server, announce(server, ROLL));
+    let poll = &fixture.open.poll;
+    import_without_ids(&poll.chair, &poll.community, ROLL.replace("王建国", "高新民").as_bytes());
+    let outdated = &fixture.list_waiting()[0];
+    fixture.rename("101", &["王建国"]);
+    assert!(fixture.list_waiting().is_empty());
+    fixture.review(&fixture.member, outdated, "approve").problem(409, "claim_needs_no_review");
+
+    for name in ["高新民", "王建国"] {
+        fixture.rename("101", &[name]);
+        fixture.approve_all();
+    }
+    fixture.assert_votes(&fixture.check("101", "王建国"), 0);
+}
+
+fn a_sale_does_not_split_a_vote(server: &Server) {
+    let [first, second] = [0, 1].map(number);
+    let roll = format!(
+        "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n\
+         1,1,101,80.00,王建国,{first}\n1,1,102,80.00,王建国,{first}\n1,1,103,80.00,孙立军,{second}\n"
+    );
+    let fixture = Fixture::open(server, announce(server, &roll));
+    fixture.rename("102", &["李秀英"]);
+    fixture.approve_all();
+    let phone = fixture.check("102", "李秀英");
+    fixture.assert_hindered(&phone, 0, 409, "vote_not_divisible");
+    assert_eq!(fixture.look_up(0)["names"], json!(["王建国"]));
+    assert_eq!(fixture.read_public()["late_owners"][0]["involves_other_flats"], true);
+
+    fixture.rename("101", &["李秀英"]);
+    fixture.approve_all();
+    fixture.assert_votes(&phone, 0);
+}
+
+fn a_check_survives_an_added_id_number(server: &Server) {
+    let fixture = Fixture::open(server, announce(server, ROLL));
+    let poll = &fixture.open.poll;
+    let phone = fixture.check("101", "王建国");
+    let pass = phone.resume();
+    let owners = json!([{ "name": "王建国", "id_number": number(7) }]);
+    set_owners(&poll.chair, &poll.community, "101", &owners);
+
+    let open_home = || phone.request("GET", "home").header("Yepiao-Secret", &pass).send();
+    let home = open_home().ok(200);
+    assert_eq!(home["checks"][0]["state"], "valid");
+    assert_eq!(home["units"].as_array().unwrap().len(), 1);
+    assert!(fixture.list_waiting().is_empty());
+    fixture.assert_votes(&phone, 0);
+
+    fixture.check("101", "王建国");
+    open_home().problem(401, "owner_pass_ended");
+}
+
+fn announce_with_deceased_owner(server: &Server) -> Announced<'_> {
+    let operator = server.operator();
+    let community = operator.create_community("棉纺厂宿舍");
+    let chair = operator.add_staff(&community, "chair");
+    let import = chair.upload_roll(&community, ROLL.replace("王建国", "王建国（已故）").as_bytes());
+    let post = |path: &str, body: &Value| {
+        let request = chair.request("POST", &format!("{import}/{path}"));
+        request.header("If-Match", &chair.get(&import).etag()).json(body).send().ok(201)
+    };
+
+    while let Some(cause) = chair.get(&format!("{import}/causes")).ok(200)["causes"].get(0) {
+        let actions = json!([{ "action": "confirm", "code": cause["code"] }]);
+        post("causes/decisions", &json!({ "cause": cause["id"], "actions": actions }));
+    }
+    let taken = post("take", &json!({}));
+    let version = taken["version"]["id"].as_str().unwrap();
+    Announced::of(server, chair, community, version, 0, &json!([matter("是否续聘物业")]), &[])
+}
+
+fn a_deceased_owner_receives_nothing_and_his_widow_votes_on_paper(server: &Server) {
+    let fixture = Fixture::open(server, announce_with_deceased_owner(server));
+    let open = &fixture.open;
+    let poll = &open.poll;
+    let voter = &open.voters[0];
+    let delivery = json!({ "serial": voter.serial, "how": "in_person" });
+    poll.chair.post(&format!("{}/slips/deliveries", poll.path), &delivery).ok(201);
+    let read_register = || poll.chair.get(&format!("{}/doors/register", poll.path)).text;
+    assert!(!read_register().contains("交给本人"), "the register assumes a delivery");
+    assert!(read_register().contains("业主已故"));
+
+    assert_eq!(open.begin(voter).ok(201)["hindrance"], "owner_deceased");
+    open.attest(&fixture.teller, voter, &open.page(voter).pairing).problem(409, "owner_deceased");
+    let request = Browser::new(server, &poll.community).request_check(&person("101", "王建国"));
+    poll.handle_check(&fixture.teller, "confirm", &request).problem(409, "owner_deceased");
+
+    fixture.rename("101", &["李秀英"]);
+    assert_eq!(open.begin(voter).ok(201)["hindrance"], "owner_change_pending");
+    fixture.approve_all();
+    assert!(!read_register().contains("交给本人"));
+
+    let desk = Desk::of(fixture.open);
+    desk.does(0, "", &json!({ "count": 1 })).ok(201);
+    desk.votes(0);
+    assert_eq!(desk.open.turnout(), 1);
+}
+
+fn a_false_report_of_death_can_be_corrected(server: &Server) {
+    let fixture = Fixture::open(server, announce_with_deceased_owner(server));
+    let poll = &fixture.open.poll;
+    let owners = json!([{ "name": "王建国", "is_deceased": false }]);
+    set_owners(&poll.chair, &poll.community, "101", &owners);
+    fixture.approve_all();
+    fixture.assert_votes(&fixture.check("101", "王建国"), 0);
+}
+
+fn a_check_that_opens_no_ballot_is_reported_before_voting_begins(server: &Server) {
+    let poll = announce(server, ROLL);
+    let teller = reset_password(server, &poll, &poll.appoints("teller"));
+    let phone = Browser::new(server, &poll.community);
+    phone.get_checked(&poll, &teller, &person("101", "王建国"));
+
+    // The chair, who could be using the teller's account, now makes the slips.
+    let voters = json!({ "made_by": "service", "because": "业主同意由系统制作" });
+    poll.chair.post(&format!("{}/voters", poll.path), &voters).ok(201);
+    poll.chair.post(&format!("{}/slips/print", poll.path), &json!({})).ok(200);
+
+    let valid = format!("/api/v1/communities/{}/identity-checks?state=valid", poll.community);
+    assert_eq!(poll.chair.get(&valid).ok(200)["items"], json!([]));
+    assert_eq!(read_ballot_access(&phone)["hindrance"], "check_witness_barred");
+    assert!(read_list(&poll.chair, &poll.community).to_string().contains("重新核验"));
+}
+
+fn an_owner_is_checked_again_after_the_witness_reprints_a_slip(server: &Server) {
+    let fixture = Fixture::open(server, announce(server, ROLL));
+    let poll = &fixture.open.poll;
+    let printer = server.sign_in("person-0", PASSWORD).add_staff(&poll.community, "chair");
+    let invitation = json!({ "secret": poll.chair.invite(&poll.community, "teller") });
+    printer.post("/api/v1/invitations/join", &invitation).ok(204);
+    poll.office("PUT", &printer, "teller").ok(204);
+
+    let phone = Browser::new(server, &poll.community);
+    phone.get_checked(poll, &printer, &person("101", "王建国"));
+    printer.post(&format!("{}/slips/print", poll.path), &json!({ "number": 2 })).ok(200);
+    fixture.assert_hindered(&phone, 0, 403, "check_witness_barred");
+    assert!(fixture.read_tasks().contains("重新核验"));
+
+    fixture.assert_votes(&fixture.check("101", "王建国"), 0);
+    assert!(!fixture.read_tasks().contains("重新核验"));
+}
+
+stories!(
+    a_new_owner_votes_once_a_second_person_has_approved,
+    a_seller_is_flagged_and_then_loses_the_vote,
+    a_ballot_cast_before_a_sale_stands,
+    one_person_cannot_change_who_votes,
+    a_mistaken_change_can_be_undone,
+    a_sale_does_not_split_a_vote,
+    a_check_survives_an_added_id_number,
+    a_deceased_owner_receives_nothing_and_his_widow_votes_on_paper,
+    a_false_report_of_death_can_be_corrected,
+    a_check_that_opens_no_ballot_is_reported_before_voting_begins,
+    an_owner_is_checked_again_after_the_witness_reprints_a_slip,
+);
