@@ -1,5 +1,5 @@
 //! The tasks to verify who submitted a nomination form, and to check a candidate who no longer
-//! matches the roll.
+//! matches the roll or has dropped out.
 
 use yepiao_assembly::course::Phase;
 
@@ -40,6 +40,32 @@ const CHECK_CANDIDATE: Template = Template {
         screen: Screen::Poll("nominations/ID"),
     },
 };
+
+const TOO_FEW_CANDIDATES: Template = Template {
+    kind: TaskKind::Todo(Todo::FindCandidates),
+    area: Area::Poll,
+    roles: CHAIR,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["候选人只剩 {} 人，不够法定的最少人数", "Too few candidates remain: {}"],
+        hint: [
+            "这次选举不会有结果。可以取消后重新发起，补足候选人，已有的报名会保留；也可以先把其他事项表决完",
+            "This election cannot succeed. Cancel and restart the poll, which keeps the nominations, or finish voting on the other items first",
+        ],
+        button: ["看候选人", "See the candidates"],
+        screen: Screen::Poll("nominations"),
+    },
+};
+
+/// Warns when candidates drop out after the announcement, and nobody can be added any more.
+pub(super) fn find_shortage_task(poll: &Poll) -> Option<Task> {
+    let is_running = matches!(poll.phase(), Phase::Announced | Phase::Open);
+    let election = poll.election().filter(|_| is_running && !poll.removed_candidates.is_empty())?;
+
+    let remaining = election.candidates.len().saturating_sub(poll.removed_candidates.len());
+    let needed = election.committee(poll.rules.rules()).least;
+    (remaining < needed).then(|| TOO_FEW_CANDIDATES.build().with_count(remaining))
+}
 
 /// Anyone can send a form, so this task never holds up the poll's next step.
 pub(super) fn find_form_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Task>> {

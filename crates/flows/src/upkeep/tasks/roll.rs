@@ -1,36 +1,123 @@
-//! Tasks about a poll's roll after it has been published.
+//! Tasks about a poll's roll and voters after the roll has been published.
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::english::english_flat;
-use yepiao_store::voting::late_owner::LateOwnerState;
+use yepiao_election::language::Text;
+use yepiao_store::upkeep::erasure;
+use yepiao_store::voting::late_owner::{self, LateOwnerState};
 
-use crate::owners::claims;
+use crate::owners::rolls::overlaps::{self, Overlap};
+use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::poll_words as words;
-use crate::upkeep::tasks::task::Task;
-use crate::voting::polls::Poll;
+use crate::upkeep::tasks::task::{Area, GROUP, Screen, Stakes, Task, Template, Wording};
+use crate::voting::casting::ballot_access;
+use crate::voting::polls::{self, Poll};
 use crate::voting::{late_owners, review};
 use crate::{Context, Result};
+
+/// An import can affect thousands of flats, so only the first few are named.
+const MAX_NAMED: u8 = 5;
+
+const REVIEW_LATE_OWNER: Template = Template {
+    kind: TaskKind::Todo(Todo::CheckRoll),
+    area: Area::Poll,
+    roles: GROUP,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["{} 的业主登记要第二个人复核", "The registration for {} needs a second reviewer"],
+        hint: ["复核通过以后，这位业主才能投票", "The owner cannot vote until it is approved"],
+        button: ["去复核", "Review"],
+        screen: Screen::Estate("claims?claim=ID"),
+    },
+};
+
+const REVIEW_OWNER_CHANGE: Template = Template {
+    wording: Wording {
+        title: ["{} 的业主变更要第二个人复核", "The change of owner for {} needs a second reviewer"],
+        screen: Screen::Poll("owner-changes"),
+        ..REVIEW_LATE_OWNER.wording
+    },
+    ..REVIEW_LATE_OWNER
+};
+
+const REPEAT_CHECKS: Template = Template {
+    kind: TaskKind::Todo(Todo::CheckRoll),
+    area: Area::Poll,
+    roles: GROUP,
+    stakes: Stakes::High,
+    wording: Wording {
+        title: ["{}核验过的业主要重新核验", "Owners who were checked by {} need a new ID check"],
+        hint: [
+            "核验人可能经手过通知单，或者需要回避。请通知这些业主找另一位工作人员核验，或者用纸质选票",
+            "This witness may have handled the slips, or has a conflict of interest. Tell the owners to see another staff member or vote on paper",
+        ],
+        button: ["看是哪些户", "See the flats"],
+        screen: Screen::Estate("roll/checks"),
+    },
+};
 
 pub(super) fn list_roll_tasks(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Task>> {
     let mut tasks = Vec::new();
     match poll.phase() {
-        // A registration or correction can add a namesake.
+        // A registration or correction can add a namesake or an overlap.
         Phase::RollPublished | Phase::Nominating | Phase::CandidatesPublished => {
             let count = review::count_unanswered_namesakes(ctx, poll)?;
             if count > 0 {
                 tasks.push(words::CHECK_NAMESAKES.build().with_count(count));
             }
+            tasks.extend(find_overlap_task(ctx, poll)?);
         }
         Phase::Announced | Phase::Open => {
-            for (_, claim) in late_owners::list(ctx, &poll.row.id, LateOwnerState::Waiting)? {
-                let flat = claims::address(&claim);
-                let task = words::REVIEW_LATE_OWNER
-                    .build()
-                    .with_words([flat.to_string().as_str(), english_flat(&flat).as_str()]);
-                tasks.push(task.with_subject(&claim.number));
+            tasks = list_review_tasks(ctx, poll)?;
+
+            let barred = ballot_access::list_barred_witnesses(ctx, poll)?.join("、");
+            if !barred.is_empty() {
+                tasks.push(REPEAT_CHECKS.build().with_name(&barred).with_subject("checks"));
             }
         }
         _ => {}
+    }
+    Ok(tasks)
+}
+
+fn find_overlap_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Task>> {
+    // The published version cannot have an undecided overlap.
+    let corrected = polls::current_version_id(ctx, poll)?
+        .filter(|version| poll.row.roll_version_id.as_ref() != Some(version));
+    let Some(version) = corrected else { return Ok(None) };
+    if erasure::is_erased(ctx.conn, &version)? {
+        return Ok(None);
+    }
+
+    let undecided = overlaps::list_undecided(ctx, &poll.row.community_id, &version, &poll.extent)?;
+    if undecided.is_empty() {
+        return Ok(None);
+    }
+
+    let mut task = words::DECIDE_OVERLAPS.build().with_count(undecided.len());
+    task.details = undecided.iter().take(MAX_NAMED.into()).map(describe_overlap).collect();
+    Ok(Some(task.with_subject("overlaps").with_stakes(Stakes::High)))
+}
+
+fn describe_overlap(overlap: &Overlap) -> Text<String> {
+    let units = overlap.voters.iter().filter_map(|voter| voter.units.first());
+    let (chinese, english): (Vec<String>, Vec<String>) =
+        units.map(|unit| (unit.address.to_string(), english_flat(&unit.address))).unzip();
+    [
+        format!("{}：核对以后才能发布会议公告。", chinese.join(" 和 ")),
+        format!("Review {} before you announce the meeting.", english.join(" and ")),
+    ]
+}
+
+fn list_review_tasks(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Task>> {
+    let mut tasks = Vec::new();
+    for row in late_owner::list(ctx.conn, &poll.row.id, LateOwnerState::Waiting, MAX_NAMED.into())? {
+        let task = match late_owners::find_claim(ctx, &row)? {
+            Some(claim) => REVIEW_LATE_OWNER.build().with_subject(&claim.number),
+            None => REVIEW_OWNER_CHANGE.build().with_subject(&row.id),
+        };
+        let flat = row.address();
+        tasks.push(task.with_words([flat.to_string().as_str(), english_flat(&flat).as_str()]));
     }
     Ok(tasks)
 }

@@ -1,6 +1,7 @@
-//! Copies nominations to another poll, with their form, reviews and photo. To withdraw or change
-//! the copy, the nominee uses its new number and their old secret.
+//! Copies nominations to another poll, with their form, reviews and photo. The receipt from a
+//! cancelled poll opens the copy.
 
+use yepiao_assembly::course::Phase;
 use yepiao_election::serial::Serial;
 use yepiao_store::voting::nomination;
 use yepiao_store::voting::nomination::NominationStatus;
@@ -8,9 +9,9 @@ use yepiao_store::voting::nomination::NominationStatus;
 use crate::base::files;
 use crate::voting::nominations::publish::{list_struck_ids, published_ids, shows_photo};
 use crate::voting::nominations::{
-    Kind, Owner, Row, StoredNomination, load, load_all, seal_content,
+    Kind, Owner, Row, StoredNomination, convert_refusal, load, load_all, seal_content,
 };
-use crate::voting::polls::Poll;
+use crate::voting::polls::{self, Poll};
 use crate::{Context, Fault, Result};
 
 /// Copies tied candidates and their published photos into the re-vote. `positions` are indices into
@@ -30,7 +31,8 @@ pub(crate) fn copy_tied_candidates(
     Ok(())
 }
 
-/// Copies the nominations that were not rejected, withdrawn or struck off. Returns how many.
+/// Copies the nominations that were not rejected, withdrawn or struck off, and returns how many.
+/// Waiting forms are copied too.
 pub(crate) fn copy_active_nominations(
     ctx: &mut Context<'_>,
     source: &Poll,
@@ -55,7 +57,62 @@ pub(crate) fn copy_active_nominations(
             .map(|photo| photo.to_string());
         copy_nomination(ctx, stored, target, |photo| current_photo.as_deref() == Some(photo))?;
     }
+
+    copy_waiting_forms(ctx, source, target)?;
     Ok(count)
+}
+
+fn copy_waiting_forms(ctx: &mut Context<'_>, source: &Poll, target: &Poll) -> Result<()> {
+    for row in nomination::page_forms(ctx.conn, &source.row.id, "", i64::MAX)? {
+        if row.standing != NominationStatus::InReview {
+            continue;
+        }
+
+        // The photo was deleted when the source poll stopped taking forms.
+        let mut stored = StoredNomination::open(ctx, row)?;
+        if let Some(content) = &mut stored.content {
+            content.nomination.remove_photo();
+        }
+        copy_nomination(ctx, stored, target, |_| false)?;
+    }
+    Ok(())
+}
+
+/// Returns the nomination that a receipt stands for now. If its poll was cancelled, that is the
+/// newest copy in a public poll.
+pub(super) fn follow_restarts(ctx: &mut Context<'_>, original: Row) -> Result<(Row, Poll)> {
+    let (poll, _) = polls::load_public(ctx, &original.poll_id)?;
+    if poll.phase() == Phase::Cancelled {
+        for copy in nomination::list_copies(ctx.conn, &original)? {
+            let restarted = polls::load_as_system(ctx, &copy.poll_id)?;
+            if restarted.row.public_since.is_some() {
+                return Ok((copy, restarted));
+            }
+        }
+    }
+    Ok((original, poll))
+}
+
+/// Withdraws a nomination from a cancelled poll, so that no restart copies it, and from the drafts
+/// that already have. The community must be locked.
+pub(super) fn withdraw_from_restarts(
+    ctx: &mut Context<'_>,
+    stored: &mut StoredNomination,
+    poll: &Poll,
+) -> Result<()> {
+    for copy in nomination::list_copies(ctx.conn, &stored.row)? {
+        if polls::load_as_system(ctx, &copy.poll_id)?.row.public_since.is_none() {
+            StoredNomination::open(ctx, copy)?.erase(ctx)?;
+        }
+    }
+
+    let mut content = stored.content()?;
+    if !published_ids(ctx, poll)?.contains(&stored.row.id) {
+        return stored.erase(ctx);
+    }
+    content.nomination =
+        content.nomination.withdraw(ctx.now, Phase::Nominating).map_err(convert_refusal)?;
+    stored.save_content(ctx, content)
 }
 
 /// Whether the poll has copied nominations that have not been withdrawn. A copy keeps the

@@ -153,9 +153,10 @@ pub(super) fn apply_corrections(
     if !are_all_corrections && !poll.extent.is_empty() && new.roll == old.roll {
         return Ok(());
     }
-    if !are_all_corrections || check_publishable(ctx, access, poll, &new).is_err() {
+    if !are_all_corrections {
         return Err(newer_roll_error(&new, &old, &published));
     }
+    check_publishable(ctx, access, poll, &new)?;
 
     poll.row.roll_version_id = Some(new.version.id.clone());
     poll.row.masked_digest = Some(new.masked_digest.to_string());
