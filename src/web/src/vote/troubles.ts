@@ -2,6 +2,7 @@
 import { said, type Said } from '../audit/said.ts';
 import { saidIf } from '../base/said-if.ts';
 import { sendsNotices } from '../base/service.ts';
+import { W } from './words.ts';
 
 export interface Words {
   readonly title: Said;
@@ -16,6 +17,7 @@ export interface Words {
 }
 
 const STAFF = said('请打通知单上的电话，找工作人员。', 'Call staff; their number is on your slip.');
+const REGISTER = said('请业主凭产权证明登记。两位工作人员核对以后，再扫这张通知单。', 'Register with a title document. Once two staff members have approved it, scan this slip again.');
 const PAPER = said('您可以用纸质选票投票。', 'You can vote on paper.');
 
 export const TROUBLES: Readonly<Record<string, Words>> = {
@@ -80,7 +82,7 @@ export const TROUBLES: Readonly<Record<string, Words>> = {
   },
   not_open_yet: {
     title: said('还没有开始投票', 'Voting has not opened yet'),
-    what: said('您的通知单没有问题，开始以后就可以投票。', 'Your slip is fine; you can vote when it begins.'),
+    what: said('投票时，还要确认您是业主本人。', 'To vote, you must also prove that you are the owner.'),
     next: saidIf(sendsNotices, said('请留好通知单或短信，开始以后再扫码或打开网址。', 'Keep your slip or the message, and scan or open it again then.'), said('请留好通知单，开始以后再扫码。', 'Keep your slip, and scan it again then.')),
   },
   never_began: {
@@ -108,7 +110,26 @@ export const TROUBLES: Readonly<Record<string, Words>> = {
   owner_unknown: {
     title: said('请业主先登记', 'The owner must register first'),
     what: said('这套房业主不详，暂时不能投票。租户不能投票。', 'This flat cannot vote while its owner is unknown. Tenants cannot vote.'),
-    next: said('请业主凭产权证明登记。两位工作人员核对以后，再扫这张通知单。', 'Register with a title document. Once two staff members have approved it, scan this slip again.'),
+    next: REGISTER,
+    helper: true,
+  },
+  owner_deceased: {
+    title: said('请继承人先登记', 'An heir must register first'),
+    what: said('名册上的业主已故。继承人不用先过户。', 'The listed owner has died. You need not transfer the title first.'),
+    next: REGISTER,
+    helper: true,
+  },
+  owner_change_pending: {
+    title: said('请等工作人员复核', 'Waiting for approval'),
+    what: W.changePending,
+    next: said('复核以后，再扫这张通知单。', 'Scan this slip again once it is approved.'),
+    helper: true,
+  },
+  earlier_ballot_stands: {
+    title: said('这套房已经投过票了', 'This flat has already voted'),
+    what: said('业主变更以前投的票仍然算数。', 'The ballot cast before the owner changed still counts.'),
+    next: said('不是原业主投的，请按“我没投过”。', 'If the former owner did not cast it, tap “I did not vote”.'),
+    denial: true,
     helper: true,
   },
   nobody_confirms: {

@@ -261,6 +261,7 @@ async function openSession(challenge?: Promise<Challenge>): Promise<void> {
   const { building, stair, room } = state.session.voter;
   state.flat = { building, stair, room };
   if (release !== '') [confirmed, release] = [state.session.session, ''];
+  if (state.session.hindrance === 'owner_unknown' && state.session.is_owner_change_pending) throw new Refused('owner_change_pending', '', 409);
   if (state.session.hindrance !== undefined) throw new Refused(state.session.hindrance, '', 409);
   if (state.session.levels.length === 0) throw new Refused('nobody_confirms', '', 409);
 }

@@ -112,6 +112,9 @@ export const W = {
   minutes: said('分钟。', 'minutes.'),
 
   findInLog: said('到公开页查这一票', 'Look it up on the public page'),
+  changePending: said('业主变更已经登记，还要另一位工作人员复核。', 'A second staff member must approve the change of owner.'),
+  cannotVoteYet: said('您现在还不能投票', 'You cannot vote yet'),
+  otherOwner: said('换一位业主投票', 'Vote as another owner'),
   register: said('我是业主，去登记', 'Register as the owner'),
   newSlip: said('申请补发通知单', 'Ask for a new slip'),
   denial: said('我没投过', 'I did not vote'),

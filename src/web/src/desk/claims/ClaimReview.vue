@@ -9,10 +9,10 @@ import { BASES, REASONS } from '../../public/claims/words.ts';
 import { moment } from '../calendar.ts';
 import { api, readVersion } from '../client.ts';
 import { linkToFlat } from '../roll/flats.ts';
+import SecondReview from '../owner-changes/SecondReview.vue';
 import ClaimPaper from './ClaimPaper.vue';
 import { flatOf, type Claim } from './claims.ts';
 import DecisionForm from './DecisionForm.vue';
-import SecondReview from './SecondReview.vue';
 import { STATES, T } from './words.ts';
 import './claims.css';
 
@@ -152,7 +152,7 @@ onMounted(() => heading.value?.focus());
           <SecondReview
             v-if="details.second_review"
             :community="community"
-            :claim="claim.id"
+            :subject="{ claim: claim.id }"
             :review="details.second_review"
             :may-decide="mayDecide"
             @reviewed="claimQuery.again()"

@@ -102,7 +102,7 @@ const consequences = computed(() => {
     ['roll_published', 'nominating', 'candidates_published'].includes(state),
   );
   const isRollFrozen = states.some((state) => ['announced', 'open', 'closed', 'counted', 'published'].includes(state));
-  const canStillVote = fields.value === 'identifies' && states.some((state) => ['announced', 'open'].includes(state));
+  const canStillVote = fields.value !== 'new_unit' && states.some((state) => ['announced', 'open'].includes(state));
 
   const afterFreeze = canStillVote ? D.secondReview : D.frozen;
   const voidedResponseWarnings = fields.value === 'replaces' ? [D.answersLapse] : [];

@@ -9,4 +9,11 @@ export const SCREENS: readonly Screen[] = [
     roles: ['chair', 'member', 'supervisor'],
     load: () => import('./ClaimsScreen.vue'),
   },
+  {
+    path: 'owner-changes',
+    of: 'poll',
+    name: said('业主变更', 'Changes of owner'),
+    roles: ['chair', 'member', 'supervisor'],
+    load: () => import('../owner-changes/OwnerChangesScreen.vue'),
+  },
 ];

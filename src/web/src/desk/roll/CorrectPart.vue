@@ -15,34 +15,43 @@ import EffectsNote from '../parts/EffectsNote.vue';
 import PhoneChangeNote from '../parts/PhoneChangeNote.vue';
 import { tell } from '../told.ts';
 import { W } from '../words.ts';
+import { usePlace } from '../work.ts';
 
 const { community, unit } = defineProps<{
   community: string;
   /** The unit's id. */
   unit: string;
+  /** Shows the form unfolded, with only the fields for a change of owner. */
+  ownersOnly?: boolean;
 }>();
 const emit = defineEmits<{ done: [] }>();
 
 const T = {
   heading: said('更正名册上的这一户', 'Correct this flat on the roll'),
   hint: said(
-    '面积或业主不改的，那一栏空着。名册已经公示的，公开页上马上标明更正，不用重新公示。已经发出会议公告的表决，业主和面积不变；不记名表决锁定名册以后，还用原来的手机号。',
-    'Leave the area or owners blank to keep the current values. A published roll shows the correction immediately and does not need to be published again. Polls that have been announced keep their roll, and polls whose voter list is locked keep their phone numbers.',
+    '面积或业主不改的，那一栏空着。名册已经公示的，公开页上马上标明更正，不用重新公示。已经发出会议公告的表决，面积不变，换业主要另一位同事复核；不记名表决锁定名册以后，还用原来的手机号。',
+    'Leave the area or owners blank to keep the current values. A published roll shows the correction immediately and does not need to be published again. Polls that have been announced keep their areas, and need a colleague to approve new owners. Polls whose voter list is locked keep their phone numbers.',
   ),
   area: said('专有面积（平方米）', 'Area (m²)'),
   owners: said('业主，一行一位', 'Owners, one per line'),
   ownersHint: said(
-    '要写全这一户的每一位业主，没写的会从这一户去掉。姓名，证件号码，手机号，用逗号隔开；名册上已有的人，只写姓名就行。系统会和现在的业主核对，记作您看过一次。',
-    'List every owner. Anyone left out is removed from the flat. Enter the name, ID number and phone, separated by commas. For people already on the roll, the name is enough. Your list is compared with the current owners, which is logged as access to personal data.',
+    '要写全这一户的每一位业主，没写的会从这一户去掉。姓名，证件号码，手机号，用逗号隔开；也可以只写姓名。去世了、继承人还没定的，姓名后加（已故）；记错了加（健在）。系统会和现在的业主核对，记作您看过一次。',
+    'List every owner. Anyone left out is removed from the flat. Enter the name, ID number and phone, separated by commas. The name alone is enough. Add (deceased) to a name if the heir is not known yet, or (living) to undo that. Your list is compared with the current owners, which is logged as access to personal data.',
   ),
   leaveOut: said('这一户不该在名册上，去掉', 'Remove this flat from the roll'),
   reason: said('依据', 'Supporting document'),
   save: said('更正', 'Correct'),
   saved: said('已保存更正。', 'Correction saved.'),
+  savedForReview: said(
+    '已保存更正。换了业主的，还要另一位同事在“今天”点“去复核”，才能投票。',
+    'Correction saved. A new owner can vote once a colleague has chosen Review under Today and approved it.',
+  ),
+  reasonHint: said('写看过的证明，例如：房产证、死亡证明、结婚证', 'Name the documents that you saw, such as the title deed'),
   saveAnyway: said('仍然更正', 'Correct it anyway'),
   badArea: said('请写数字，最多两位小数，例如 89.56', 'Enter a number with up to two decimal places, such as 89.56'),
 };
 
+const context = usePlace();
 const area = ref('');
 const owners = ref('');
 const reason = ref('');
@@ -56,8 +65,13 @@ function parseArea(text: string): number | undefined {
   return whole === '' ? undefined : Number(whole) * 100 + Number(part.padEnd(2, '0'));
 }
 
+function parseName(text: string): Schema<'OwnerCorrection'> {
+  const [, name, deathMark] = /^(.+?)\s*[(（](?:(已故|deceased)|健在|living)[)）]$/.exec(text) ?? [];
+  return name ? { name, is_deceased: deathMark !== undefined } : { name: text };
+}
+
 /** Parses one owner per line. */
-const parseOwners = (text: string): { name: string; id_number?: string; phone?: string }[] =>
+const parseOwners = (text: string): Schema<'OwnerCorrection'>[] =>
   text
     .split('\n')
     .map((line) => line.split(/[,，、\t]/).map((part) => part.trim()))
@@ -66,7 +80,7 @@ const parseOwners = (text: string): { name: string; id_number?: string; phone?: 
     .map(([name = '', ...rest]) =>
       rest.length === 1 && readMobile(rest.join('')) !== undefined ? [name, '', ...rest] : [name, ...rest],
     )
-    .map(([name = '', id = '', phone = '']) => ({ name, ...(id && { id_number: id }), ...(phone && { phone }) }));
+    .map(([name = '', id = '', phone = '']) => ({ ...parseName(name), ...(id && { id_number: id }), ...(phone && { phone }) }));
 
 const includesPhone = computed(() => parseOwners(owners.value).some(({ phone }) => phone));
 /** Set while the user confirms a correction that would remove owners or invalidate their responses. */
@@ -131,19 +145,22 @@ function correct(): Promise<void> | undefined {
     area.value = '';
     owners.value = '';
     reason.value = '';
-    tell(T.saved);
+
+    const isRollFrozen = context.community.value?.polls.some(({ state }) => ['announced', 'open'].includes(state));
+    tell(isRollFrozen && people.length > 0 ? T.savedForReview : T.saved);
     emit('done');
   });
 }
 </script>
 
 <template>
-  <FoldPart :title="say(T.heading)">
+  <FoldPart :title="say(T.heading)" :open="ownersOnly || undefined">
     <form @submit.prevent="correct">
-      <p>{{ say(T.hint) }}</p>
+      <p v-if="!ownersOnly">{{ say(T.hint) }}</p>
       <FormProblem :problem="problem" />
       <template v-if="!leaveOut">
         <TextField
+          v-if="!ownersOnly"
           v-model="area"
           :label="say(T.area)"
           inputmode="numeric"
@@ -157,12 +174,12 @@ function correct(): Promise<void> | undefined {
           :lines="3"
           :most="5000"
           :wrong="wrong['owners'] ?? wrong['owners/name'] ?? wrong['owners/id_number'] ?? wrong['phone']"
-          optional
+          :optional="!ownersOnly"
         />
         <PhoneChangeNote v-if="includesPhone" />
       </template>
-      <label class="choice"><input v-model="leaveOut" type="checkbox" /><span>{{ say(T.leaveOut) }}</span></label>
-      <TextField v-model="reason" :label="say(T.reason)" :most="1000" :wrong="wrong['reason']" />
+      <label v-if="!ownersOnly" class="choice"><input v-model="leaveOut" type="checkbox" /><span>{{ say(T.leaveOut) }}</span></label>
+      <TextField v-model="reason" :label="say(T.reason)" :hint="say(T.reasonHint)" :most="1000" :wrong="wrong['reason']" />
       <button type="submit" class="button" :class="leaveOut ? 'danger' : 'main'" :disabled="sending">{{
         say(T.save)
       }}</button>

@@ -21,7 +21,7 @@ import './claims.css';
 import { attachFile, attachPhotos } from './claims.ts';
 import FocusedHeading from './FocusedHeading.vue';
 import { toCardRow } from './thing.ts';
-import { REASONS, W } from './words.ts';
+import { REASONS, SECOND_REVIEWS, W } from './words.ts';
 
 const { kept, unsent } = defineProps<{
   kept: Kept;
@@ -102,6 +102,9 @@ const withdraw = (): Promise<void> =>
           }}<span class="tag" :class="thing.tag.tone">{{ say(thing.tag.words) }}</span></p
         >
         <p v-if="value.due_on || value.state === 'confirmed'"><b>{{ thing.lines.map(say).join(' ') }}</b></p>
+        <p v-if="value.second_review" class="panel" :class="value.second_review === 'approved' ? 'good' : 'warn'">{{
+          say(SECOND_REVIEWS[value.second_review])
+        }}</p>
         <p v-if="value.reason">{{ say(REASONS[value.reason] ?? said(value.reason, value.reason)) }}</p>
         <p v-if="value.answer"
           >{{ say(W.answer) }}{{ say(said('：', ': ')) }}<span class="text" lang="zh-CN">{{ value.answer }}</span></p

@@ -29,7 +29,7 @@ export const W = {
   ),
   correctNote: said('哪里不对，应该是什么', 'What needs correcting'),
   name: said('您的姓名', 'Your name'),
-  nameHint: said('和房产证上一样', 'As on the deed'),
+  nameHint: said('和身份证上一样', 'As on your ID card'),
   phone: said('手机号', 'Mobile phone'),
   phoneHint: said('查看结果用它收验证码；通过以后写进名册', 'Used to check your request, and added to the roll if you are accepted'),
   phoneHintWithoutSms: said('方便工作人员联系您；通过以后写进名册', 'Staff use it to contact you. It is added to the roll if you are accepted.'),
@@ -60,7 +60,7 @@ export const BASES: Readonly<Record<string, Said>> = {
   certificate: said('不动产权证书（房产证）', 'title deed'),
   contract: said('购房合同', 'contract of sale'),
   judgment: said('法院判决或仲裁裁决', 'judgment or award'),
-  inheritance: said('继承', 'inheritance'),
+  inheritance: said('继承（死亡证明、结婚证或户口本）', 'inheritance (death certificate and proof of kinship)'),
   construction: said('合法建造', 'lawful construction'),
   handover: said('已交房、还没办证', 'handed over, not yet registered'),
 };
@@ -71,6 +71,13 @@ export const CLAIM_STATES: Readonly<Record<ClaimState, Said>> = {
   rejected: said('没有通过', 'not accepted'),
   withdrawn: said('已撤回', 'withdrawn'),
 };
+
+/** What an accepted registration means for a poll that had already been announced. */
+export const SECOND_REVIEWS = {
+  waiting: said('还要另一位工作人员复核，您才能参加这次投票。请过后再看这一页，或者打公告上的电话。', 'A second staff member must approve this before you can vote in the current poll. Check this page later, or call the number on the notice.'),
+  approved: said('两位工作人员都核对过了。下一步：带身份证找计票人，办理这次投票。', 'Two staff members have approved it. Next, take your ID card to a teller and ask about your ballot.'),
+  declined: said('复核没有通过，您暂时不能参加这次投票。已经替您记了一条异议；补齐证明以后，可以重新登记。', 'The second reviewer declined it, so you cannot vote in the current poll yet. An objection was raised for you, and you can register again with better documents.'),
+} satisfies Record<string, Said>;
 
 export const REASONS: Readonly<Record<string, Said>> = {
   not_proven: said('证明不够', 'insufficient proof'),

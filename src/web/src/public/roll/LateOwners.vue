@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The flats whose owner was unknown at the announcement, and was allowed to vote later. */
+/** The flats whose owners were identified or changed after the announcement. */
 import { said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { day, room } from '../../base/figures.ts';
@@ -8,10 +8,14 @@ import { say } from '../../base/lang.ts';
 defineProps<{ owners: readonly Schema<'LateOwner'>[] }>();
 
 const T = {
-  heading: said('会议公告以后查明的业主', 'Owners identified after the announcement'),
+  heading: said('会议公告以后补登、变更的业主', 'Owners added or changed after the announcement'),
   note: said(
-    '这些房屋原来业主不详。两位工作人员核对了产权证明，准予投票。总人数和总面积不变。',
-    'The owners of these flats were unknown. Two staff members checked their title documents and allowed them to vote. The totals are unchanged.',
+    '每一户都由两位工作人员核对了产权证明。总人数、总面积和已经投出的票不变。',
+    'Two staff members checked the documents for each flat. The totals and the ballots already cast are unchanged.',
+  ),
+  otherFlats: said(
+    '名册上另有同名业主的房屋，票权没有拆分或合并。',
+    'The same name is listed for another flat. No votes were split or merged.',
   ),
   checkedBy: said('核对人：', 'Checked by '),
 };
@@ -25,6 +29,7 @@ const T = {
       <li v-for="(owner, index) in owners" :key="index">
         <b>{{ say(room(owner.unit)) }}</b> · {{ say(day(owner.approved_at)) }}
         <div>{{ say(T.checkedBy) }}<span lang="zh-CN">{{ owner.checked_by.join('、') }}</span></div>
+        <div v-if="owner.involves_other_flats" class="small">{{ say(T.otherFlats) }}</div>
       </li>
     </ul>
   </section>

@@ -8,7 +8,7 @@ import CodeField from '../../base/identity/CodeField.vue';
 import { say } from '../../base/lang.ts';
 import OutageNote from '../../base/parts/OutageNote.vue';
 import { APART } from '../kept.ts';
-import { OfficialPart, OtherWays, UncheckedPart, WitnessNames } from '../later.ts';
+import { NewOwnerLink, OfficialPart, OtherWays, UncheckedPart, WitnessNames } from '../later.ts';
 import { checkConfirmation, confirm, confirmByCheck, sendCode, serialShown, state } from '../voting.ts';
 import { W } from '../words.ts';
 import { guarding } from './guarding.ts';
@@ -43,6 +43,8 @@ const { problem, busy, guarded } = guarding(({ code }) => {
   // What was wrong is out of the boxes, so that the right one is not typed behind it.
   if (['code_wrong', 'code_worthless'].includes(code)) empty();
 });
+/** The owner on this phone has been checked, but has no vote. Offering another check would send them in a circle. */
+const isCheckUseless = computed(() => ['owner_change_pending', 'not_on_frozen_roll', 'vote_not_divisible'].includes(problem.value?.code ?? ''));
 const { start, stop } = waiting(async () => {
   await checkConfirmation();
 }, problem);
@@ -126,7 +128,7 @@ tick();
 <template>
   <TitleLine v-if="isLookingForCheck">{{ say(W.loading) }}</TitleLine>
   <template v-else>
-    <TitleLine>{{ say(showsCheck ? W.unchecked : way === 'witness' ? W.witness : way === 'official' ? W.officialTitle : W.prove) }}</TitleLine>
+    <TitleLine>{{ say(showsCheck && isCheckUseless ? W.cannotVoteYet : showsCheck ? W.unchecked : way === 'witness' ? W.witness : way === 'official' ? W.officialTitle : W.prove) }}</TitleLine>
 
     <ProblemPart v-if="problem" :problem="problem" :words="way === 'digits' && problem.code === 'code_wrong' ? say(W.digitsWrong) : problem.message" />
 
@@ -136,6 +138,12 @@ tick();
     <OutageNote v-if="way === 'sms'" :when="['voting_codes_out']">{{ say(ways.length > 1 ? W.outageOtherWay : W.outagePaper) }}</OutageNote>
 
     <OfficialPart v-if="way === 'official'" />
+
+    <template v-else-if="showsCheck && state.poll && isCheckUseless">
+      <NewOwnerLink v-if="!state.session?.is_owner_change_pending" :community="state.poll.community" />
+      <button type="button" class="button" @click="problem = undefined">{{ say(W.otherOwner) }}</button>
+      <HelperPart :poll="state.poll" />
+    </template>
 
     <UncheckedPart v-else-if="showsCheck && state.poll" :poll="state.poll" :ended="endedSignIns" @once="checkOnce" />
 

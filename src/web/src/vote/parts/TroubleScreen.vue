@@ -6,7 +6,7 @@ import HelperPart from '../../base/HelperPart.vue';
 import { say } from '../../base/lang.ts';
 import { titleOf } from '../../base/poll-title.ts';
 import { timeSaid } from '../format.ts';
-import { ReceiptPicture } from '../later.ts';
+import { EarlyCheck, NewOwnerLink, ReceiptPicture } from '../later.ts';
 import { saveReceipt } from '../save.ts';
 import { pollOf } from '../slip.ts';
 import { TROUBLES, type Words } from '../troubles.ts';
@@ -18,6 +18,7 @@ import TrackerPart from './TrackerPart.vue';
 const trouble = computed(() => state.trouble as Trouble);
 /** The service says `not_open_yet` also after the days of voting have passed. */
 const isLapsed = computed(() => trouble.value.code === 'not_open_yet' && state.poll?.never_began === true);
+const isEarly = computed(() => trouble.value.code === 'not_open_yet' && !isLapsed.value);
 const words = computed((): Words => {
   const { code, refused } = trouble.value;
   const own = TROUBLES[isLapsed.value ? 'never_began' : code];
@@ -70,7 +71,9 @@ async function retry(): Promise<void> {
     <TrackerPart v-if="denial" :tracker="state.session?.counts?.tracker" />
   </div>
   <p v-if="hasNoBallot">{{ say(W.noBallotHint) }}</p>
+  <EarlyCheck v-if="isEarly && state.poll?.identity_checks !== undefined" :poll="state.poll" />
   <p>{{ say(words.next) }}</p>
+  <NewOwnerLink v-if="isEarly && state.poll" :community="state.poll.community" />
   <p v-if="minutes > 1">{{ say(W.soon) }} {{ minutes }} {{ say(W.minutes) }}</p>
   <TrackerPart v-if="trouble.evidence" class="panel" :tracker="trouble.evidence.tracker" />
   <ReceiptPicture v-if="trouble.evidence && poll" :ballot="{ poll, ...trouble.evidence }" :lines="[say(words.title)]" />
@@ -78,7 +81,7 @@ async function retry(): Promise<void> {
     <button v-if="denial" type="button" class="button danger" @click="state.aside = 'denial'">{{ say(W.denial) }}</button>
     <button v-if="trouble.retry" type="button" class="button main" :disabled="trying" @click="retry">{{ say(W.again) }}</button>
     <button v-else-if="trouble.evidence" type="button" class="button main" @click="saveReceipt(trouble.evidence)">{{ say(W.file) }}</button>
-    <a v-else-if="state.poll && trouble.code === 'owner_unknown'" class="button main" :href="`/e/${state.poll.community}#/register`">{{ say(W.register) }}</a>
+    <a v-else-if="state.poll && ['owner_unknown', 'owner_deceased'].includes(trouble.code)" class="button main" :href="`/e/${state.poll.community}#/register`">{{ say(W.register) }}</a>
     <a v-else class="button" :href="`/p/${poll}`">{{ say(W.publicPage) }}</a>
   </div>
   <a v-if="poll && ['no_slip', 'slip_void'].includes(trouble.code)" class="button" :href="`/p/${poll}#/request`">{{ say(W.newSlip) }}</a>

@@ -2,13 +2,14 @@
 /** Tells a voter what to do if their phone has no in-person check for this slip. */
 import { said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
+import NewOwnerLink from '../../base/identity/check/NewOwnerLink.vue';
 import { describeEndedCheck } from '../../base/identity/check/state.ts';
-import { saveIdentity } from '../../base/identity/identity.ts';
 import { say } from '../../base/lang.ts';
-import { state, type Poll } from '../voting.ts';
+import type { Poll } from '../voting.ts';
+import { startCheck } from './start-check.ts';
 import WitnessNames from './WitnessNames.vue';
 
-const { poll } = defineProps<{ poll: Poll; ended: readonly Schema<'EndedSignIn'>[] }>();
+defineProps<{ poll: Poll; ended: readonly Schema<'EndedSignIn'>[] }>();
 defineEmits<{ once: [] }>();
 
 const T = {
@@ -22,11 +23,6 @@ const T = {
   start: said('去当面核验', 'Get my ID checked'),
   once: said('借的手机？只核验这一次', 'Borrowed phone? Check my ID for this poll only'),
 };
-
-function startCheck(): void {
-  if (state.flat) saveIdentity(poll.community, { unit: state.flat, name: '' });
-  location.assign(`/e/${poll.community}#/check/${poll.id}`);
-}
 </script>
 
 <template>
@@ -39,7 +35,8 @@ function startCheck(): void {
     <WitnessNames :community="poll.community" />
   </div>
   <button type="button" class="quiet" @click="$emit('once')">{{ say(T.once) }}</button>
+  <NewOwnerLink :community="poll.community" />
   <div class="foot">
-    <button type="button" class="button main" @click="startCheck">{{ say(T.start) }}</button>
+    <button type="button" class="button main" @click="startCheck(poll)">{{ say(T.start) }}</button>
   </div>
 </template>

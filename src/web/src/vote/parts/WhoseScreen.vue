@@ -9,6 +9,7 @@ import { titleOf } from '../../base/poll-title.ts';
 import { endSaid, placeSaid, timeSaid } from '../format.ts';
 import LossNote from '../../base/parts/LossNote.vue';
 import { clearChoices } from '../choosing.ts';
+import { NewOwnerLink } from '../later.ts';
 import { startBallot, state } from '../voting.ts';
 import { W } from '../words.ts';
 import RestorePart from './RestorePart.vue';
@@ -54,8 +55,10 @@ const isWeChat = /MicroMessenger/.test(navigator.userAgent);
   </div>
   <template v-if="other">
     <p class="panel warn" role="status">{{ say(W.notMineHint) }}</p>
+    <NewOwnerLink v-if="state.poll" :community="state.poll.community" />
     <HelperPart :poll="state.poll" />
   </template>
+  <p v-if="state.session?.is_owner_change_pending" class="panel warn">{{ say(W.changePending) }}</p>
   <p v-if="state.session?.paper_requested" class="panel good small">{{ say(W.paperRequested) }}</p>
   <p v-for="note in state.session?.ballot_notes" :key="note.en" class="panel warn">{{ say(note) }}</p>
   <LossNote v-if="state.poll && !counts" :poll="state.poll" />

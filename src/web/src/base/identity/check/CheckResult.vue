@@ -8,13 +8,17 @@ import { say } from '../../lang.ts';
 import AppIcon from '../../parts/AppIcon.vue';
 import type { SignedInOwner } from '../session.ts';
 import { useStep } from '../step.ts';
+import { findHindrance } from './state.ts';
 import { T } from './words.ts';
 
-defineProps<{ owner: SignedInOwner; opensBallot: boolean }>();
+const { owner } = defineProps<{ owner: SignedInOwner }>();
 defineSlots<{ default(): unknown }>();
 
 useStep(shallowRef({ title: T.title, heading: T.done }), useTemplateRef<HTMLElement>('heading'));
 useHead(() => ({ title: T.title, isEnd: true }));
+
+const hindrance = findHindrance(owner.check);
+const opensBallot = owner.check?.ballots !== undefined && !hindrance;
 const sameApp = navigator.userAgent.includes('MicroMessenger') ? T.useWeChat : T.useBrowser;
 </script>
 
@@ -24,6 +28,7 @@ const sameApp = navigator.userAgent.includes('MicroMessenger') ? T.useWeChat : T
     <h1 ref="heading" class="centre" tabindex="-1"
       >{{ say(T.done) }}<template v-if="opensBallot"><br />{{ say(T.canVote) }}</template></h1
     >
+    <p v-if="hindrance" class="panel warn" role="alert">{{ say(hindrance) }}</p>
     <dl v-if="owner.check" class="card small">
       <dt>{{ say(T.owner) }}</dt>
       <dd lang="zh-CN">{{ owner.name }}</dd>

@@ -3,7 +3,14 @@ import { said, type Said } from '../../../audit/said.ts';
 import type { Schema } from '../../asked.ts';
 import { day } from '../../figures.ts';
 
+/** Explains why a valid check does not open the owner's ballot, if it does not. */
+export const findHindrance = (check: Schema<'AdvanceCheck'> | undefined): Said | undefined =>
+  check?.ballots?.find(({ hindrance }) => hindrance)?.advice;
+
 export function describeCheckState(check: Schema<'AdvanceCheck'>): Said {
+  const hindrance = findHindrance(check);
+  if (hindrance) return said(`现在不能用来投票：${hindrance.zh}`, `It cannot be used to vote now. ${hindrance.en}`);
+
   const { zh, en } = day(check.ended_at ?? check.expires_at);
   const by = check.ended_by ?? '';
   switch (check.state) {

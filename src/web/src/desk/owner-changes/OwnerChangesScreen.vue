@@ -1,0 +1,105 @@
+<script setup lang="ts">
+/** Changes of owner (业主变更): one person enters an heir or buyer after the announcement, and another approves. */
+import { computed, ref, shallowRef } from 'vue';
+import { RouterLink } from 'vue-router';
+import { ask, orNone, type Schema } from '../../base/asked.ts';
+import { room } from '../../base/figures.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import AskedPart from '../../base/parts/AskedPart.vue';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import TextField from '../../base/parts/TextField.vue';
+import { api, read } from '../client.ts';
+import { linkTo } from '../link.ts';
+import CorrectPart from '../roll/CorrectPart.vue';
+import { linkToFlat } from '../roll/flats.ts';
+import { loadWork, rolesIn, usePlace } from '../work.ts';
+import SecondReview from './SecondReview.vue';
+import { T } from './words.ts';
+
+type Change = Schema<'OwnerChange'>;
+
+const { community, poll } = defineProps<{ community: string; poll: string }>();
+
+const context = usePlace();
+const mayDecide = computed<boolean>(() =>
+  rolesIn(context.community.value).some((role) => ['chair', 'member'].includes(role)),
+);
+const waitingQuery = ask(() => {
+  const params = { path: { community, poll } };
+  return read(api.POST('/api/v1/communities/{community}/polls/{poll}/owner-changes/look', { params }));
+});
+
+/** Decided changes stay on the screen, because they show the next step. */
+const decided = shallowRef<readonly Change[]>([]);
+const listChanges = (waiting: readonly Change[]): Change[] => [
+  ...decided.value,
+  ...waiting.filter(({ id }) => decided.value.every((change) => change.id !== id)),
+];
+
+async function showDecision(change: Change, state: Change['review']['state']): Promise<void> {
+  decided.value = [...decided.value, { ...change, review: { ...change.review, state } }];
+  await waitingQuery.again();
+}
+
+const enteredFlat = ref('');
+const isFlatMissing = ref(false);
+const flat = shallowRef<Schema<'Address'> & { id: string; names: string }>();
+const { sending, problem, send } = useForm();
+
+const findFlat = (): Promise<void> =>
+  send(async () => {
+    const params = { path: { community }, query: { unit: enteredFlat.value } };
+    const card = await orNone(read(api.GET('/api/v1/communities/{community}/roll/card', { params })));
+    flat.value = card?.unit;
+    isFlatMissing.value = !card;
+  });
+
+async function showEntry(): Promise<void> {
+  flat.value = undefined;
+  enteredFlat.value = '';
+  await Promise.all([waitingQuery.again(), loadWork()]);
+  scrollTo(0, 0);
+}
+</script>
+
+<template>
+  <h1>{{ say(T.title) }}</h1>
+  <AskedPart v-slot="{ value: { changes } }" :asked="waitingQuery">
+    <section v-for="change in listChanges(changes)" :key="change.id" class="card">
+      <SecondReview
+        :community="community"
+        :subject="{ poll, change: change.id }"
+        :review="change.review"
+        :may-decide="mayDecide"
+        @reviewed="showDecision(change, $event)"
+        >{{ say(room(change.unit)) }} · {{ say(T.enteredBy(change.entered_by)) }}</SecondReview
+      >
+      <RouterLink v-if="change.review.state === 'approved'" class="button" :to="linkToFlat(community, change.unit)">{{
+        say(T.toFlat)
+      }}</RouterLink>
+      <RouterLink v-else-if="change.claim_number" :to="linkTo(`claims?claim=${change.claim_number}`, community)">{{
+        say(T.documents)
+      }}</RouterLink>
+    </section>
+  </AskedPart>
+  <section v-if="mayDecide" class="card">
+    <h2>{{ say(T.enter) }}</h2>
+    <p>{{ say(T.seeDocuments) }}</p>
+    <form @submit.prevent="findFlat">
+      <TextField
+        v-model="enteredFlat"
+        :label="say(T.flat)"
+        :hint="say(T.flatHint)"
+        :most="60"
+        :wrong="isFlatMissing ? say(T.noSuchFlat) : undefined"
+      />
+      <FormProblem :problem="problem" />
+      <button type="submit" class="button" :disabled="sending">{{ say(T.find) }}</button>
+    </form>
+    <template v-if="flat">
+      <h3>{{ say(room(flat)) }} <span lang="zh-CN">{{ flat.names }}</span></h3>
+      <CorrectPart :key="flat.id" :community="community" :unit="flat.id" owners-only @done="showEntry" />
+    </template>
+  </section>
+</template>

@@ -1,0 +1,64 @@
+<script setup lang="ts">
+/** A second person decides whether a change of owners applies to a poll that has been announced. */
+import type { Schema } from '../../base/asked.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { api, read } from '../client.ts';
+import { labelled } from '../words.ts';
+import { loadWork } from '../work.ts';
+import { T } from './words.ts';
+
+type Verdict = Schema<'SecondVerdict'>;
+
+const { community, subject } = defineProps<{
+  community: string;
+  subject: { claim: string } | { poll: string; change: string };
+  review: Schema<'SecondReview'>;
+  mayDecide: boolean;
+}>();
+const emit = defineEmits<{ reviewed: [state: 'approved' | 'declined'] }>();
+
+const { sending, problem, key, send } = useForm();
+
+function submit(verdict: Verdict): Promise<unknown> {
+  const header = key([subject, verdict]);
+  if ('claim' in subject) {
+    const params = { path: { community, claim: subject.claim }, header };
+    const body = { verdict };
+    return read(api.POST('/api/v1/communities/{community}/claims/{claim}/second-review', { params, body }));
+  }
+
+  const params = { path: { community, poll: subject.poll }, header };
+  const body = { change: subject.change, verdict };
+  return read(api.POST('/api/v1/communities/{community}/polls/{poll}/owner-changes/review', { params, body }));
+}
+
+const decide = (verdict: Verdict): Promise<void> =>
+  send(async () => {
+    await submit(verdict);
+    emit('reviewed', verdict === 'approve' ? 'approved' : 'declined');
+    await loadWork();
+  });
+</script>
+
+<template>
+  <h2><slot>{{ say(T.heading) }}</slot></h2>
+  <p v-if="review.added?.length"><b>{{ say(labelled(T.added, review.added.join('、'))) }}</b></p>
+  <p v-if="review.removed?.length">{{ say(labelled(T.removed, review.removed.join('、'))) }}</p>
+  <template v-if="review.state === 'waiting' && mayDecide && !review.is_confirmed_by_caller">
+    <p>{{ say(T.how) }}</p>
+    <FormProblem :problem="problem" />
+    <div class="actions">
+      <button type="button" class="button main" :disabled="sending" @click="decide('approve')">{{
+        say(T.approve)
+      }}</button>
+      <button type="button" class="button danger" :disabled="sending" @click="decide('decline')">{{
+        say(T.decline)
+      }}</button>
+    </div>
+  </template>
+  <p v-else class="panel" :class="review.state === 'approved' ? 'good' : 'warn'" role="status">{{
+    say(T[review.state])
+  }}</p>
+</template>
