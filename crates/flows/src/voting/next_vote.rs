@@ -17,6 +17,7 @@ use crate::accounts::roles::Role;
 use crate::accounts::{committee, communities};
 use crate::owners::rolls;
 use crate::voting::notices;
+use crate::voting::opening::service_key;
 use crate::voting::polls::{self, Poll, PollContent};
 use crate::{CommunityAccess, Context, Error, Refusal, Result, Right};
 
@@ -143,7 +144,7 @@ fn list_returning_staff(
         let account = appointment.account_id;
         let role = appointment.role;
         let memberships = membership::list_in_community(ctx.conn, access.community(), &account)?;
-        let is_eligible = match polls::check_no_conflict(ctx, last, &account) {
+        let is_eligible = match polls::check_no_interest(ctx, last, &account) {
             Ok(()) => memberships.iter().any(|membership| membership.role == role),
             Err(Error::Refused(_)) => false,
             Err(error) => return Err(error),
@@ -156,6 +157,10 @@ fn list_returning_staff(
 }
 
 fn find_trustees(ctx: &mut Context<'_>, poll: &str) -> Result<Option<TrusteeProposal>> {
+    if service_key::is_held(ctx, poll)? {
+        return Ok(None);
+    }
+
     let Some(ceremony) = trustee::find_ceremony(ctx.conn, poll)? else { return Ok(None) };
     let seats = trustee::list(ctx.conn, poll)?;
     let single_count = seats.iter().filter(|seat| seat.member.is_none()).count();

@@ -183,7 +183,12 @@ pub(crate) fn load_phase_progress(
             let count = paper::find_count(ctx.conn, id)?;
             let papers_pending = papers > 0 && count.is_none_or(|count| count.sealed_at.is_none());
 
-            let Progress { threshold, trustees, .. } = counting::progress(ctx, id)?;
+            let Progress { threshold, mut trustees, .. } = counting::progress(ctx, id)?;
+            if poll.is_paper_only() && opening::service_key::is_held(ctx, id)? {
+                // Staff have nobody to call or wait for.
+                trustees.clear();
+            }
+
             // Decryption needs every trustee who has an individual key, plus `threshold` holders of
             // the joint key.
             let joint_holder_count = opening::trustees::load_ceremony_state(ctx, id)?
@@ -310,13 +315,13 @@ fn build_announce_step(
 
 /// Lists the steps still needed before the opening can be prepared, in the order in which the staff
 /// console prompts for them.
-pub(crate) fn list_missing_preparations(preparations: &Preparations, poll: &str) -> Vec<Refusal> {
-    let is_in = |polls: &[String]| polls.iter().any(|id| id == poll);
+pub(crate) fn list_missing_preparations(preparations: &Preparations, poll: &Poll) -> Vec<Refusal> {
+    let is_in = |polls: &[String]| polls.contains(&poll.row.id);
     let has_keys =
-        preparations.trustees.iter().find(|(id, _)| id == poll).map(|(_, has_keys)| *has_keys);
+        preparations.trustees.iter().find(|(id, _)| *id == poll.row.id).map(|(_, has_keys)| *has_keys);
     let has_voters = is_in(&preparations.with_voters);
     let missing = [
-        has_keys.is_none().then_some(Refusal::TrusteesUnnamed),
+        (has_keys.is_none() && !poll.is_paper_only()).then_some(Refusal::TrusteesUnnamed),
         (!has_voters).then_some(Refusal::VotersNotFrozen),
         (has_voters && is_in(&preparations.without_credentials)).then_some(Refusal::PointsMissing),
         (has_keys == Some(false)).then_some(Refusal::TrusteesMissing),
@@ -335,7 +340,7 @@ fn build_start_voting_step(
     let (summary, missing) = match opening::find_opening(ctx, id)? {
         Some(opening) => (Some(opening::summary(&opening)?), Vec::new()),
         None => {
-            (None, list_missing_preparations(&overview::load_preparations(ctx.conn, &[id])?, id))
+            (None, list_missing_preparations(&overview::load_preparations(ctx.conn, &[id])?, poll))
         }
     };
     let action = Action::Open { opening: summary, notice_since: notice_posted_since(poll) };

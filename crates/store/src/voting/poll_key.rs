@@ -15,6 +15,8 @@ column_enum! {
         Certificate,
         /// The tally sheet of the paper ballots.
         Paper,
+        /// The closing statement of a paper-only poll whose trustee is the service.
+        Trustee,
     }
 }
 
@@ -26,7 +28,7 @@ pub struct PollKey {
     pub poll_id: String,
     /// The kind of document that it signs.
     pub purpose: Purpose,
-    /// The seed from which the signing key is derived. It is encrypted.
+    /// The seed from which the signing key is derived, or the trustee's key file. It is encrypted.
     pub seed: String,
 }
 

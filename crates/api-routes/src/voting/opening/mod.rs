@@ -3,6 +3,7 @@
 
 mod deliveries;
 mod slips;
+mod staff_questions;
 mod team;
 mod trustee;
 mod trustees;
@@ -20,7 +21,7 @@ use yepiao_crypto::hash::Digest;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::opening::schedule;
 use yepiao_flows::voting::{opening, polls};
-use yepiao_flows::{Error, Right};
+use yepiao_flows::{Context, Error, Right};
 use yepiao_store::voting::opening::Opening as Row;
 use yepiao_store::voting::timer::TimerAction;
 
@@ -36,6 +37,10 @@ struct NewOpening {
     #[serde(default)]
     #[schema(max_items = 8)]
     cosigners: Vec<NewCosigner>,
+    /// Makes the service the only trustee, so that nobody needs a key file. This is allowed only in
+    /// a paper-only poll. It replaces any appointed trustees, unless they have begun their keys.
+    #[serde(default)]
+    service_key: bool,
 }
 
 /// A cosigner who monitors the log and signs in the C2SP cosignature/v1 format.
@@ -62,6 +67,9 @@ struct OpeningView {
     prepared_at: String,
     /// The scheduled times at which the poll automatically opens, closes and becomes final.
     due: Vec<ScheduledStep>,
+    /// Whether the service is the poll's trustee.
+    #[schema(required = false)]
+    service_key: bool,
 }
 
 /// A poll step that the service runs automatically at a scheduled time.
@@ -99,6 +107,7 @@ struct VotingEnd {
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, prepare_opening, show_opening, extend_voting, download_file);
     team::routes(router);
+    staff_questions::routes(router);
     trustees::routes(router);
     trustee::routes(router);
     voters::routes(router);
@@ -107,9 +116,9 @@ pub(crate) fn routes(router: &mut Router) {
 }
 
 fn opening_reply(
+    ctx: &mut Context<'_>,
     status: u16,
     row: &Row,
-    timers: Vec<schedule::Timer>,
 ) -> Result<yepiao_flows::accounts::idempotency::Reply> {
     let to_step = |timer: schedule::Timer| ScheduledStep {
         action: timer.action,
@@ -121,7 +130,8 @@ fn opening_reply(
         digest: Digest::of(row.opening.as_bytes()).to_string(),
         phi: row.phi.clone(),
         prepared_at: to_rfc3339(row.prepared_at),
-        due: timers.into_iter().map(to_step).collect(),
+        due: schedule::list_timers(ctx, &row.poll_id)?.into_iter().map(to_step).collect(),
+        service_key: opening::service_key::is_held(ctx, &row.poll_id)?,
     };
     reply::json(status, &view)
 }
@@ -151,9 +161,10 @@ fn prepare_opening(
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
-        let NewOpening { extend_until, cosigners } = body.read()?;
+        let NewOpening { extend_until, cosigners, service_key } = body.read()?;
         let options = opening::OpeningOptions {
             host: service.host(),
+            uses_service_key: service_key,
             extend_until: extend_until
                 .map(|until| parse_time_field("extend_until", &until))
                 .transpose()?,
@@ -164,7 +175,7 @@ fn prepare_opening(
         };
 
         let row = opening::prepare(ctx, &access, &poll, &options)?;
-        opening_reply(201, &row, schedule::list_timers(ctx, &path.poll)?)
+        opening_reply(ctx, 201, &row)
     })
 }
 
@@ -182,7 +193,7 @@ fn show_opening(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
         polls::load(ctx, &access, &path.poll)?;
         let row = opening::find_opening_row(ctx, &path.poll)?.ok_or(Error::NotFound)?;
-        opening_reply(200, &row, schedule::list_timers(ctx, &path.poll)?)
+        opening_reply(ctx, 200, &row)
     })
 }
 

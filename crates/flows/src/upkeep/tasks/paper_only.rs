@@ -13,10 +13,10 @@ pub(super) fn adapt_task(task: Task, poll: &Poll) -> Task {
     }
 
     let hint = match task.kind {
-        TaskKind::Todo(Todo::NameTrustees) => [
-            "只用纸质选票，一位就够；出结果时要用他的钥匙",
-            "One trustee is enough for a paper-only poll. Their key is needed for the result",
-        ],
+        TaskKind::Todo(Todo::LockOpening) => {
+            let title = ["把名册和规则全部锁定", "Lock the voters and rules"].map(str::to_owned);
+            return Task { title, ..task };
+        }
         TaskKind::Todo(Todo::MakeKeys | Todo::MakeOwnKey) => [
             "做好了才能开始投票，出结果时还要用它",
             "Voting cannot begin without the key. The key is needed again to produce the result",
@@ -25,8 +25,8 @@ pub(super) fn adapt_task(task: Task, poll: &Poll) -> Task {
             ["锁定以后才能印发纸质选票", "Paper ballots can be issued once this step is done"]
         }
         TaskKind::Todo(Todo::PrintPapers) => [
-            "每户一张，还没有印。请计票人用自己的账号登录来印",
-            "Every home needs a paper ballot, and none have been printed yet. A teller must sign \
+            "每户一张，还没有印齐。请计票人用自己的账号登录来印",
+            "Every home needs a paper ballot, and some have not been printed. A teller must sign \
              in to print them",
         ],
         TaskKind::Backlog(BacklogKind::VoterRequests) => {
@@ -54,8 +54,8 @@ pub(super) fn adapt_delivery(task: Task, poll: &Poll, count: usize) -> Option<Ta
         format!("Homes that still need their paper ballot: {count}"),
     ];
     let hint = [
-        "计票人印好以后送上门，再到“收票台”登记交给了业主",
-        "Tellers print and deliver the ballots, then record each handover at the envelope desk",
+        "计票人印好以后送上门，请业主在签收表上签字，再按单元登记",
+        "Tellers print and deliver the ballots, then record each stairwell's signature list",
     ];
     (poll.phase() != Phase::Closed).then(|| Task { title, hint: hint.map(str::to_owned), ..task })
 }

@@ -115,7 +115,7 @@ fn summarize_poll(facts: &CommunityFacts<'_>, poll: &Poll) -> Result<Vec<Task>> 
 
     let next_step_task = match poll.phase() {
         Phase::Announced if !counts.preparations.prepared.contains(id) => {
-            let mut missing = timeline::list_missing_preparations(&counts.preparations, id);
+            let mut missing = timeline::list_missing_preparations(&counts.preparations, poll);
             missing.push(Refusal::Course(CourseRefusal::NoOpening));
             road::find_preparation_task(poll, &missing, facts.now)?
         }

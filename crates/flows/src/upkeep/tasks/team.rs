@@ -96,7 +96,7 @@ pub(super) fn find_naming_task(
     let has_trustees = trustee::find_ceremony(ctx.conn, &poll.row.id)?.is_some();
     if !members.is_empty() {
         let task = poll_words::NAME_TRUSTEES.build().with_stakes(Stakes::High);
-        return Ok((!has_trustees).then_some(task));
+        return Ok((!has_trustees && !poll.is_paper_only()).then_some(task));
     }
 
     let community = &poll.row.community_id;
@@ -119,6 +119,7 @@ pub(super) fn warn_before_announcing(
     tasks: &mut [Task],
 ) -> Result<()> {
     if let Some(task) = tasks.iter_mut().find(|task| task.kind == poll_words::ANNOUNCE.kind)
+        && !poll.is_paper_only()
         && trustee::find_ceremony(ctx.conn, &poll.row.id)?.is_none()
     {
         let words = [

@@ -21,6 +21,7 @@ mod bundle;
 mod corrections;
 mod open;
 mod progress;
+mod service_trustee;
 mod source;
 mod tally;
 mod trustees;

@@ -15,7 +15,7 @@ use yepiao_store::voting::log as rows;
 use crate::accounts::audit::{self, Action};
 use crate::voting::counting::begin::load_closed_poll;
 use crate::voting::counting::source::RecordSource;
-use crate::voting::counting::{Context, Error, Fault, write_error};
+use crate::voting::counting::{Context, Error, Fault, service_trustee, write_error};
 use crate::voting::polls;
 use crate::{Result, ResultExt as _};
 
@@ -138,5 +138,7 @@ pub fn save_tally(ctx: &mut Context<'_>, id: &str, tally: &Tally) -> Result<bool
     let digest = Digest::of(tally.statement.as_bytes()).to_string();
     let details = [("statement", digest.into()), ("ballots", tally.ballots.into())];
     audit::record(ctx, &poll.row.community_id, None, Action::CountTallied, id, &details)?;
+
+    service_trustee::sign_and_decrypt(ctx, &poll)?;
     Ok(true)
 }

@@ -95,8 +95,7 @@ struct Submission {
 }
 
 impl Submission {
-    fn lock(ctx: &mut Context<'_>, secret: &str) -> Result<Self> {
-        let trustee = trustees::find_by_link(ctx, secret)?.seat;
+    fn lock(ctx: &mut Context<'_>, trustee: TrusteeRow) -> Result<Self> {
         let poll = polls::lock_as_system(ctx, &trustee.poll_id)?;
         if !(Phase::Closed..=Phase::Filed).contains(&poll.phase()) {
             return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
@@ -156,9 +155,18 @@ pub fn submit_signature(
     secret: &str,
     text: &str,
 ) -> Result<TrusteeCountView> {
+    let trustee = trustees::find_by_link(ctx, secret)?.seat;
+    accept_signature(ctx, trustee, text)
+}
+
+pub(super) fn accept_signature(
+    ctx: &mut Context<'_>,
+    trustee: TrusteeRow,
+    text: &str,
+) -> Result<TrusteeCountView> {
     const FIELD: &str = "/signature";
     let text = text.trim_ascii_end();
-    let submission = Submission::lock(ctx, secret)?;
+    let submission = Submission::lock(ctx, trustee)?;
     let mut submissions = count::signatures(ctx.conn, &submission.trustee.poll_id)?;
     if submission.is_duplicate(&submissions, text)? {
         return submission.into_progress(ctx);
@@ -213,9 +221,18 @@ pub fn submit_signature(
 /// Accepts a trustee's decryption shares and proofs for both sums, as written by
 /// `yepiao trustee decrypt`. Fails if not enough trustees have signed yet.
 pub fn submit_shares(ctx: &mut Context<'_>, secret: &str, text: &str) -> Result<TrusteeCountView> {
+    let trustee = trustees::find_by_link(ctx, secret)?.seat;
+    accept_shares(ctx, trustee, text)
+}
+
+pub(super) fn accept_shares(
+    ctx: &mut Context<'_>,
+    trustee: TrusteeRow,
+    text: &str,
+) -> Result<TrusteeCountView> {
     const FIELD: &str = "/share";
     let text = text.trim_ascii_end();
-    let submission = Submission::lock(ctx, secret)?;
+    let submission = Submission::lock(ctx, trustee)?;
     let mut submissions = count::shares(ctx.conn, &submission.trustee.poll_id)?;
     if submission.is_duplicate(&submissions, text)? {
         return submission.into_progress(ctx);

@@ -28,16 +28,33 @@ fn generate_key(ctx: &mut Context<'_>, poll: &str, purpose: Purpose) -> Result<V
     ctx.rng.fill_bytes(seed.as_mut_slice());
     let key = SigningKey::from_seed(&seed).or_fault("a seed that gives no key")?;
 
-    let id = ctx.new_id();
-    let sealed = ctx.vault.seal(ctx.rng, StorageLocation(SEED_COLUMN, &id), seed.as_slice())?;
-    poll_key::add(ctx.conn, &PollKey { id, poll_id: poll.to_owned(), purpose, seed: sealed })?;
+    save_secret(ctx, poll, purpose, seed.as_slice())?;
     Ok(key.verifying_key())
+}
+
+pub(crate) fn save_secret(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    purpose: Purpose,
+    secret: &[u8],
+) -> Result<()> {
+    let id = ctx.new_id();
+    let seed = ctx.vault.seal(ctx.rng, StorageLocation(SEED_COLUMN, &id), secret)?;
+    Ok(poll_key::add(ctx.conn, &PollKey { id, poll_id: poll.to_owned(), purpose, seed })?)
+}
+
+pub(crate) fn load_secret(
+    ctx: &mut Context<'_>,
+    poll: &str,
+    purpose: Purpose,
+) -> Result<Zeroizing<Vec<u8>>> {
+    let row = poll_key::find(ctx.conn, poll, purpose)?.ok_or(Error::NotFound)?;
+    Ok(ctx.vault.open(StorageLocation(SEED_COLUMN, &row.id), &row.seed)?)
 }
 
 /// Returns a signing key of a poll. Fails with [`Error::NotFound`] if there is none.
 pub fn signing_key(ctx: &mut Context<'_>, poll: &str, purpose: Purpose) -> Result<SigningKey> {
-    let row = poll_key::find(ctx.conn, poll, purpose)?.ok_or(Error::NotFound)?;
-    let seed = ctx.vault.open(StorageLocation(SEED_COLUMN, &row.id), &row.seed)?;
+    let seed = load_secret(ctx, poll, purpose)?;
     let seed = <&[u8; 32]>::try_from(seed.as_slice()).or_fault("a seed of another length")?;
     Ok(SigningKey::from_seed(seed).or_fault("a seed that gives no key")?)
 }

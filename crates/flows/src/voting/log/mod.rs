@@ -20,7 +20,7 @@ mod tests;
 mod writer;
 
 pub use keys::{Purpose, signing_key};
-pub(crate) use keys::{generate_keys, note_signer};
+pub(crate) use keys::{generate_keys, load_secret, note_signer, save_secret};
 pub use proof::{head, leaves, prove_consistency, prove_inclusion};
 pub(crate) use proof::{leaves_match_head, root_from_stored_hashes};
 pub use resume::{

@@ -1,6 +1,6 @@
 //! Prepares the voting: the steps between announcing a poll and opening it.
 //!
-//! 1. [`trustees`] generate the key.
+//! 1. [`trustees`] generate the key, unless the poll uses a [`service_key`].
 //! 2. [`voters`] freezes the roll and gives each voter a credential.
 //! 3. [`slips`] bring the credentials to the voters, on paper or by message ([`remote`]);
 //!    [`deliveries`] records who delivered them.
@@ -16,6 +16,7 @@ pub mod deliveries;
 mod prepare;
 pub mod remote;
 pub mod schedule;
+pub mod service_key;
 pub mod slip_origins;
 pub mod slips;
 pub mod trustees;

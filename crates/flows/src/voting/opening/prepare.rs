@@ -24,6 +24,7 @@ use crate::accounts::audit::{self, Action};
 use crate::base::fields;
 use crate::owners::rolls;
 use crate::voting::log;
+use crate::voting::opening::service_key;
 use crate::voting::polls::{self, Poll};
 use crate::{
     CommunityAccess, Context, Error, Explanation, Fault, FieldFault, Refusal, Result,
@@ -44,6 +45,8 @@ pub struct OpeningOptions {
     pub extend_until: Option<Millis>,
     /// The names and base64 Ed25519 keys of the cosigners, who monitor the log.
     pub cosigners: Vec<(String, String)>,
+    /// Whether the service is to be the only trustee.
+    pub uses_service_key: bool,
 }
 
 /// The parsed opening of a poll, without its [credential lists](load_credentials).
@@ -202,6 +205,10 @@ pub fn prepare(
     }
 
     let list = voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
+    if plan.uses_service_key {
+        service_key::create(ctx, access, poll)?;
+    }
+
     let trustees = trustee::find_ceremony(ctx.conn, id)?
         .ok_or(Refusal::TrusteesUnnamed)?
         .list

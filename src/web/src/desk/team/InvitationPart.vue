@@ -20,5 +20,8 @@ const { community } = usePlace();
       say(T.copyInvitation)
     }}</CopyButton>
   </div>
-  <a v-else class="small-button" :href="link" target="_blank" rel="noopener">{{ say(T.joinHere) }}</a>
+  <div v-else>
+    <a class="small-button" :href="link" target="_blank" rel="noopener">{{ say(T.joinHere) }}</a>
+    <p class="hint">{{ say(T.signsOut) }}</p>
+  </div>
 </template>

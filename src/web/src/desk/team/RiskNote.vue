@@ -12,10 +12,9 @@ import { T } from './words.ts';
 const { keyHolders, poll } = defineProps<{ keyHolders: KeyHolders; poll: Schema<'Poll'> }>();
 
 const warning = computed((): { risk: Said; advice?: Said } => {
+  if (poll.paper_only) return { risk: T.votingRisk };
   if (keyHolders === 'others') return { risk: T.votingRisk, advice: T.othersAdvice };
-  if (keyHolders === 'chair')
-    return poll.paper_only ? { risk: T.votingRisk, advice: T.chairAdvice } : { risk: T.soleKeyRisk };
-  return poll.paper_only ? { risk: T.votingRisk } : { risk: T.teamRisk, advice: T.teamAdvice };
+  return keyHolders === 'chair' ? { risk: T.soleKeyRisk } : { risk: T.teamRisk, advice: T.teamAdvice };
 });
 </script>
 

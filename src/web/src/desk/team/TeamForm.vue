@@ -47,9 +47,7 @@ const discardsKeys = ref(false);
 const isOneSided = computed(() => colleagues.every(({ side }) => side === chair.side));
 const alternative = computed((): { keyHolders: KeyHolders; label: Said } => {
   if (keyHolders.value !== 'team') return { keyHolders: 'team', label: T.useTeam };
-  return facts.poll.paper_only
-    ? { keyHolders: 'chair', label: T.useChair }
-    : { keyHolders: 'others', label: T.useOthers };
+  return { keyHolders: 'others', label: T.useOthers };
 });
 
 function proposeColleague(member: Member | undefined): Person {
@@ -76,7 +74,8 @@ const submit = (): Promise<void> =>
         const account = findAccount(name, members);
         return account ? { account, side } : { name, side };
       }),
-      key_holders: keyHolders.value,
+      // The service makes its key when the setup is locked.
+      key_holders: keyHolders.value === 'service' ? ('others' as const) : keyHolders.value,
       anew: discardsKeys.value,
     };
 
@@ -140,7 +139,7 @@ const submit = (): Promise<void> =>
     <p v-if="wrong['colleagues']" class="complaint">✗ {{ wrong['colleagues'] }}</p>
     <p v-if="isOneSided" class="panel warn" role="status">{{ say(T.oneSide) }}</p>
     <RiskNote :key-holders="keyHolders" :poll="facts.poll">
-      <button type="button" class="button" @click="keyHolders = alternative.keyHolders">{{
+      <button v-if="!facts.poll.paper_only" type="button" class="button" @click="keyHolders = alternative.keyHolders">{{
         say(alternative.label)
       }}</button>
     </RiskNote>

@@ -27,11 +27,12 @@ const teamQuery = ask(() => readTeamFacts(community, poll));
 const { sending, problem, send } = useForm();
 
 const members = computed(() => teamQuery.value?.members ?? []);
-const keyHolders = computed(() => findKeyHolders(members.value));
 const isChair = computed(() => rolesIn(context.community.value).includes('chair'));
-const mayChange = computed(
-  () => isChair.value && !teamQuery.value?.opening && teamQuery.value?.poll.state !== 'cancelled',
-);
+const mayChange = computed(() => {
+  const { opening, poll: details } = teamQuery.value ?? {};
+  if (!isChair.value || details?.state === 'cancelled') return false;
+  return !opening || (opening.service_key === true && details?.state === 'announced');
+});
 const isChanging = ref(false);
 /** Invitation links by team position. The service returns each link only once. */
 const links = reactive(new Map<number, string>());
@@ -74,7 +75,7 @@ const renewInvitation = (member: Member): Promise<void> =>
           v-for="member in members"
           :key="member.place"
           :name="member.name"
-          :duties="listDuties(roleOf(member), facts.poll, keyHolders)"
+          :duties="listDuties(roleOf(member), facts.poll, findKeyHolders(facts))"
         >
           <template #title>
             <h3 lang="zh-CN">{{ member.name }}</h3>
@@ -88,7 +89,7 @@ const renewInvitation = (member: Member): Promise<void> =>
             }}</button>
           </template>
           <RouterLink
-            v-else-if="member.is_trustee && member.account === session.me?.id && facts.poll.state !== 'draft'"
+            v-else-if="member.is_trustee && findKeyHolders(facts) !== 'service' && member.account === session.me?.id && facts.poll.state !== 'draft'"
             class="small-button"
             :to="linkTo('team/key', community, poll)"
             >{{
@@ -97,8 +98,8 @@ const renewInvitation = (member: Member): Promise<void> =>
           >
         </MemberCard>
       </div>
-      <RiskNote :key-holders="keyHolders" :poll="facts.poll">
-        <RouterLink v-if="mayChange && !facts.trustees" class="button" :to="linkTo('opening', community, poll)">{{
+      <RiskNote :key-holders="findKeyHolders(facts)" :poll="facts.poll">
+        <RouterLink v-if="mayChange && !facts.trustees && !facts.poll.paper_only" class="button" :to="linkTo('opening', community, poll)">{{
           say(T.nameOthers)
         }}</RouterLink>
       </RiskNote>

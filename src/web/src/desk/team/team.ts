@@ -1,13 +1,14 @@
 /** Reads a poll's team and works out what the form proposes. */
 import type { Schema } from '../../base/asked.ts';
 import { api, read } from '../client.ts';
-import { readPreparation, type Preparation } from '../opening/steps.ts';
+import { readPreparation, usesServiceKey, type Preparation } from '../opening/steps.ts';
 import { readStaff, type Colleague } from '../people/staff.ts';
 import { newestVersion } from '../roll/voters.ts';
 
 export type Member = Schema<'TeamMember'>;
 export type Side = Member['side'];
-export type KeyHolders = Schema<'NewTeam'>['key_holders'];
+/** The console no longer offers `chair`, but existing polls may use it. */
+export type KeyHolders = Schema<'NewTeam'>['key_holders'] | 'service';
 
 /** Larger communities can be expected to find trustees outside the team. */
 const MAX_VOTERS_FOR_TEAM_KEYS = 100;
@@ -35,17 +36,19 @@ export async function readTeamFacts(community: string, poll: string): Promise<Te
   return { ...preparation, members, staff, voterCount: totals?.people ?? 0 };
 }
 
-export function findKeyHolders(members: readonly Member[]): KeyHolders {
-  const count = members.filter((member) => member.is_trustee).length;
+export function findKeyHolders(facts: TeamFacts): KeyHolders {
+  if (usesServiceKey(facts)) return 'service';
+
+  const count = facts.members.filter((member) => member.is_trustee).length;
   if (count === 0) return 'others';
   return count === 1 ? 'chair' : 'team';
 }
 
-export function proposeKeyHolders({ members, trustees, poll, voterCount }: TeamFacts): KeyHolders {
-  const current = findKeyHolders(members);
+export function proposeKeyHolders(facts: TeamFacts): KeyHolders {
+  const { members, trustees, poll, voterCount } = facts;
+  const current = findKeyHolders(facts);
   const isDecided = members.length > 0 || trustees !== undefined;
-  if (isDecided && current !== 'chair') return current;
-  if (poll.paper_only) return 'chair';
+  if (poll.paper_only || (isDecided && current !== 'chair')) return current;
   return voterCount > MAX_VOTERS_FOR_TEAM_KEYS ? 'others' : 'team';
 }
 

@@ -53,6 +53,10 @@ export const T = {
   showInvitation: said('出示新的邀请', 'Show a new invitation'),
   copyInvitation: said('复制邀请，发给本人', 'Copy the invitation'),
   joinHere: said('请本人在这台电脑上加入', 'Let them join on this computer'),
+  signsOut: said(
+    '对方加入时，您的账号会退出。之后请重新登录。',
+    'You will be signed out when they join. Sign in again afterwards.',
+  ),
 
   teamRisk: said(
     '三人中如有两人串通，就可能冒充没参加的业主投票，也能解开单张选票，看到选了谁。',
@@ -70,17 +74,12 @@ export const T = {
     '钥匙另请别人保管。业主超过 100 位的小区，建议这样做。',
     'Other people keep the keys. This is recommended for more than 100 voters.',
   ),
-  chairAdvice: said(
-    '只用纸质选票，一个人保管钥匙就够了。但他不来，或者丢了钥匙，系统就出不了结果。',
-    'A paper-only poll needs only one key. However, the service cannot produce a result if the key holder is absent or loses the key.',
-  ),
   soleKeyRisk: said(
     '这次可以用手机投票，钥匙却只由一个人保管：他自己就能解开每一张选票。请改分工。',
     'Owners can vote by phone, but one person holds the only key and could decrypt every ballot. Please change the team.',
   ),
   useOthers: said('另请人保管钥匙', 'Use outside trustees'),
   useTeam: said('由这三人保管钥匙', 'Let all three keep keys'),
-  useChair: said('由我一人保管钥匙', 'Keep the only key myself'),
   nameOthers: said('去指定钥匙保管人', 'Name the trustees'),
 
   myKey: said('我的钥匙', 'My key'),
