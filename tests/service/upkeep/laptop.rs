@@ -32,7 +32,7 @@ fn freeze_voters(poll: &Announced<'_>) {
 }
 
 /// Returns a paper-only poll whose roll is on display.
-fn publish_paper_poll<'s>(server: &'s Server, roll: &str) -> Announced<'s> {
+pub(crate) fn publish_paper_poll<'s>(server: &'s Server, roll: &str) -> Announced<'s> {
     let operator = server.operator();
     let community = operator.create_community("湖光小区");
     let chair = operator.add_staff(&community, "chair");
@@ -155,6 +155,7 @@ fn canvassers_see_which_paper_ballots_have_been_delivered() {
 
     // A slip's serial would not match the one on the paper ballot.
     assert_eq!(list["doors"][0].get("serial"), None);
+    assert_omits(&poll.chair.get(&format!("{}/doors/lists", poll.path)), &["□信箱", "签收人"]);
 }
 
 #[test]
@@ -193,9 +194,9 @@ fn consultations_offer_phone_responses_only_when_available() {
         let server = Server::spawn_with(None, &["--test-without", missing]);
         let estate = Estate::new(&server);
 
-        for (body, takes_phone) in [(&survey, is_online), (&vote, false)] {
+        for body in [&survey, &vote] {
             let list = estate.draft(body);
-            assert_eq!(estate.step(&list, "publish").ok(200)["takes_phone"], takes_phone);
+            assert_eq!(estate.step(&list, "publish").ok(200)["takes_phone"], is_online);
 
             let notice = estate.chair.get(&estate.path(&format!("{list}/sheets/notice")));
             assert_omits(&notice, &["验证码", "短信"]);

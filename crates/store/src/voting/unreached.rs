@@ -10,7 +10,7 @@ use crate::base::schema::{
     poll_voters, slip_deliveries, slip_deliveries_taken_back as retractions, slips,
 };
 use crate::voting::slip_delivery;
-use crate::voting::voter::VoterSummary;
+use crate::voting::voter::{Voter, VoterSummary};
 use crate::{BATCH_SIZE, Connection, Result};
 
 /// `|| ''` keeps SQLite from going through all failed messages for each voter.
@@ -27,6 +27,9 @@ const IS_UNREACHED_SQL: &str = concat!(
     WHERE paper.poll_id = poll_voters.poll_id AND paper.number = poll_voters.number AND paper.handed_at IS NOT NULL
 ))"
 );
+const HAS_NO_PAPER_SQL: &str = "NOT EXISTS (
+    SELECT 1 FROM papers paper WHERE paper.poll_id = poll_voters.poll_id AND paper.number = poll_voters.number
+)";
 const HAS_RECORD_SQL: &str = "EXISTS (
     SELECT 1 FROM slip_deliveries delivery WHERE delivery.poll_id = poll_voters.poll_id AND delivery.number = poll_voters.number
 )";
@@ -129,4 +132,18 @@ pub fn list_in_rooms(
         );
     }
     Ok(found)
+}
+
+/// Returns the first voter after this number who has not been issued a paper ballot.
+pub fn find_next_without_paper(
+    conn: &mut Connection,
+    poll: &str,
+    after: i64,
+) -> Result<Option<Voter>> {
+    let voters = poll_voters::table
+        .filter(poll_voters::poll_id.eq(poll))
+        .filter(poll_voters::number.gt(after))
+        .filter(sql::<Bool>(HAS_NO_PAPER_SQL))
+        .order(poll_voters::number);
+    Ok(voters.select(Voter::as_select()).first(conn).optional()?)
 }

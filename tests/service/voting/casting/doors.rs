@@ -89,13 +89,27 @@ fn a_request_made_at_the_door_is_a_task_until_it_is_fulfilled(server: &Server) {
         open.poll.chair.get(&path(open, "doors")).ok(200)["doors"][0]["visits"][0]["got_paper"]
             == true
     };
+    let is_printed = || open.poll.chair.get(&path(open, "doors/lists")).text.contains("，要纸质选票");
     assert!(!got_paper());
+    assert!(is_printed());
     desk.gives(0);
+    assert!(!is_printed());
     assert!(got_paper(), "the door's wish ends with the task");
     assert_eq!(count_requests(), Some(json!(1)));
 
     record_visit(3, 1, "wish_met");
     assert_eq!(count_requests(), None);
+}
+
+fn a_home_that_got_a_paper_ballot_needs_no_delivery_notice(server: &Server) {
+    let desk = Desk::new(server, 3, &[], 1);
+    let open = &desk.open;
+    let chair = &open.poll.chair;
+    chair.post(&path(open, "visits"), &visit(1, open.voters[0].number, "nobody_home")).ok(200);
+
+    desk.gives(0);
+
+    chair.request("POST", &path(open, "doors/notice")).send().problem(409, "nobody_unreachable");
 }
 
 fn a_delivery_reported_by_two_phones_is_recorded_once(server: &Server) {
@@ -338,6 +352,7 @@ fn reminders_go_to_owners_who_asked_and_to_non_voters_in_a_chosen_stairwell(serv
 
 stories!(
     a_request_made_at_the_door_is_a_task_until_it_is_fulfilled,
+    a_home_that_got_a_paper_ballot_needs_no_delivery_notice,
     a_delivery_reported_by_two_phones_is_recorded_once,
     revoking_a_role_ends_its_rights_in_a_poll,
     the_delivery_register_lists_recipients_attempts_and_the_public_notice,

@@ -55,7 +55,7 @@ fn print_lists(
         let poll = polls::load(ctx, &access, &path.poll)?;
         let households = doors::list(ctx, &access, &poll, query.filter())?;
         let frame = Frame::for_poll(ctx, &service, &poll)?;
-        Ok(reply::page(&print::doors::render_visit_lists(&frame, &households).to_html()))
+        Ok(reply::page(&print::doors::render_visit_lists(&frame, &poll, &households).to_html()))
     })
 }
 

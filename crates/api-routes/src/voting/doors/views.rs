@@ -22,7 +22,7 @@ pub(super) struct HouseholdView {
     room: String,
     /// Masked name.
     name: String,
-    /// Whether the owner is unknown and has to register before voting. If so, `name` is a
+    /// Whether an unknown owner or an heir has to register before voting. If so, `name` is a
     /// placeholder.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[schema(required = false)]
@@ -119,7 +119,7 @@ impl From<doors::Visit> for Visit {
 
 impl From<doors::Household> for HouseholdView {
     fn from(household: doors::Household) -> Self {
-        let doors::Household { summary, state, slip, serial, deliverer, visits, requests } =
+        let doors::Household { summary, state, slip, serial, deliverer, visits, requests, .. } =
             household;
 
         Self {
@@ -127,7 +127,7 @@ impl From<doors::Household> for HouseholdView {
             building: summary.unit.building,
             stair: summary.unit.stair,
             room: summary.unit.room,
-            is_owner_unknown: summary.name == unknown::LABEL,
+            is_owner_unknown: [unknown::LABEL, unknown::DECEASED_LABEL].contains(&summary.name.as_str()),
             name: summary.name,
             state,
             slip,

@@ -78,11 +78,31 @@ fn paper_ballot_delivery(row: &RegisterRow) -> Option<&(i64, String)> {
         .filter(|_| !matches!(row.household.summary.state, State::HandedOver(_) | State::Sent))
 }
 
+/// A paper ballot is treated like a delivered slip, because the filed register must not reveal who
+/// votes on paper.
+fn is_recorded_as_in_person(row: &RegisterRow) -> bool {
+    paper_ballot_delivery(row).is_some()
+        || row.household.summary.state == State::HandedOver(DeliveryMethod::InPerson)
+}
+
+/// Whether the register may name the owner as the recipient. Only the signatures on a stairwell's
+/// list show who took its papers.
+fn has_reached_owner(row: &RegisterRow) -> bool {
+    is_recorded_as_in_person(row) && !row.is_recipient_uncertain && cite_list(row).is_none()
+}
+
+fn cite_list(row: &RegisterRow) -> Option<String> {
+    let citation = paper_ballot_delivery(row).and(row.signature_list)?;
+    let gap = if citation.has_photo { "" } else { "（缺照片）" };
+    Some(format!("见第 {} 号签收表{gap}", citation.list))
+}
+
 fn delivery_method_label(row: &RegisterRow) -> &'static str {
-    // A paper ballot gets the same label as a delivered slip, because the filed register must not
-    // reveal who votes on paper.
-    if paper_ballot_delivery(row).is_some() {
-        return state_label(State::HandedOver(DeliveryMethod::InPerson));
+    if cite_list(row).is_some() {
+        return "按单元发放";
+    }
+    if is_recorded_as_in_person(row) {
+        return if has_reached_owner(row) { outcome_label(Outcome::InPerson) } else { "送到该户" };
     }
     if notice_delivery_time(row).is_some() {
         "公告送达"
@@ -122,8 +142,7 @@ fn render_register_row(calendar: &Calendar, row: &RegisterRow, has_slips: bool) 
     let RegisterRow { household: door, recipient, .. } = row;
     let voter = &door.summary;
     let paper = paper_ballot_delivery(row);
-    let is_in_person =
-        paper.is_some() || voter.state == State::HandedOver(DeliveryMethod::InPerson);
+    let is_in_person = has_reached_owner(row);
     let delivered_at = voter
         .delivery()
         .map(|record| record.row.handed_at)
@@ -155,6 +174,8 @@ fn render_register_row(calendar: &Calendar, row: &RegisterRow, has_slips: bool) 
                 svg viewBox="0 0 600 300" role="img" aria-label="签名" { path d=(path) {} }
             } @else if recipient.signed_stub {
                 "见存根"
+            } @else if let Some(citation) = cite_list(row) {
+                (citation)
             }
         }
         td { (render_remarks(calendar, row)) }
@@ -211,14 +232,14 @@ pub fn render_register(frame: &Frame, poll: &Poll, now: i64, rows: &[RegisterRow
     Document::new(&frame.letterhead, sheet.title, &[PAGE_NUMBER_STYLE, STYLE], frame.render(&sheet))
 }
 
-fn render_list_row(calendar: &Calendar, household: &Household) -> Markup {
+fn render_list_row(calendar: &Calendar, household: &Household, has_slips: bool) -> Markup {
     html! {
         td { (household.summary.unit.room) }
         td { (household.summary.name) }
         td {
             (state_label(household.state))
             @if let Some(last) = household.visits.last().filter(
-                |visit| visit.row.slip_id.is_none()
+                |visit| visit.row.slip_id.is_none() && !visit.got_paper
             ) {
                 "，" (outcome_label(last.outcome)) br; (format_time(
                     calendar,
@@ -226,15 +247,18 @@ fn render_list_row(calendar: &Calendar, household: &Household) -> Markup {
                 ))
             }
         }
-        td { "□本人 □家人 □信箱 □无人" br; "□拒收 □要纸质选票 □要帮忙" }
+        td { @if has_slips { "□本人 □家人 □信箱 " } "□无人" br; "□拒收 □要纸质选票 □要帮忙" }
         td {}
         td {}
     }
 }
 
 /// Renders one list per stairwell, to be filled in by hand. Each list starts on a new page.
-pub fn render_visit_lists(frame: &Frame, households: &[Household]) -> Document {
-    const HEADINGS: [&str; 6] = ["房号", "业主", "现在的情况", "这次上门", "日期", "签收人、关系"];
+pub fn render_visit_lists(frame: &Frame, poll: &Poll, households: &[Household]) -> Document {
+    // Paper ballots are signed for on the tellers' lists.
+    let has_slips = !poll.is_paper_only();
+    let last_heading = if has_slips { "签收人、关系" } else { "备注" };
+    let headings = ["房号", "业主", "现在的情况", "这次上门", "日期", last_heading];
     let stair_label = |household: &Household| {
         let unit = &household.summary.unit;
         Part { building: unit.building.clone(), stair: Some(unit.stair.clone()) }.label()
@@ -249,8 +273,8 @@ pub fn render_visit_lists(frame: &Frame, households: &[Household]) -> Document {
                 } "　共 " (households.len()) " 户　送达人：＿＿＿＿＿＿"
             }
             (render_table(
-                &HEADINGS,
-                households.iter().map(|household| render_list_row(&frame.calendar, household))
+                &headings,
+                households.iter().map(|door| render_list_row(&frame.calendar, door, has_slips))
             ))
         };
         frame.render(&Sheet {

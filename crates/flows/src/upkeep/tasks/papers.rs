@@ -4,16 +4,33 @@
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::english::describe_deadline;
 use yepiao_store::Millis;
-use yepiao_store::voting::{opening, paper};
+use yepiao_store::voting::{opening, paper, unreached};
 
 use crate::accounts::roles::Role;
 use crate::upkeep::tasks::days::count_days;
 use crate::upkeep::tasks::poll_words as words;
 use crate::upkeep::tasks::polls::{PollFacts, find_readiness_day, mark_urgent_during_voting};
 use crate::upkeep::tasks::task::Task;
+use crate::voting::casting::holders;
 use crate::voting::filing;
 use crate::voting::polls::{Poll, local_day};
 use crate::{Context, Result, Right};
+
+/// Whether tellers still have printing to do. If owners can vote by phone, any stock is enough.
+fn lacks_papers(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    if !poll.is_paper_only() {
+        return Ok(paper::count(ctx.conn, &poll.row.id)? == 0);
+    }
+
+    let mut after = 0;
+    while let Some(voter) = unreached::find_next_without_paper(ctx.conn, &poll.row.id, after)? {
+        if holders::is_owner_known(ctx, &poll.row.community_id, &voter)? {
+            return Ok(true);
+        }
+        after = voter.number;
+    }
+    Ok(false)
+}
 
 pub(super) fn find_paper_task(
     ctx: &mut Context<'_>,
@@ -32,15 +49,14 @@ pub(super) fn find_paper_task(
         _ => return Ok(None),
     };
 
-    let is_due = opening::is_prepared(ctx.conn, id)? && paper::count(ctx.conn, id)? == 0;
+    let is_due = opening::is_prepared(ctx.conn, id)? && lacks_papers(ctx, poll)?;
     let task = template.build();
     Ok(find_readiness_day(poll)?
         .filter(|_| is_due)
         .map(|day| mark_urgent_during_voting(task.with_due(Some(day)), poll)))
 }
 
-/// Shown on the last two days of voting. After that, hand-overs can no longer be recorded, and an
-/// unrecorded paper ballot is lost.
+/// Shown on the last two days of voting. The boxes must be sealed before it ends.
 pub(super) fn find_sealing_task(
     ctx: &mut Context<'_>,
     facts: &PollFacts<'_>,
@@ -65,9 +81,9 @@ pub(super) fn find_sealing_task(
 pub(super) fn warn_about_unrecorded_envelopes(mut task: Task, poll: &Poll, until: Millis) -> Task {
     if let Ok([zh, en]) = describe_deadline(&poll.rules.rules().calendar.value, until) {
         task.details.push([
-            format!("票箱里还有信封没登记的，请现在就登记；到 {zh} 还没有登记的，不再计入。"),
+            format!("票箱里还有信封没登记的，请现在就登记；到 {zh} 还没有登记完的，会在结果里写明。"),
             format!(
-                "Record any envelopes still in the ballot boxes now. Envelopes not recorded by {en} will not count."
+                "Record any envelopes still in the ballot boxes now. If this is not done by {en}, the result will say so."
             ),
         ]);
     }

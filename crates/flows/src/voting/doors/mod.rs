@@ -36,6 +36,8 @@ pub struct Household {
     /// The state of the delivery that the household is waiting for. In a paper-only poll this is
     /// the paper ballot, because slips are never handed out.
     pub state: State,
+    /// Whether the household has been handed a paper ballot.
+    pub has_paper: bool,
     /// The id of the valid printed slip.
     pub slip: Option<String>,
     /// The slip's serial. The serial of a replacement slip is hidden until voting ends, because
@@ -130,13 +132,8 @@ fn load_households(
     let names: HashMap<String, String> =
         account::names(ctx.conn, &Vec::from_iter(account_ids))?.into_iter().collect();
 
-    let paper_voters: Vec<i64> = if poll.is_paper_only() {
-        page.iter().map(|summary| summary.number).collect()
-    } else {
-        let requests = visits.iter().filter(|row| row.outcome == Outcome::WantsPaper);
-        requests.map(|row| row.number).collect()
-    };
-    let hand_overs = paper::list_hand_overs(ctx.conn, id, &paper_voters)?;
+    let numbers: Vec<i64> = page.iter().map(|summary| summary.number).collect();
+    let hand_overs = paper::list_hand_overs(ctx.conn, id, &numbers)?;
     let hand_overs = group_by_voter(hand_overs, |(number, _)| *number);
 
     let mut visits = group_by_voter(visits, |row| row.number);
@@ -195,6 +192,7 @@ fn load_households(
 
         Ok(Household {
             state,
+            has_paper: !hand_overs.is_empty(),
             requests: door_requests.filter(|request| request.state.is_pending()).collect(),
             slip: valid_slip.map(|slip| slip.id.clone()),
             serial: slip_with_visible_serial

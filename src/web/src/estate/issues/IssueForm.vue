@@ -13,6 +13,7 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import PrivacyNote from '../../base/parts/PrivacyNote.vue';
+import { hasPublicAddress } from '../../base/service.ts';
 import { beginStatement, describeWhatFollows, sendAs, useSender } from '../../public/objections/sender.ts';
 import StatementFields from '../../public/objections/StatementFields.vue';
 import { W } from '../../public/objections/words.ts';
@@ -113,7 +114,7 @@ async function remindOrSubmit(): Promise<void> {
     </template>
     <!-- The text is not stored on the device, which may be borrowed and could not be erased remotely. -->
     <template v-if="!sender.owner">
-      <p class="small">{{ say(OWN.keepWords) }}</p>
+      <p v-if="hasPublicAddress()" class="small">{{ say(OWN.keepWords) }}</p>
       <p class="panel small text" lang="zh-CN">{{ statement.text }}</p>
     </template>
   </div>

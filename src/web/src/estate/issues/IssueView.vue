@@ -9,6 +9,7 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import TakenDownNote from '../../base/parts/TakenDownNote.vue';
+import { hasPublicAddress } from '../../base/service.ts';
 import { linkTo } from '../../public/place.ts';
 import { formatIssueNumber, formatReplyAuthor } from './issue.ts';
 import MeetingNotice from './MeetingNotice.vue';
@@ -70,7 +71,7 @@ const linkUrl = ({ kind, id, entry = '' }: Schema<'IssueLink'>): string =>
         :is-open="issue.state !== 'closed'"
         :can-withdraw="issue.list !== undefined"
       />
-      <template v-else-if="!session.isLoading && !session.owner">
+      <template v-else-if="!session.isLoading && !session.owner && hasPublicAddress()">
         <a class="quiet" href="#/me">{{ say(OWN.signIn) }}</a>
         <p class="small soft">{{ say(OWN.onlyOwners) }}</p>
       </template>

@@ -35,12 +35,14 @@ const W = {
 
 <template>
   <AskedPart v-slot="{ value }" :asked="asked">
-    <p><b>{{ say(STAGES[value.stage]) }}</b></p>
-    <h3>{{ say(W.who) }}</h3>
-    <p v-for="own in value.trustees" :key="own.place" class="row">
-      <span class="grow" lang="zh-CN">{{ own.name }}</span>
-      <span class="tag" :class="{ good: own.signed_at }">{{ say(own.shared_at ? W.shared : own.signed_at ? W.signed : W.waits) }}</span>
-    </p>
-    <p v-if="value.threshold" class="small soft">{{ say(W.needed) }}{{ value.threshold }}</p>
+    <p><b>{{ say(STAGES[poll.paper_only && value.stage === 'adding' ? 'opening' : value.stage]) }}</b></p>
+    <template v-if="!poll.paper_only || value.stage === 'signing' || value.stage === 'decrypting'">
+      <h3>{{ say(W.who) }}</h3>
+      <p v-for="own in value.trustees" :key="own.place" class="row">
+        <span class="grow" lang="zh-CN">{{ own.name }}</span>
+        <span class="tag" :class="{ good: own.signed_at }">{{ say(own.shared_at ? W.shared : own.signed_at ? W.signed : W.waits) }}</span>
+      </p>
+      <p v-if="value.threshold" class="small soft">{{ say(W.needed) }}{{ value.threshold }}</p>
+    </template>
   </AskedPart>
 </template>

@@ -18,8 +18,8 @@ const W = {
   intro: said('每次下载都会记下房号。', 'Each download is logged with your flat.'),
   download: said('下载选举档案', 'Download the record'),
   saved: said(
-    '已下载 record.zip：里面是名册、规则、全部加密的选票和签名的结果。请原样保存，不要解压；谁都可以在核对页验证它完整、没有改过。',
-    'Saved record.zip, with the roll, rules, encrypted ballots and signed result. Do not unzip it. Anyone can verify that it is complete and unchanged.',
+    '已下载 record.zip：里面是名册、规则、投票记录和签名的结果。请原样保存，不要解压；谁都可以在核对页验证它完整、没有改过。',
+    'Saved record.zip, with the roll, rules, voting log and signed result. Do not unzip it. Anyone can verify that it is complete and unchanged.',
   ),
   verify: said('去核对', 'Check it'),
 };

@@ -39,7 +39,9 @@ function describeRule({ key, value }: Schema<'Rule'>): ReturnType<typeof valueSa
   if (key === 'channel' && poll.paper_only) return W.paperOnly;
   return valueSaid(key, Array.isArray(value) && !hasSms() ? value.filter((item) => item !== 'sms') : value);
 }
-const applies = ({ key }: Schema<'Rule'>): boolean => elects(poll) || !ELECTION_KEYS.includes(key);
+const PHONE_VOTING_KEYS: readonly string[] = ['conflict', 'revote', 'identity_level'];
+const applies = ({ key }: Schema<'Rule'>): boolean =>
+  (elects(poll) || !ELECTION_KEYS.includes(key)) && !(poll.paper_only && PHONE_VOTING_KEYS.includes(key));
 /** Shares are public from the announcement until the result is final. */
 const showsShares = computed(() => reached(poll, 'announced') && !reached(poll, 'final') && poll.items.some(hasShares));
 const annexes = computed(() => listAnnexes(poll));

@@ -1,7 +1,7 @@
 /** Tells nominees the status of their form and what to do next. */
 import { said, type Said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
-import { deadline, short } from '../../base/figures.ts';
+import { day, deadline, short } from '../../base/figures.ts';
 import { serviceNow } from '../../base/service.ts';
 import type { Poll } from '../poll.ts';
 import { STANDINGS } from './words.ts';
@@ -32,12 +32,24 @@ const LEFT_OUT: Progress = {
   showsContact: true,
 };
 const CANCELLED: Progress = {
-  heading: LEFT_OUT.heading,
+  heading: said('报名表已保留', 'Your form has been kept'),
   advice: said(
-    '这次表决已经取消。重新选举时，请再报一次名。',
-    'This poll was cancelled. If there is a new election, send another form.',
+    '这次表决已经取消。重新发起时，报名表会自动带过去。请按新的报名通知，带身份证去核对，照片要补交。',
+    'This poll was cancelled. If it is restarted, your form carries over. Bring your ID and photo when the new call for candidates is posted.',
   ),
 };
+
+/** Staff can record a check only after the roll's display, which may end on the last day for nominations. */
+function describeLaterChecks({ periods }: Poll, needed: number): Progress {
+  const ends = periods.find(({ period }) => period === 'roll')?.ends;
+  const from = ends ? day(ends) : said('名册公示期满', 'the end of the roll’s display');
+  const staff = needed === 1 ? said('另一位', 'a second staff member') : said('两位', 'two staff members');
+  const advice = said(
+    `从${from.zh}起，请带身份证找${staff.zh}工作人员核对，报上回执编号。当天就可能公布候选人，请先和工作人员约好。不核对，不能当候选人。`,
+    `From ${from.en}, show your ID card and receipt number to ${staff.en}. Arrange this in advance, because the candidates may be published that day. You cannot stand otherwise.`,
+  );
+  return { ...NEEDS_ONE_CHECK, advice };
+}
 
 /** Asks only for the receipt's number, because its QR code would let staff withdraw the form. */
 function describeTwoChecks({ nomination_ends: end }: Poll): Progress {
@@ -64,6 +76,7 @@ export function describeProgress(own: Schema<'OwnNomination'>, poll: Poll): Prog
   if (own.standing !== 'in_review') return plain;
   if (state === 'cancelled') return own.is_unchecked_form ? CANCELLED : plain;
   if (own.is_unchecked_form && state !== 'roll_published' && state !== 'nominating') return LEFT_OUT;
+  if (own.id_checks_needed > 0 && state === 'roll_published') return describeLaterChecks(poll, own.id_checks_needed);
   if (own.id_checks_needed > 0) return own.id_checks_needed === 1 ? NEEDS_ONE_CHECK : describeTwoChecks(poll);
 
   return state === 'roll_published' ? WAITING : plain;

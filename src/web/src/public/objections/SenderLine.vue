@@ -4,6 +4,7 @@ import { nextTick, useTemplateRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import { room } from '../../base/figures.ts';
 import { say } from '../../base/lang.ts';
+import { hasPublicAddress } from '../../base/service.ts';
 import type { Sender } from './sender.ts';
 
 const { sender } = defineProps<{ sender: Sender }>();
@@ -22,6 +23,7 @@ const T = {
     'Staff see your name, your flat and your number on the roll.',
   ),
   notMe: said('不是我，另外填', 'Not me: enter other details'),
+  typedOffline: said('请留下联系方式，方便答复您。', 'Leave your details so that staff can reply.'),
   typed: said(
     '业主填名册上的姓名和手机号，以后在“我家”里能看原话、补充。',
     'If your name and phone number match the roll, you can read and add to this in My Home.',
@@ -38,7 +40,7 @@ const T = {
     <button type="button" class="quiet" @click="choose()">{{ say(T.notMe) }}</button>
   </div>
   <div v-else-if="sender.isTyping" class="field">
-    <p ref="heading" class="hint" tabindex="-1">{{ say(T.typed) }}</p>
+    <p ref="heading" class="hint" tabindex="-1">{{ say(hasPublicAddress() ? T.typed : T.typedOffline) }}</p>
     <button v-for="{ id, name } in sender.choices" :key="id" type="button" class="quiet" @click="choose(id)">{{
       say(said(`我是${name}，不用填`, `Continue as ${name}`))
     }}</button>
