@@ -12,6 +12,7 @@ import { followCommittee } from '../base/titles.ts';
 import { W as SHARED } from '../base/words.ts';
 import EntryFrame from './entry/EntryFrame.vue';
 import { invitation, isInvitedToCommittee } from './entry/invitation.ts';
+import { rememberLogin } from './entry/recent-logins.ts';
 import SignInForm from './entry/SignInForm.vue';
 import SignInScreen from './entry/SignInScreen.vue';
 import { flagWeakPassword, weakAccount } from './entry/weak-password.ts';
@@ -62,6 +63,11 @@ void initialise();
 watch(
   () => session.state,
   (state) => state === 'in' && void initialise(),
+);
+
+watch(
+  () => session.me?.login,
+  (login) => login && rememberLogin(login),
 );
 
 const { community } = usePlace();

@@ -6,7 +6,8 @@ import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
 import { expectToolToAgree, hasIndependentTool, unzip, verifyRecord } from './bundle.ts';
-import { confirmWarnings, inspect, sitDown, type Clerk } from './desk.ts';
+import { confirmWarnings, inspect, postponeLocks, sitDown, type Clerk } from './desk.ts';
+import { enter, enterFirst } from './paper-count.ts';
 import { Program, type Person } from './program.ts';
 import { launch, shoot } from './site.ts';
 import { HELPER, OWNERS, Stage } from './stage.ts';
@@ -125,6 +126,7 @@ async function sealAndCount(stage: Stage, voting: Voting, one: Person, other: Pe
 
 async function takeStep(page: Page, name: string): Promise<void> {
   await confirmWarnings(page);
+  await postponeLocks(page);
   await page.getByRole('dialog').getByRole('button', { name, exact: true }).click();
   await page.getByRole('dialog').waitFor({ state: 'detached' });
 }
@@ -233,18 +235,12 @@ it('the chair starts a run-off when the leading bid has only half of the votes',
   await submitTotals(first, tellers[1], areas, [green, calm, fine, 0]);
 
   const count = await openScreen(first, tellers[0], '/count');
-  await count.getByLabel('有效', { exact: true }).fill('4');
   await count.getByText(`${green} ${GREEN}`).first().waitFor();
-  await count.getByLabel('面积（㎡）').click();
-  for (const [at, area] of areas.entries()) {
-    await count.keyboard.type(`${(area / 100).toFixed(2)}\n`);
-    if (at === 0) {
-      await count.keyboard.type('12\n');
-      await count.getByText('只能选一个').waitFor();
-      await shoot(count, 'desk-offers-count');
-    }
-    await count.keyboard.type(`${marks[at]}\n`);
-  }
+  const typedAreas = areas.map((area) => (area / 100).toFixed(2));
+  await enter(count, [`${typedAreas[0]} 12`]);
+  await count.getByText('只能选一个').waitFor();
+  await shoot(count, 'desk-offers-count');
+  await enterFirst(count, typedAreas.map((area, index) => `${area} ${marks[index]}`));
 
   await pressButton(count, '交上我的计票');
   const differing = count.locator('.panel.warn', { hasText: '两个人录的不一样' });
@@ -268,6 +264,8 @@ it('the chair starts a run-off when the leading bid has only half of the votes',
   await page.getByText(/可以从合计推算出来/).waitFor();
   await pressButton(page, '公布结果');
   await takeStep(page, '公布结果');
+  await page.getByRole('button', { name: /定稿$/ }).waitFor();
+  await page.goBack();
   await page.getByRole('button', { name: '发起第二轮表决' }).waitFor();
   await inspect(page, 'offers-undecided');
   await verifyBundle(page);

@@ -195,7 +195,7 @@ it('the chair draws the order and publishes the list that the dialog showed', as
   );
   await confirmWarnings(page);
   await page.getByRole('button', { name: '公布候选人' }).click();
-  await page.getByText('名单已经公布').waitFor();
+  await page.getByRole('button', { name: /定稿$/ }).waitFor();
   expect([complaints, outside]).toEqual([[], []]);
 
   await page.goto(`${program.url}/p/${stage.poll}#/candidates`);
@@ -251,7 +251,7 @@ it('a draft that lists a dead nominee cannot be finalised, even after the list i
   await stage.publishCandidates();
   await page.reload();
   await page.getByRole('link', { name: '看现在要贴的公告' }).click();
-  await page.getByRole('cell', { name: '已被新名单取代' }).waitFor();
+  await page.getByRole('cell', { name: '已被新名单取代' }).first().waitFor();
   await page.getByRole('listitem').filter({ hasText: '候选人公示' }).getByRole('button', { name: '起草' }).waitFor();
   await close();
 });

@@ -151,7 +151,6 @@ it('notices in one round are finalised only when all are complete, and share a p
   await page.getByLabel('在哪里举行').fill('门卫室');
   await page.getByLabel('贴在哪里').fill('西门');
   await finalise.click();
-  await page.getByRole('button', { name: '打印', exact: true }).click();
   await page.locator('.sheet-paper').getByText('刘敏、陈志远').waitFor();
   const pdf = await page.pdf({ preferCSSPageSize: true });
   expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);

@@ -3,7 +3,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
 import { expectToolToAgree, hasIndependentTool, unzip, verifyRecord } from './bundle.ts';
-import { confirmWarnings, inspect, sitDown } from './desk.ts';
+import { confirmWarnings, inspect, postponeLocks, sitDown } from './desk.ts';
 import { Program } from './program.ts';
 import { Reader, USUAL_PHONE } from './reader.ts';
 import { launch, shoot } from './site.ts';
@@ -65,6 +65,7 @@ async function takeStep(name: string): Promise<string> {
   await dialog.locator('.paper').waitFor();
   const text = await dialog.innerText();
   await confirmWarnings(page);
+  await postponeLocks(page);
   await dialog.getByRole('button', { name, exact: true }).click();
   await dialog.waitFor({ state: 'detached' });
   return text;

@@ -233,7 +233,6 @@ async function announce(election: Election, reason?: string): Promise<void> {
     if (reason) await chair.locator('main').getByRole('textbox').fill(reason);
     await pressButton(chair, '核对名单，准备公布');
     await story.confirmStep(chair, '公布候选人');
-    await chair.getByText('名单已经公布').waitFor();
   });
   await postNotices(election);
   await story.waitForNextDate(chair);
@@ -254,7 +253,7 @@ async function seePublicPage(chair: Page): Promise<void> {
   await owners.close();
 }
 
-/** Creates a trustee's key, locks the voter list and setup with the defaults, and waits for voting to open. */
+/** Creates a trustee's key, locks the setup with the defaults, and waits for voting to open. */
 async function openVoting({ story, stage, chair }: Election): Promise<Voting> {
   const voting = new Voting(stage);
   onTestFinished(() => voting.close());
@@ -262,10 +261,6 @@ async function openVoting({ story, stage, chair }: Election): Promise<Voting> {
 
   await story.watch.measure('开票准备 opening', async () => {
     await openTab(chair, '投票准备');
-    await pressButton(chair, '锁定名册');
-    await chair.getByLabel(/^本系统/).check();
-    await chair.getByLabel(/^小区没有/).check();
-    await pressButton(chair, '锁定名册');
     await pressButton(chair, '全部锁定');
 
     const dialog = chair.getByRole('dialog');
@@ -293,7 +288,7 @@ async function openTellerConsole({ story }: Election, teller: Person): Promise<P
 }
 
 /**
- * Issues a paper ballot to every owner, printing the first stairwell's in the console. Returns the serials and the
+ * Issues a paper ballot to every owner, printing the first building's in the console. Returns the serials and the
  * printed text.
  */
 async function handOut(election: Election, teller: Person): Promise<{ serials: string[]; printed: string }> {
@@ -305,7 +300,9 @@ async function handOut(election: Election, teller: Person): Promise<{ serials: s
   const serials = await page.locator('.serial').allInnerTexts();
   const printed = await page.locator('.sheet-paper').evaluate((sheet) => sheet.shadowRoot?.textContent ?? '');
   await pressButton(page, '关闭');
-  await handOver(page, serials);
+  await page.locator('.paper-row').first().waitFor();
+  const stairwells = await page.locator('.paper-row').evaluateAll((rows) => rows.map((row) => row.ariaLabel ?? ''));
+  await handOver(page, stairwells);
   await page.close();
 
   const { voters } = await election.stage.chair.ok<{ voters: number }>('GET', `${path}/voters`);
@@ -313,7 +310,7 @@ async function handOut(election: Election, teller: Person): Promise<{ serials: s
   for (let left = voters - serials.length; left > 0; left -= 500)
     await teller.ok('POST', `${path}/papers`, { body: { count: Math.min(left, 500) } });
   const { stairs } = await teller.ok<{ stairs: Schema<'SlipsOfStair'>[] }>('GET', `${path}/slips/deliveries`);
-  for (const building of new Set(stairs.slice(1).map((stair) => stair.building))) {
+  for (const building of [...new Set(stairs.map((stair) => stair.building))].slice(1)) {
     const { papers } = await teller.ok<Schema<'PapersIssued'>>('POST', `${path}/papers/issue`, {
       body: { building, handed: true },
     });

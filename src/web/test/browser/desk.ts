@@ -3,6 +3,7 @@ import type { Browser, BrowserContext, Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { ENTRIES } from '../../src/desk/frame/menu.ts';
 import { SCREENS } from '../../src/desk/screens.ts';
+import { keepPreviewsOpen } from './printer.ts';
 import { PASSWORD, type Person, type Program } from './program.ts';
 import { axeViolations, shoot } from './site.ts';
 
@@ -21,9 +22,11 @@ export async function open(
   program: Program,
   address: string,
   context?: BrowserContext,
+  setUpPrinting = keepPreviewsOpen,
 ): Promise<Clerk> {
   const own = context ?? (await browser.newContext({ viewport: { width: 1366, height: 768 }, locale: 'zh-CN' }));
   const page = await own.newPage();
+  await setUpPrinting(page);
   const complaints: string[] = [];
   const outside: string[] = [];
   page.on('pageerror', (error) => complaints.push(error.message));
@@ -94,6 +97,12 @@ export async function confirmWarnings(page: Page): Promise<void> {
   const dialog = page.getByRole('dialog');
   await dialog.locator('.checks').waitFor();
   if ((await dialog.locator('.checks .found').count()) > 0) await dialog.getByLabel(/的提醒，仍要继续/).check();
+}
+
+/** Leaves the locks for later, if the open dialog announces a poll that has slips. */
+export async function postponeLocks(page: Page): Promise<void> {
+  for (const choice of await page.getByRole('dialog').getByLabel('二维码由谁制作').all())
+    await choice.selectOption('later');
 }
 
 /** Checks a screen for WCAG violations and horizontal overflow, at phone and laptop sizes. */

@@ -14,6 +14,7 @@ import { readCertificate, unzip } from './bundle.ts';
 import { readCodes } from './copier.ts';
 import { goTo, openTab } from './desk.ts';
 import { SPRING } from './engines.ts';
+import { fileResult, setUpCommunity } from './first-election.ts';
 import { acceptForms, sendForm, sendRegistration } from './forms.ts';
 import { checkOwner, openScanner } from './identity-check.ts';
 import { countPapers, emptyBox, enter, handOver, printPapers, type Paper } from './paper-count.ts';
@@ -21,11 +22,11 @@ import { Program } from './program.ts';
 import { launch } from './site.ts';
 import type { Stage } from './stage.ts';
 import { findLink, pressButton, printSheet, Story } from './story.ts';
-import { decrypt, joinTeam, makeKeys, nameTeam, type KeyHolder } from './team.ts';
+import { decrypt, joinTeam, makeKeys, nameTeam, openTask, type KeyHolder } from './team.ts';
 import { expectVerified } from './verifiers.ts';
 import { main, seeTitle } from './voter.ts';
 
-const MAX_ACTIONS = 330;
+const MAX_FIXED_ACTIONS = 195;
 const MAX_DAYS = 45;
 
 const ROLL = fileURLToPath(new URL('../../../../tests/data/rolls/without-ids.xlsx', import.meta.url));
@@ -54,7 +55,15 @@ const PHONE_VOTERS: readonly Owner[] = [
   { flat: '2-2-102', name: '罗小红' },
 ];
 const PAPER_FLATS = ['1-1-202', '1-1-302', '2-1-102', '2-1-302', '2-2-301', '2-2-302'];
+const PAPER_BUILDINGS = ['1栋', '2栋'];
+const PAPER_STAIRWELLS = ['1栋1单元', '2栋1单元', '2栋2单元'];
 const UNKNOWN_FLATS = ['2-1-201', '2-2-202'];
+const SLIP_COUNT = 21;
+
+/** One scan and two typed lines for each ballot, a print job for each building and a photo for each stairwell. */
+const PAPER_ACTIONS = 3 * PAPER_FLATS.length + PAPER_BUILDINGS.length + PAPER_STAIRWELLS.length;
+/** The actions that grow with the community. Anything else counts as fixed. */
+const GROWING_ACTIONS = PAPER_ACTIONS + SLIP_COUNT + PHONE_VOTERS.length;
 
 function toUnit(flat: string): { building: string; stair: string; room: string } {
   const [building = '', stair = '', room = ''] = flat.split('-');
@@ -81,12 +90,6 @@ async function openOnPhone({ story, phones }: Election, flat: string, address: s
   return phone;
 }
 
-/** All three come back at this time and sign in. */
-async function meet({ story, chair, first, second }: Election, time: string): Promise<void> {
-  await story.skipTo(time);
-  for (const page of [chair, first, second]) await story.reopenConsole(page);
-}
-
 async function findPlannedMorning({ stage }: Election, state: string): Promise<string> {
   const { plan } = await stage.chair.ok<Schema<'PollRoad'>>('GET', `${stage.path}/road`);
   return `${plan.find((planned) => planned.state === state)?.from}T09:00:00+08:00`;
@@ -94,15 +97,6 @@ async function findPlannedMorning({ stage }: Election, state: string): Promise<s
 
 const postNotices = ({ story, stage, chair }: Election): Promise<void> =>
   story.postDueNotices(stage, chair, chair, BOARDS);
-
-/** The operator's part belongs to the installation, and is not counted. */
-async function inviteChair(program: Program): Promise<string> {
-  const operator = await program.operator();
-  const body = { name: '棉纺厂宿舍', address: '红旗街 1 号', rules: 'national', group_formed_on: '2026-03-02' };
-  const { id } = await operator.ok<{ id: string }>('POST', '/api/v1/communities', { body });
-  const invitations = `/api/v1/communities/${id}/invitations`;
-  return (await operator.ok<{ link: string }>('POST', invitations, { body: { role: 'chair' } })).link;
-}
 
 async function importRoll(chair: Page): Promise<void> {
   await findLink(chair, 'roll/import').click();
@@ -129,7 +123,7 @@ async function importRoll(chair: Page): Promise<void> {
 }
 
 async function setUp(story: Story): Promise<Election> {
-  const chair = await story.acceptInvitation(await inviteChair(story.program), STAFF.chair, 'linhong');
+  const chair = await setUpCommunity(story, STAFF.chair);
   await importRoll(chair);
 
   await goTo(chair, '今天');
@@ -180,9 +174,8 @@ async function publishCandidates(election: Election): Promise<void> {
   const { story, chair, first, second } = election;
   await story.skipTo(await findPlannedMorning(election, 'candidates_published'));
   await story.reopenConsole(chair);
+  await chair.getByText('同事现在可以审查报名了').waitFor();
   await confirmRegistration(chair);
-  await goTo(chair, '今天');
-  await story.takeStep(chair, '开始审查报名');
 
   for (const reviewer of [first, second]) {
     await story.reopenConsole(reviewer);
@@ -190,18 +183,20 @@ async function publishCandidates(election: Election): Promise<void> {
     await acceptForms(reviewer, CANDIDATES.length);
   }
 
-  await chair.reload();
-  await findLink(chair, 'nominations/list').click();
+  await openTask(chair, 'nominations/list');
   await pressButton(chair, '核对名单，准备公布');
   await story.confirmStep(chair, '公布候选人');
-  await chair.getByText('名单已经公布').waitFor();
   await postNotices(election);
 }
 
 async function announce(election: Election): Promise<void> {
-  await meet(election, await findPlannedMorning(election, 'announced'));
-  await election.story.takeStep(election.chair, '发布会议公告');
+  const { story, chair, first, second } = election;
+  await story.skipTo(await findPlannedMorning(election, 'announced'));
+  await story.reopenConsole(chair);
+  await story.takeStep(chair, '发布会议公告');
   await postNotices(election);
+
+  for (const colleague of [first, second]) await story.reopenConsole(colleague);
 }
 
 function shareKeys({ chair, first, second }: Election, folder: string): Promise<KeyHolder[]> {
@@ -213,22 +208,12 @@ function shareKeys({ chair, first, second }: Election, folder: string): Promise<
   return makeKeys(trustees, folder);
 }
 
-async function lockSetup({ story, chair }: Election): Promise<void> {
-  await findLink(chair, 'opening').click();
-  await pressButton(chair, '锁定名册');
-  await chair.getByLabel(/^本系统/).check();
-  await chair.getByLabel(/^小区没有/).check();
-  await pressButton(chair, '锁定名册');
-  await pressButton(chair, '全部锁定');
-  await story.confirmStep(chair, '全部锁定');
-  await chair.getByText('投票到时间会自动开始').waitFor();
-}
-
 /** Delivers a slip to every known owner. Returns the phone voters' ballot links, by flat. */
 async function deliverSlips({ chair }: Election): Promise<Record<string, string>> {
-  await pressButton(chair, '打印通知单');
+  await openTask(chair, 'deliveries');
+  await chair.getByRole('link', { name: '打印通知单' }).click();
   await chair.getByRole('button', { name: /全部/ }).click();
-  const slips = chair.locator('.sheet-paper article');
+  const slips = chair.locator('.printout article');
   await slips.first().waitFor();
 
   const links: Record<string, string> = {};
@@ -243,7 +228,7 @@ async function deliverSlips({ chair }: Election): Promise<Record<string, string>
   await goTo(chair, '投票', '通知单送达');
   await chair.getByLabel('通知单编号').click();
   await enter(chair, serials);
-  await chair.getByText('已送到 21 张').waitFor();
+  await chair.getByText(`已送到 ${SLIP_COUNT} 张`).waitFor();
   return links;
 }
 
@@ -257,13 +242,9 @@ async function checkOwners(election: Election): Promise<void> {
 }
 
 async function handOutPapers({ first }: Election): Promise<Paper[]> {
-  const printed = await printPapers(first, ['1栋1单元', '2栋1单元', '2栋2单元']);
-  const papers = printed.filter(({ label }) => PAPER_FLATS.some((flat) => label.includes(spellFlat(flat))));
-  await handOver(
-    first,
-    papers.map(({ serial }) => serial),
-  );
-  return papers;
+  const printed = await printPapers(first, PAPER_BUILDINGS);
+  await handOver(first, PAPER_STAIRWELLS);
+  return printed.filter(({ label }) => PAPER_FLATS.some((flat) => label.includes(spellFlat(flat))));
 }
 
 /** Approves both sets of rules and chooses every candidate. */
@@ -336,7 +317,7 @@ async function expectLawfulResult({ story, stage }: Election): Promise<void> {
   ]);
 }
 
-it('three people elect a committee without SMS, within 330 actions and 45 days', { timeout: 1_800_000 }, async () => {
+it('three people elect a committee without SMS, within 195 fixed actions and 45 days', { timeout: 1_800_000 }, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'yepiao-keys-'));
   const [browser, program] = await Promise.all([launch(), Program.start([...SPRING, '--test-without', 'sms'])]);
   onTestFinished(async () => {
@@ -354,7 +335,7 @@ it('three people elect a committee without SMS, within 330 actions and 45 days',
   await watch.measure('candidates', () => publishCandidates(election));
   await watch.measure('announcement', () => announce(election));
   const holders = await watch.measure('keys', () => shareKeys(election, folder));
-  await watch.measure('locking the setup', () => lockSetup(election));
+  await election.chair.getByText('已经全部锁定').waitFor();
   const links = await watch.measure('slips', () => deliverSlips(election));
   await watch.measure('in-person checks', () => checkOwners(election));
   const papers = await watch.measure('paper ballots', () => handOutPapers(election));
@@ -365,11 +346,13 @@ it('three people elect a committee without SMS, within 330 actions and 45 days',
   await watch.measure('verification', () => expectLawfulResult(election));
 
   const days = Math.ceil(((await program.now()) - began) / DAY);
-  console.log(`${days} days`);
+  await watch.measure('filing', () => fileResult(story, election.stage, election.chair));
+
+  const fixedActions = watch.actions - GROWING_ACTIONS;
+  console.log(`${days} days, ${fixedActions} fixed actions`);
   await story.finish();
   expect(days).toBeLessThanOrEqual(MAX_DAYS);
-  expect(watch.actions).toBeLessThanOrEqual(MAX_ACTIONS);
-  // Entering six ballots twice and delivering the slips take 69 actions, so a lower total means that the counter is
-  // broken.
-  expect(watch.actions).toBeGreaterThan(69);
+  expect(fixedActions).toBeLessThanOrEqual(MAX_FIXED_ACTIONS);
+  // A much lower figure means that the counter is broken.
+  expect(fixedActions).toBeGreaterThan(MAX_FIXED_ACTIONS / 2);
 });

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
 import type { Term } from '../../src/desk/term/term.ts';
 import { confirmWarnings, goTo, inspect, sitDown } from './desk.ts';
+import { SPRING } from './engines.ts';
 import { enterStair, openCanvasserPhone } from './doors.ts';
 import { Program } from './program.ts';
 import { inSight } from './sight.ts';
@@ -68,7 +69,7 @@ async function holdElection(): Promise<Stage> {
 }
 
 beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start()]);
+  [browser, program] = await Promise.all([launch(), Program.start(SPRING)]);
   election = await holdElection();
 }, 600_000);
 afterAll(async () => {
@@ -235,6 +236,7 @@ it('a concurrent poll is blocked by an unfilled placeholder, and can save its ru
   const { changes } = await fee.chair.ok<Schema<'EstateRules'>>('GET', `/api/v1/communities/${fee.community}/rules`);
   expect(changes.map(({ key }) => key)).toEqual(['roll_publish_days']);
 
+  await fee.says({ ...HELPER, name: '筹备组值班' });
   await page.getByRole('link', { name: '返回表决事项' }).click();
   await page.getByRole('link', { name: '没有问题，去看下一步' }).click();
   await button(page, /公布业主名册/).click();
@@ -243,11 +245,12 @@ it('a concurrent poll is blocked by an unfilled placeholder, and can save its ru
   await page.getByText('名册公示', { exact: true }).and(page.locator('.poll-switch .tag')).waitFor();
   await fee.comesTo('roll_published');
 
-  await fee.says({ ...HELPER, name: '筹备组值班' });
+  await page.getByText('这次却不是筹备组召集').waitFor();
   await page.goto(`${program.url}/desk#/c/${fee.community}/p/${fee.poll}/notices`);
-  await button(page, '起草').waitFor();
+  await page.getByRole('listitem').filter({ hasText: '业主名册公示' }).first().waitFor();
   expect(await page.getByText('规约与议事规则草案').count()).toBe(0);
-  await button(page, '起草').click();
+  await page.goBack();
+  await page.getByRole('link', { name: '修改文字' }).click();
   await button(page, '写好了，定稿').click();
   await page.getByRole('dialog').getByText('这次却不是筹备组召集').waitFor();
   await page.getByRole('dialog').getByRole('button', { name: '关闭' }).click();

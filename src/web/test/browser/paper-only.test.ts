@@ -1,19 +1,17 @@
 /** An election on a laptop that has neither SMS nor a public address, and that sleeps while voting is open. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { expect, it, onTestFinished } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
-import { openTab } from './desk.ts';
+import { goTo, openTab } from './desk.ts';
 import { SPRING } from './engines.ts';
+import { fileResult, setUpCommunity } from './first-election.ts';
 import { acceptForms } from './forms.ts';
 import { countPapers, emptyBox, enter, handOver, printPapers, type Paper } from './paper-count.ts';
 import { Program } from './program.ts';
 import { launch } from './site.ts';
 import { FORM, OWNERS, type Stage } from './stage.ts';
 import { findLink, pressButton, Story } from './story.ts';
-import { decrypt, joinTeam, makeKeys, nameTeam } from './team.ts';
+import { joinTeam, nameTeam, openTask } from './team.ts';
 import { expectVerified } from './verifiers.ts';
 
 const ROLL = [
@@ -23,8 +21,12 @@ const ROLL = [
 const CANDIDATES = OWNERS.slice(0, 5);
 const VOTER_COUNT = 6;
 
+const MAX_FIXED_ACTIONS = 150;
+/** One scan and two typed lines for each ballot, one building's print job and one stairwell's photo. */
+const GROWING_ACTIONS = 3 * VOTER_COUNT + 2;
+
 /** Matches mentions of features that a paper-only election does not offer. */
-const FALSE_OFFER = /短信|验证码|通知单|手机票|自己的手机|网上|扫码[看查报提打]|扫下方|127\.0\.0\.1/;
+const FALSE_OFFER = /(?<!没有)钥匙|短信|验证码|通知单|手机票|自己的手机|网上|扫码[看查报提打]|扫下方|127\.0\.0\.1/;
 /** The model rules of procedure also govern later polls, which may use slips. */
 const MODEL_ARTICLE = /^第十条/;
 
@@ -36,7 +38,7 @@ interface Election {
   readonly second: Page;
 }
 
-/** Every line that was on a screen or printout when somebody clicked. */
+/** Every line that was on a screen or printout when somebody clicked or printed. */
 const seenLines = new Set<string>();
 
 async function recordLines(page: Page): Promise<void> {
@@ -44,7 +46,7 @@ async function recordLines(page: Page): Promise<void> {
     for (const line of text.split(/[\n。]/)) seenLines.add(line);
   });
 
-  const script = `addEventListener('click', () => {
+  const script = `for (const event of ['click', 'afterprint']) addEventListener(event, () => {
     const sheets = document.querySelector('.sheet-paper')?.shadowRoot?.querySelectorAll('section') ?? [];
     for (const element of [document.body, ...sheets]) recordText(element.innerText);
   }, true)`;
@@ -72,17 +74,11 @@ async function importRoll(chair: Page): Promise<void> {
 }
 
 async function setUp(story: Story): Promise<Election> {
-  const operator = await story.program.operator();
-  const body = { name: '棉纺厂宿舍', address: '红旗街 1 号', rules: 'national', group_formed_on: '2026-03-02' };
-  const { id } = await operator.ok<{ id: string }>('POST', '/api/v1/communities', { body });
-  const { link } = await operator.ok<{ link: string }>('POST', `/api/v1/communities/${id}/invitations`, {
-    body: { role: 'chair' },
-  });
-  const chair = await story.acceptInvitation(link, '林红', 'linhong');
+  const chair = await setUpCommunity(story, '林红');
   await recordLines(chair);
 
   await importRoll(chair);
-  await story.reopenConsole(chair);
+  await goTo(chair, '今天');
 
   await findLink(chair, 'polls/new').click();
   await chair.getByLabel('电话').fill('0431-88880000');
@@ -112,7 +108,7 @@ async function waitForPlanned({ story, stage, chair }: Election, state: string):
 async function publishCandidates(election: Election): Promise<void> {
   const { story, stage, chair, first, second } = election;
   await waitForPlanned(election, 'candidates_published');
-  await story.takeStep(chair, '开始审查报名');
+  await chair.getByText('同事现在可以审查报名了').waitFor();
 
   for (const [room, name] of CANDIDATES) {
     const body = { origin: { type: 'self_nominated' }, unit: { building: '3', stair: '2', room }, name, form: FORM };
@@ -124,23 +120,10 @@ async function publishCandidates(election: Election): Promise<void> {
     await acceptForms(reviewer, CANDIDATES.length);
   }
 
-  await story.reopenConsole(chair);
-  await findLink(chair, 'nominations/list').click();
+  await openTask(chair, 'nominations/list');
   await pressButton(chair, '核对名单，准备公布');
   await story.confirmStep(chair, '公布候选人');
-  await chair.getByText('名单已经公布').waitFor();
   await postNotices(election);
-}
-
-async function lockSetup({ story, chair }: Election): Promise<void> {
-  await findLink(chair, 'opening').click();
-  await pressButton(chair, '锁定名册');
-  await chair.getByRole('dialog').getByRole('button', { name: '锁定名册' }).click();
-  await pressButton(chair, '全部锁定');
-  await story.confirmStep(chair, '全部锁定');
-  await chair.getByText('投票到时间会自动开始').waitFor();
-
-  expect(story.warnings['全部锁定']).toEqual([]);
 }
 
 async function receiveAfterSleep({ story, second }: Election, serial: string): Promise<void> {
@@ -154,11 +137,12 @@ async function receiveAfterSleep({ story, second }: Election, serial: string): P
   });
 }
 
-async function expectAdviceForEarlyEnvelopes({ story, second }: Election): Promise<void> {
-  await story.reopenConsole(second);
-  await openTab(second, '收票台');
-  await second.getByLabel('现在登记').selectOption({ label: '收回的信封' });
-  await second.getByText('提前交回的信封不要拆').waitFor();
+async function issuePapers({ story, first }: Election): Promise<Paper[]> {
+  await story.reopenConsole(first);
+  const papers = await printPapers(first, ['3栋']);
+  await handOver(first, ['3栋2单元']);
+  await first.getByText('提前交回的信封不要拆').waitFor();
+  return papers;
 }
 
 /** Tellers have no screen for ID checks here, so My Home must not ask the owner to get one. */
@@ -173,14 +157,13 @@ async function expectNoCheckOffered(browser: Browser, program: Program, { stage 
 /** Every home gets a ballot, and the first six return theirs. */
 async function vote(election: Election): Promise<Paper[]> {
   const { story, stage, first, second } = election;
+  const papers = await issuePapers(election);
+  const serials = papers.map(({ serial }) => serial);
+
   const { meeting } = await stage.chair.ok<Schema<'Poll'>>('GET', stage.path);
   await story.skipTo(meeting?.opens ?? '');
   await stage.comesTo('open');
 
-  await story.reopenConsole(first);
-  const papers = await printPapers(first, ['3栋2单元']);
-  const serials = papers.map(({ serial }) => serial);
-  await handOver(first, serials);
   await receiveAfterSleep(election, serials[0] ?? '');
 
   await story.skipTo(meeting?.closes ?? '');
@@ -201,8 +184,7 @@ async function expectNoticesWithoutLinks({ story }: Election): Promise<void> {
   expect(OWNERS.filter(([, name]) => list.includes(`>${name.charAt(0)}`))).toEqual(OWNERS.slice(0, VOTER_COUNT));
 }
 
-it('a paper-only election offers no SMS or links, and its record verifies', { timeout: 900_000 }, async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'yepiao-keys-'));
+it('a paper-only election needs no key, SMS or links, and its record verifies', { timeout: 900_000 }, async () => {
   const [browser, program] = await Promise.all([
     launch(),
     Program.start([...SPRING, '--test-without', 'sms,public-url']),
@@ -210,7 +192,6 @@ it('a paper-only election offers no SMS or links, and its record verifies', { ti
   onTestFinished(async () => {
     await browser.close();
     program.stop();
-    rmSync(folder, { recursive: true });
   });
   expect((await program.ask('GET', '/api/test-outbox')).status).toBe(404);
 
@@ -224,14 +205,9 @@ it('a paper-only election offers no SMS or links, and its record verifies', { ti
   await waitForPlanned(election, 'announced');
   await story.takeStep(chair, '发布会议公告');
   await postNotices(election);
-  const holders = await makeKeys([{ page: chair, name: '林红' }], folder);
-  await lockSetup(election);
   await expectNoCheckOffered(browser, program, election);
-  await expectAdviceForEarlyEnvelopes(election);
 
   await countPapers(first, second, await vote(election), ['12345', '1', '1']);
-  await story.reopenConsole(chair);
-  await decrypt(holders);
   await stage.comesTo('counted');
   await story.reopenConsole(chair);
   await story.takeStep(chair, '公布结果');
@@ -241,7 +217,13 @@ it('a paper-only election offers no SMS or links, and its record verifies', { ti
   expect(expectVerified(record)).toMatchObject({ verdict: 'valid', log: { ballots: 0, papers: VOTER_COUNT } });
   await expectNoticesWithoutLinks(election);
 
-  expect(seenLines).toContain('参加名单');
-  expect([...seenLines].filter((line) => FALSE_OFFER.test(line) && !MODEL_ARTICLE.test(line))).toEqual([]);
+  const linesBeforeFiling = [...seenLines];
+  await story.watch.measure('filing', () => fileResult(story, stage, chair));
+  const fixedActions = story.watch.actions - GROWING_ACTIONS;
+  console.log(`${fixedActions} fixed actions`);
   await story.finish();
+
+  expect(linesBeforeFiling).toContain('参加名单');
+  expect(linesBeforeFiling.filter((line) => FALSE_OFFER.test(line) && !MODEL_ARTICLE.test(line))).toEqual([]);
+  expect(fixedActions).toBeLessThanOrEqual(MAX_FIXED_ACTIONS);
 });

@@ -3,6 +3,7 @@ import type { Browser, Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
 import { confirmWarnings, open, openTab, type Clerk } from './desk.ts';
+import { connectPrinter, printSheet } from './printer.ts';
 import { PASSWORD, Person, type Program } from './program.ts';
 import { inSight } from './sight.ts';
 import { Stage } from './stage.ts';
@@ -20,17 +21,10 @@ export async function openProgress(page: Page): Promise<void> {
   if (!isAtProgress(page)) await openTab(page, '进度');
 }
 
-export async function printSheet(page: Page): Promise<void> {
-  for (const name of ['打印', '关闭'])
-    await page.locator('.sheet-bar').getByRole('button', { name, exact: true }).click();
-}
+export { printSheet };
 
 /** The only things that the drafts of notices may ask for. */
-const NOTICE_ANSWERS = {
-  '有异议的，哪天以前提': '2026年3月9日',
-  计票人有谁: '李秀英、赵志强',
-  在哪里举行: '社区服务站',
-};
+const NOTICE_ANSWERS = { 计票人有谁: '李秀英、赵志强' };
 
 async function typePassword(form: Page | Locator): Promise<void> {
   await form.getByLabel('密码', { exact: true }).fill(PASSWORD);
@@ -65,7 +59,7 @@ export class Story {
       acceptDownloads: true,
     });
     await this.watch.watch(context);
-    const clerk = await open(this.browser, this.program, link.slice(this.program.url.length), context);
+    const clerk = await open(this.browser, this.program, link.slice(this.program.url.length), context, connectPrinter);
     this.clerks.push(clerk);
     const { page } = clerk;
     this.#logins.set(page, login);
@@ -130,7 +124,7 @@ export class Story {
     await page.goto('about:blank');
     await page.goto(address);
     if (this.#signedOut.delete(page)) {
-      await page.getByLabel('登录名').fill(this.#logins.get(page) ?? '');
+      expect(await page.getByLabel('登录名').inputValue()).toBe(this.#logins.get(page));
       await typePassword(page);
     }
     await page.getByRole('button', { name: /^账号：/ }).waitFor();
@@ -153,15 +147,18 @@ export class Story {
     const dialog = page.getByRole('dialog');
     const hasNotice = name !== '开始审查报名';
     if (hasNotice) await dialog.locator('.paper').waitFor();
+    const essentials = dialog.locator('.note.warn').first().or(dialog.locator('.paper .title, .button.main'));
     if (hasNotice && name !== '公布结果')
-      expect(await inSight(dialog.locator('.note.warn, .paper .title, .button.main')), name).toBe(3);
+      expect(await inSight(essentials), name).toBe(3);
+    for (const maker of await dialog.getByLabel('二维码由谁制作').all()) await maker.selectOption({ index: 1 });
+
     const text = await dialog.innerText();
     await this.confirmStep(page, name);
     await page.getByText(name === '发布会议公告' ? '已经定下投票的时间' : `已完成：${name}`).waitFor();
     return text;
   }
 
-  /** The chair finalises and prints the notices that are due. `poster` photographs them at `places`. */
+  /** The chair finalises and prints the notices that her last step opened. `poster` photographs them at `places`. */
   async postDueNotices(stage: Stage, chair: Page, poster: Page, places: readonly string[]): Promise<void> {
     await stage.chair.signIn();
     const { warnings } = await stage.chair.ok<Schema<'PollRoad'>>('GET', `${stage.path}/road`);
@@ -170,12 +167,7 @@ export class Story {
     this.rounds.push(kinds);
 
     await this.watch.measure(`公告 ${kinds.join()}`, async () => {
-      const link = findLink(chair, `notices/write/${kinds.join()}`);
-      if (!chair.url().endsWith('#/') && (await link.count()) === 0) await openProgress(chair);
-      await link.click();
       await this.#freezes(stage, chair, places);
-
-      await chair.getByRole('button', { name: /^打印/ }).click();
       await expect.poll(() => chair.locator('.sheet-paper .notice').count()).toBe(kinds.length);
       await printSheet(chair);
 
@@ -185,8 +177,7 @@ export class Story {
         await poster.getByText(`${done + 1} 个已拍照`).waitFor();
       }
       if (poster !== chair) await chair.reload();
-      await chair.getByRole('link', { name: '去看下一步' }).click();
-      await expect.poll(() => isAtProgress(chair)).toBe(true);
+      await chair.getByRole('link', { name: '去看下一步' }).waitFor();
     });
   }
 
@@ -199,11 +190,7 @@ export class Story {
     }
 
     await page.getByRole('button', { name: /定稿$/ }).click();
-    const confirm = page.getByRole('dialog').getByRole('button', { name: '定稿' });
-    const photo = page.getByText('还没有照片的位置');
-    await confirm.or(photo).waitFor();
-    if ((await confirm.count()) > 0) await confirm.click();
-    await photo.waitFor();
+    await page.locator('.printout').waitFor();
 
     for (const id of page.url().split('/').pop()?.split(',') ?? []) {
       const notice = await stage.chair.ok<Schema<'Notice'>>('GET', `${stage.path}/notices/${id}`);

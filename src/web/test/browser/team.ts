@@ -1,4 +1,4 @@
-/** The team of three at work, by clicks only. Each helper starts on any screen of the staff console and ends on Today. */
+/** The team of three at work, by clicks only. Each helper starts on any screen of the staff console. */
 import jsQR from 'jsqr';
 import type { Locator, Page } from 'playwright-core';
 import { aimCamera } from './camera.ts';
@@ -20,11 +20,15 @@ const KEY_TIMEOUT_MS = 90_000;
 
 const waitForHeading = (page: Page, name: string): Promise<void> => page.getByRole('heading', { name }).waitFor();
 
-/** Reloads first, because a colleague's work may have created the task. */
+/** Reloads if the task is not on the screen, because a colleague's work may have created it. */
 export async function openTask(page: Page, screen: string): Promise<void> {
-  await page.reload();
-  if (!/\/desk(?:#\/)?$|\/p\/\w+$/.test(page.url())) await goTo(page, '今天');
-  await page.locator(`main a[href$="/${screen}"]`).first().click();
+  const link = page.locator(`main a[href$="/${screen}"]`).first();
+  if (/\/desk(?:#\/)?$/.test(page.url())) {
+    await page.locator('.next-step, .task-card').first().waitFor();
+    if ((await link.count()) === 0) await page.reload();
+  } else await goTo(page, '今天');
+
+  await link.click();
 }
 
 async function readQrCode(code: Locator): Promise<string> {
@@ -111,7 +115,7 @@ export async function scanEachOther(holders: readonly TeamMember[]): Promise<voi
   for (const { page } of holders) await returnToDesk(page, '钥匙做好了');
 }
 
-/** Holds the key ceremony of an announced poll, for the whole team or for the chair alone. */
+/** Holds the key ceremony of an announced poll. */
 export async function makeKeys(members: readonly TeamMember[], folder: string): Promise<KeyHolder[]> {
   const holders: KeyHolder[] = [];
   for (const member of members) holders.push(await makeOwnKey(member, folder));
@@ -137,5 +141,5 @@ export async function decrypt(holders: readonly KeyHolder[]): Promise<void> {
     else await page.getByRole('button', { name: '签名', exact: true }).click();
     await page.getByRole('heading', { name: /您签好了|钥匙用完了/ }).waitFor();
   }
-  for (const { page } of holders) await returnToDesk(page, '钥匙用完了');
+  for (const { page } of holders) await waitForHeading(page, '钥匙用完了');
 }

@@ -1,11 +1,24 @@
 <script setup lang="ts">
 /** The screen shown to users who are not signed in. */
+import { ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import FirstAccountNote from '../../base/FirstAccountNote.vue';
 import { say } from '../../base/lang.ts';
 import { service } from '../../base/service.ts';
+import { forgetLogins, listRecentLogins } from './recent-logins.ts';
 import SignInForm from './SignInForm.vue';
 
+const logins = ref(listRecentLogins());
+const chosenLogin = ref(logins.value[0] ?? '');
+
+function forget(): void {
+  forgetLogins();
+  logins.value = [];
+  chosenLogin.value = '';
+}
+
+const WHO = said('您是哪一位？', 'Who are you?');
+const FORGET = said('清除这里记住的账号', 'Forget the accounts on this device');
 const HEADING = said('登录工作台', 'Sign in to the staff console');
 const AUDIENCE_NOTE = said('给小区、街道和社区的工作人员用。', 'For the staff of communities and local offices.');
 const FIRST_VISIT_NOTE = said(
@@ -25,7 +38,20 @@ const DEMO = said(
   <section class="card">
     <h1>{{ say(HEADING) }}</h1>
     <p class="soft">{{ say(AUDIENCE_NOTE) }}</p>
-    <SignInForm />
+    <p v-if="logins.length > 1">
+      {{ say(WHO) }}
+      <button
+        v-for="login in logins"
+        :key="login"
+        type="button"
+        class="small-button"
+        :aria-pressed="login === chosenLogin"
+        @click="chosenLogin = login"
+        >{{ login }}</button
+      >
+    </p>
+    <SignInForm :key="chosenLogin" :known="chosenLogin" />
+    <button v-if="logins.length > 0" type="button" class="quiet" @click="forget">{{ say(FORGET) }}</button>
   </section>
   <p class="soft">{{ say(FIRST_VISIT_NOTE) }}</p>
   <p><a href="/">{{ say(OWNER) }}</a></p>

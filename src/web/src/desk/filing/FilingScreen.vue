@@ -222,5 +222,5 @@ async function onMinutesSaved(): Promise<void> {
       @changed="onMinutesSaved"
     />
   </AskedPart>
-  <SheetView v-if="printout" :html="printout.html" :name="printout.name" @close="printout = undefined" />
+  <SheetView v-if="printout" :html="printout.html" :name="printout.name" prints-at-once @close="printout = undefined" />
 </template>

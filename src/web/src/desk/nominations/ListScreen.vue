@@ -1,6 +1,7 @@
 <script setup lang="ts">
 /** The candidate list (候选人名单), where the chair orders and publishes the accepted candidates. */
 import { computed, ref } from 'vue';
+import { useRouter } from 'vue-router';
 import { ask } from '../../base/asked.ts';
 import { buildingOf } from '../../base/candidate.ts';
 import { translateFlat } from '../../base/flat-label.ts';
@@ -10,7 +11,7 @@ import ChoiceField from '../../base/parts/ChoiceField.vue';
 import { deadline } from '../calendar.ts';
 import { api, read, readVersion } from '../client.ts';
 import { linkTo } from '../link.ts';
-import { tell } from '../told.ts';
+import { openDueNotices } from '../notices/open-due.ts';
 import { loadWork, rolesIn, usePlace } from '../work.ts';
 import DoubtList from './DoubtList.vue';
 import { T } from './list-words.ts';
@@ -23,6 +24,7 @@ import StrokesList from './StrokesList.vue';
 import { T as W } from './words.ts';
 
 const props = defineProps<{ community: string; poll: string }>();
+const router = useRouter();
 const params = { path: { community: props.community, poll: props.poll } };
 const rule = ref<'strokes' | 'draw' | ''>('');
 const listQuery = ask(async () => {
@@ -73,26 +75,27 @@ const order = computed(() => {
     : [];
 });
 
+const isReordered = computed(() => order.value.some(({ number }, index) => number !== candidates.value[index]?.number));
+const needsReason = computed(() => rule.value === 'strokes' && (isOrderAmbiguous.value || isReordered.value));
+
 const publication = computed(() => {
   const chosenRule = rule.value === 'draw' ? ('draw' as const) : ('strokes' as const);
   return {
     rule: chosenRule,
-    ...(chosenRule === 'strokes' &&
-      isOrderAmbiguous.value && { order: order.value.map(({ number }) => number), reason: reason.value.trim() }),
+    ...(needsReason.value && { order: order.value.map(({ number }) => number), reason: reason.value.trim() }),
   };
 });
 const reasonMissing = ref(false);
 
 const isPublishDialogOpen = ref(false);
 function openPublishDialog(): void {
-  reasonMissing.value = rule.value === 'strokes' && isOrderAmbiguous.value && reason.value.trim() === '';
+  reasonMissing.value = needsReason.value && reason.value.trim() === '';
   isPublishDialogOpen.value = !reasonMissing.value;
 }
 
 async function onPublished(): Promise<void> {
   isPublishDialogOpen.value = false;
-  tell(T.done);
-  await Promise.all([listQuery.again(), loadWork()]);
+  await Promise.all([listQuery.again(), loadWork(), openDueNotices(router, params.path, 'candidates', T.done)]);
 }
 </script>
 
@@ -133,6 +136,7 @@ async function onPublished(): Promise<void> {
         v-model:order="manualOrder"
         v-model:reason="reason"
         :groups="currentProposal.groups"
+        :needs-reason="needsReason"
         :missing="reasonMissing"
       />
       <LotSteps

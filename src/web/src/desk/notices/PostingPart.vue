@@ -26,6 +26,8 @@ const { community, poll, notices, canEdit, canPost } = defineProps<{
   notices: readonly Schema<'Notice'>[];
   /** The deadline for posting the meeting notice. */
   due?: Due | undefined;
+  /** Whether to start printing without another click. */
+  printsAtOnce?: boolean;
   canEdit: boolean;
   /** Whether the user can record postings. */
   canPost: boolean;
@@ -91,7 +93,7 @@ async function closeBatch(): Promise<void> {
 
   <section v-if="canEdit" class="card">
     <h2>{{ say(T.printStep) }}</h2>
-    <PrintButtons :community="community" :notices="notices" :main="completedBoards.length === 0" />
+    <PrintButtons :community="community" :notices="notices" :main="completedBoards.length === 0" :prints-at-once="printsAtOnce" />
   </section>
 
   <section class="card">

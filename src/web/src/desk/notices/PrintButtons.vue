@@ -10,10 +10,11 @@ import { api, read } from '../client.ts';
 import SheetView from '../parts/SheetView.vue';
 import { T } from './words.ts';
 
-const { community, notices } = defineProps<{
+const { community, notices, printsAtOnce } = defineProps<{
   community: string;
   notices: readonly Schema<'Notice'>[];
   main: boolean;
+  printsAtOnce?: boolean;
 }>();
 const hasAnnexes = computed(() => notices.some(({ parts }) => findPart(parts, 'annexes') !== ''));
 const title = computed(() => notices.map(({ parts }) => findPart(parts, 'title')).join('、'));
@@ -31,6 +32,8 @@ const show = (annexes: boolean): Promise<void> =>
     // An HTML parser puts the pages of consecutive documents into one body, so this is one print job.
     html.value = (await Promise.all(sheets)).join('');
   });
+
+if (printsAtOnce) void show(hasAnnexes.value);
 </script>
 
 <template>
@@ -50,5 +53,5 @@ const show = (annexes: boolean): Promise<void> =>
   <button v-else type="button" class="button" :class="{ main }" :disabled="sending" @click="show(false)">{{
     say(T.print)
   }}</button>
-  <SheetView v-if="html" :html="html" :name="title" @close="html = undefined" />
+  <SheetView v-if="html" :html="html" :name="title" prints-at-once @close="html = undefined" />
 </template>

@@ -22,7 +22,7 @@ import { listLikelyMistakes } from './doubts.ts';
 import { freeze } from './freeze.ts';
 import GapFields from './GapFields.vue';
 import { fillPlaceholders, listPlaceholders, type Gap } from './gaps.ts';
-import { listWarnings, formatToday, splitPlaces } from './known.ts';
+import { listWarnings, formatToday, proposeObjectionDeadline, splitPlaces } from './known.ts';
 import { T } from './words.ts';
 
 type Notice = Schema<'Notice'>;
@@ -34,10 +34,11 @@ const { poll, drafts, reload } = defineProps<{
   canFinalise: boolean;
   reload: () => Promise<void>;
 }>();
+const emit = defineEmits<{ finalised: [] }>();
 const path = { community: poll.community, poll: poll.id };
 const answers = shareAnswers(poll.community, poll.id, poll.contact);
 const { fields } = useDraft(`round/${drafts.map(({ value }) => value.id).join()}`, {
-  values: answers.known,
+  values: { until: proposeObjectionDeadline(), ...answers.known },
   places: [...new Set(drafts.flatMap(({ value }) => value.places))].join('\n'),
 });
 const places = computed(() => splitPlaces(fields.places));
@@ -112,6 +113,7 @@ async function finalise(): Promise<void> {
     for (const { value, version } of saved) await freeze({ ...path, notice: value.id }, version);
     void loadWork();
     tell(T.frozenNow);
+    emit('finalised');
   });
 }
 </script>
@@ -121,7 +123,7 @@ async function finalise(): Promise<void> {
     <FormProblem :problem="problem" />
     <p v-if="isRejected" class="panel bad" role="alert">{{ say(T.incomplete) }}</p>
     <div class="card">
-      <p>{{ say(T.togetherNote) }}</p>
+      <p v-if="drafts.length > 1">{{ say(T.togetherNote) }}</p>
       <TextField
         v-model="fields.places"
         :label="say(T.places)"
@@ -138,14 +140,14 @@ async function finalise(): Promise<void> {
       <GapFields v-model="fields.values" :gaps="listOwnGaps(notice, index)" :marks-empty="highlightsEmptyFields" />
       <p v-for="caution in listNoticeWarnings(notice)" :key="caution" class="panel warn">{{ caution }}</p>
       <NoticeText :kind="notice.kind" :parts="fillInParts(notice)" :relayed-by="notice.relayed_by" />
-      <RouterLink :to="linkTo(`notices/${notice.id}`, poll.community, poll.id)">{{ say(T.editAlone) }}</RouterLink>
+      <RouterLink :to="linkTo(`notices/${notice.id}`, poll.community, poll.id)">{{ say(drafts.length > 1 ? T.editAlone : T.editOne) }}</RouterLink>
     </section>
 
     <div class="card">
       <p v-if="canFinalise"><strong>{{ say(T.freezeForever) }}</strong> {{ say(T.freezePublic) }}</p>
       <p v-else>{{ say(T.chairOnly) }}</p>
       <button v-if="canFinalise" type="button" class="button main" :disabled="sending" @click="finalise">{{
-        say(T.freezeAll)
+        say(drafts.length > 1 ? T.freezeAll : T.freezeOne)
       }}</button>
       <button type="button" class="button" :class="{ main: !canFinalise }" :disabled="sending" @click="save">{{
         say(T.save)

@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /** Notices that are due together. They keep their own texts and digests, but are finalised and posted in one go. */
-import { computed } from 'vue';
+import { computed, ref } from 'vue';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
@@ -44,6 +44,8 @@ const screenQuery = ask(async () => {
   };
 });
 
+const isJustFinalised = ref(false);
+
 async function reload(): Promise<void> {
   await screenQuery.again();
   window.scrollTo(0, 0);
@@ -53,7 +55,7 @@ async function reload(): Promise<void> {
 <template>
   <p class="back"><RouterLink :to="linkTo('notices', community, poll)">← {{ say(T.back) }}</RouterLink></p>
   <AskedPart v-slot="{ value: { pollDetails, due, drafts, finals } }" :asked="screenQuery">
-    <h1>{{ say(roundHeading(ids.length)) }}</h1>
+    <h1>{{ say(ids.length > 1 ? roundHeading(ids.length) : T.postOne) }}</h1>
     <template v-if="drafts.length > 0">
       <RoundForm
         v-if="canEdit"
@@ -61,6 +63,7 @@ async function reload(): Promise<void> {
         :drafts="drafts"
         :can-finalise="roles.includes('chair')"
         :reload="reload"
+        @finalised="isJustFinalised = true"
       />
       <p v-else>{{ say(T.onlyStaff) }}</p>
     </template>
@@ -71,6 +74,7 @@ async function reload(): Promise<void> {
       :poll="pollDetails"
       :notices="finals"
       :due="due"
+      :prints-at-once="isJustFinalised"
       :can-edit="canEdit"
       :can-post="mayPost(roles)"
       @changed="screenQuery.again()"

@@ -7,6 +7,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { isReplaced, loadCurrentDigests } from '../../public/notices/replaced.ts';
 import { api, read } from '../client.ts';
 import { linkTo } from '../link.ts';
+import { told } from '../told.ts';
 import { isInGroup, usePlace } from '../work.ts';
 import { draftNotice } from './begin.ts';
 import { T } from './words.ts';
@@ -68,6 +69,8 @@ async function findNotice(kind: string): Promise<string | undefined> {
 }
 
 const initialPath = router.currentRoute.value.path;
+/** A draft that follows a step rarely needs the editor, so it is shown ready to finalise even if it is alone. */
+const prefersRound = router.currentRoute.value.query['view'] === 'round';
 const redirectQuery = ask(async () => {
   const ids: string[] = [];
   for (const kind of new Set(kinds.split(','))) {
@@ -75,8 +78,13 @@ const redirectQuery = ask(async () => {
     if (id) ids.push(id);
   }
 
-  const screen = `${ids.length > 1 ? 'notices/round' : 'notices'}/${ids.join(',')}`;
-  if (router.currentRoute.value.path === initialPath) await router.replace(linkTo(screen, community, poll));
+  const screen = `${ids.length > 1 || prefersRound ? 'notices/round' : 'notices'}/${ids.join(',')}`;
+  if (router.currentRoute.value.path !== initialPath) return;
+
+  // Navigating clears the confirmation of the step that led here.
+  const confirmation = told.value;
+  await router.replace(linkTo(screen, community, poll));
+  told.value = confirmation;
 });
 </script>
 

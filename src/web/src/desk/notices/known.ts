@@ -4,7 +4,7 @@ import { chineseOnly } from '../../audit/said.ts';
 import { dayNamed } from '../../base/figures.ts';
 import { lang } from '../../base/lang.ts';
 import { serviceNow } from '../../base/service.ts';
-import { toLocal } from '../local-time.ts';
+import { DAY, toLocal } from '../local-time.ts';
 
 export const GAP = chineseOnly('【请填写】');
 
@@ -15,8 +15,13 @@ export const countPlaceholders = (text: string): number => text.split(GAP).lengt
 export const listWarnings = ({ warnings }: Schema<'Notice'>): string[] =>
   warnings.filter((_, index) => index % 2 === (lang.value === 'zh' ? 0 : 1));
 
+const formatDay = (at: number): string => dayNamed(toLocal(new Date(at).toISOString()).day).zh;
+
 /** Returns today's date in the format used on notices. */
-export const formatToday = (): string => dayNamed(toLocal(new Date(serviceNow()).toISOString()).day).zh;
+export const formatToday = (): string => formatDay(serviceNow());
+
+/** Suggests a deadline for a notice that has no legal period. Objections are due before it, after seven full days. */
+export const proposeObjectionDeadline = (): string => formatDay(serviceNow() + 8 * DAY);
 
 export const splitPlaces = (text: string): string[] =>
   text

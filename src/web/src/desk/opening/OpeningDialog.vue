@@ -7,25 +7,24 @@ import type { Form } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import { deadline } from '../calendar.ts';
-import { api, read } from '../client.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import SecrecyNote from '../parts/SecrecyNote.vue';
 import StepChecks from '../road/StepChecks.vue';
 import WarningsTick from '../road/WarningsTick.vue';
-import { STEPS, T } from './words.ts';
+import { listLockWarnings, lockSetup, proposeExtension } from './locks.ts';
+import { readPreparation } from './steps.ts';
+import { PAPER_ONLY, STEPS, T } from './words.ts';
 
 const { community, poll } = defineProps<{ community: string; poll: Schema<'Poll'> }>();
 const emit = defineEmits<{ close: []; done: [] }>();
-const params = { path: { community, poll: poll.id } };
 
 /** The latest time to which voting may be extended. Empty if no extension is allowed. */
 const extendUntil = ref('');
 const road = ask(async () => {
-  const timeline = await read(api.GET('/api/v1/communities/{community}/polls/{poll}/road', { params }));
-  const ends = (timeline.extension_ends ?? []).map((until, index) => ({ until, days: index + 1 })).reverse();
-  // Default to the longest extension, because the option cannot be added later.
-  extendUntil.value = ends[0]?.until ?? '';
-  return { warnings: timeline.warnings, ends };
+  const preparation = await readPreparation(community, poll.id);
+  const ends = (preparation.road.extension_ends ?? []).map((until, index) => ({ until, days: index + 1 })).reverse();
+  extendUntil.value = proposeExtension(preparation);
+  return { preparation, ends };
 });
 const describeExtension = (days: number, until: string): Said =>
   said(
@@ -33,19 +32,15 @@ const describeExtension = (days: number, until: string): Said =>
     `By up to ${days} day${days === 1 ? '' : 's'}, until ${deadline(until).en}`,
   );
 
-const stepWarnings = computed(() => road.value?.warnings.filter(({ step }) => step === 'prepare_opening') ?? []);
+const stepWarnings = computed(() => (road.value ? listLockWarnings(road.value.preparation) : []));
 const areWarningsAccepted = ref(false);
 
 const isSecrecyNoteReady = ref(false);
 
 async function prepare(key: Form['key']): Promise<void> {
-  const body = extendUntil.value ? { extend_until: extendUntil.value } : {};
-  await read(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/opening', {
-      params: { ...params, header: key(body) },
-      body,
-    }),
-  );
+  if (!road.value) return;
+
+  await lockSetup(road.value.preparation, extendUntil.value, key);
   emit('done');
 }
 </script>
@@ -60,10 +55,10 @@ async function prepare(key: Form['key']): Promise<void> {
   >
     <StepChecks v-if="road.value" :warnings="stepWarnings" :against="stepWarnings" />
     <h3>{{ say(T.publishes) }}</h3>
-    <p>{{ say(T.openingPublish) }}</p>
+    <p>{{ say((poll.paper_only ? PAPER_ONLY : T).openingPublish) }}</p>
     <SecrecyNote :community="community" :poll="poll.id" stage="before" @ready="isSecrecyNoteReady = true" />
     <h3>{{ say(T.fixes) }}</h3>
-    <p class="panel warn">{{ say(T.openingFix) }}</p>
+    <p class="panel warn">{{ say((poll.paper_only ? PAPER_ONLY : T).openingFix) }}</p>
     <AskedPart v-slot="{ value: { ends } }" :asked="road">
       <div v-if="ends.length > 0" class="field">
         <label for="extension">{{ say(T.extend) }}</label>

@@ -11,6 +11,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { serviceNow } from '../../base/service.ts';
 import { moment } from '../calendar.ts';
 import { linkTo } from '../link.ts';
+import SecrecyNote from '../parts/SecrecyNote.vue';
 import { readAppointedStaff } from '../people/staff.ts';
 import { tell } from '../told.ts';
 import { COLON } from '../words.ts';
@@ -91,7 +92,7 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
     <p v-else-if="hasLapsed" class="panel warn"
       >{{ say(T.lapsed) }} <RouterLink :to="linkTo('', community, poll)">{{ say(T.road) }}</RouterLink></p
     >
-    <p v-else-if="!value.poll.meeting" class="panel">{{ say(T.notYet) }}</p>
+    <p v-else-if="!value.poll.meeting" class="panel">{{ say(value.poll.paper_only ? PAPER_ONLY.notYet : T.notYet) }}</p>
     <template v-else>
       <p v-if="!value.opening"
         >{{ say(value.isDelayed ? T.planned : T.begins) }}<strong>{{ say(moment(value.poll.meeting.opens)) }}</strong>
@@ -208,6 +209,7 @@ const sum = (stairs: readonly Schema<'SlipsOfStair'>[], getCount: (stair: Schema
         </template>
       </li>
     </ol>
+    <SecrecyNote v-if="isChair && isBeforeVoting && value.opening" :community="community" :poll="poll" stage="before" />
     <p v-if="needsTellers && !hasLapsed && ['announced', 'open'].includes(value.poll.state)" class="panel warn"
       >{{ say(T.fewTellers) }} <RouterLink :to="linkTo('staff', community, poll)">{{ say(T.toTellers) }}</RouterLink></p
     >

@@ -164,6 +164,7 @@ function reprint(numbers: number[]): Promise<void> {
       v-if="sheet"
       :html="sheet.html"
       :name="sheet.name"
+      prints-at-once
       @close="sheet = undefined"
       @printed="markPrinted(sheet.stairs)"
     />

@@ -11,6 +11,7 @@ import { useDraft } from '../draft.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import StepChecks from '../road/StepChecks.vue';
 import WarningsTick from '../road/WarningsTick.vue';
+import { lockVoters } from './locks.ts';
 import { PAPER_ONLY, REASONS, STEPS, T } from './words.ts';
 
 const { community, poll, isPaperOnly } = defineProps<{ community: string; poll: string; isPaperOnly: boolean }>();
@@ -32,17 +33,11 @@ const warnings = computed(() =>
 );
 const areWarningsAccepted = ref(false);
 
-async function lockVoters(key: Form['key']): Promise<void> {
+async function submit(key: Form['key']): Promise<void> {
   const chosen = fields.reason === OTHER ? fields.because : fields.reason;
   const because = isPaperOnly ? PAPER_ONLY.reason : chosen;
-  const body = issuer.value === 'service' ? { made_by: issuer.value, because } : { made_by: issuer.value };
 
-  await read(
-    api.POST('/api/v1/communities/{community}/polls/{poll}/voters', {
-      params: { path: { community, poll }, header: key(body) },
-      body,
-    }),
-  );
+  await lockVoters({ community, poll }, issuer.value === 'service' ? because : undefined, key);
   clear();
   emit('done');
 }
@@ -53,7 +48,7 @@ async function lockVoters(key: Form['key']): Promise<void> {
     :heading="say(STEPS.voters.name)"
     :button="say(STEPS.voters.act)"
     :disabled="road.waiting || !areWarningsAccepted"
-    :submit="lockVoters"
+    :submit="submit"
     @close="$emit('close')"
   >
     <template #default="{ wrong }">

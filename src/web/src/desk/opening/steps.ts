@@ -8,6 +8,7 @@ export type Trustees = Schema<'TrusteeTable'>;
 /** The state of a poll's preparation. A field is `undefined` until its step has been completed. */
 export interface Preparation {
   readonly poll: Schema<'Poll'>;
+  readonly road: Schema<'PollRoad'>;
   readonly trustees: Trustees | undefined;
   readonly voters: Schema<'VotersShown'> | undefined;
   readonly opening: Schema<'OpeningShown'> | undefined;
@@ -42,6 +43,7 @@ export async function readPreparation(community: string, id: string): Promise<Pr
 
   return {
     poll,
+    road,
     trustees,
     voters,
     opening,
@@ -79,12 +81,20 @@ export interface Step {
   readonly status: StepStatus;
 }
 
-export function listPreparationSteps({ poll, trustees, voters, opening, stairs }: Preparation): readonly Step[] {
+/** Whether the service is the trustee, or will be. Trustees who have begun their keys are never replaced. */
+export function usesServiceKey({ poll, trustees, opening }: Preparation): boolean {
+  if (opening) return opening.service_key === true;
+  return poll.paper_only === true && (trustees?.messages.length ?? 0) === 0;
+}
+
+export function listPreparationSteps(preparation: Preparation): readonly Step[] {
+  const { poll, trustees, voters, opening, stairs } = preparation;
   const announced = poll.state === 'announced';
-  const steps: Step[] = [
-    { name: 'trustees', status: trustees ? 'done' : 'now' },
-    { name: 'voters', status: voters ? 'done' : announced ? 'now' : 'later' },
-  ];
+  const votersStep: Step = { name: 'voters', status: voters ? 'done' : announced ? 'now' : 'later' };
+  if (usesServiceKey(preparation))
+    return [votersStep, { name: 'opening', status: opening ? 'done' : voters && announced ? 'now' : 'later' }];
+
+  const steps: Step[] = [{ name: 'trustees', status: trustees ? 'done' : 'now' }, votersStep];
   if (voters?.made_by === 'authority') steps.push({ name: 'points', status: voters.waiting === 0 ? 'done' : 'now' });
 
   const hasKey = trustees?.list !== undefined;

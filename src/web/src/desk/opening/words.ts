@@ -64,22 +64,30 @@ export const PAPER_ONLY = {
     '谁能投票，以现在的名册为准，以后不能再改。',
     'The current roll decides who can vote. This cannot be changed later.',
   ),
-  past: said('投票已经开始，保管人和名册不能再改。', 'Voting has begun, so the trustees and voters are locked.'),
+  notYet: said(
+    '现在不用做。发布会议公告时，下面的会一起办好。',
+    'There is nothing to do yet. These steps are done for you when you announce the meeting.',
+  ),
+  past: said('投票已经开始，名册不能再改。', 'Voting has begun, so the voter list is locked.'),
+  openingPublish: said(
+    '以后名册或规则有没有被改过，谁都能核对。',
+    'Anyone can then check that the roll and the rules have not changed.',
+  ),
+  openingFix: said(
+    '名册和规则不能再换。错了只能取消这次表决，重新开始。',
+    'The voters and rules cannot be changed. To fix a mistake, you must cancel the poll and start again.',
+  ),
 };
 
 export const PAPER_ONLY_REASONS: Readonly<Partial<Record<StepName, Said>>> = {
-  trustees: said(
-    '只用纸质选票，一位就够。出结果时要用他的钥匙。',
-    'One trustee is enough for a paper-only poll. Their key is needed for the result.',
-  ),
   voters: said('定下谁能投票，每户一张纸质选票。', 'This finalises who can vote. Each home gets one paper ballot.'),
   keys: said(
     '请收好钥匙文件和口令，丢了就出不了结果。',
     'Keep the key file and its passphrase safe. The result cannot be produced without them.',
   ),
   opening: said(
-    '把保管人、名册和规则锁在一起。锁定了，才能开始投票。',
-    'Locks the trustees, voters and rules. Only then can voting begin.',
+    '把名册和规则锁在一起。锁定了，才能开始投票。',
+    'Locks the voters and rules. Only then can voting begin.',
   ),
 };
 

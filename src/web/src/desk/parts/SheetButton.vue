@@ -48,5 +48,5 @@ const PRINT = said('打印', 'Print (in Chinese): ');
     >{{ say(PRINT) }}{{ name }}</button
   >
   <span v-if="problem" class="complaint" role="alert">✗ {{ problem.message }}</span>
-  <SheetView v-if="html" :html="html" :name="name" @close="close" />
+  <SheetView v-if="html" :html="html" :name="name" prints-at-once @close="close" />
 </template>

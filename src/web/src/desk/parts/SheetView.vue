@@ -8,10 +8,12 @@ import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import './sheet.css';
 
-const { html, name } = defineProps<{
+const { html, name, printsAtOnce } = defineProps<{
   html: string;
   /** The printout's title, which is also the default file name when it is saved as a PDF. */
   name: string;
+  /** On a computer, opens the browser's print dialog straight away and closes with it. */
+  printsAtOnce?: boolean;
 }>();
 const emit = defineEmits<{ close: []; printed: [] }>();
 
@@ -57,6 +59,9 @@ onMounted(() => {
   const root = host.value.attachShadow({ mode: 'open' });
   root.adoptedStyleSheets = [style];
   root.append(document.importNode(sheet.body, true));
+
+  // Phones render the page for the printer after `print()` has returned, so their preview has to stay.
+  if (printsAtOnce && !matchMedia('(any-pointer: coarse) and (hover: none)').matches) void printAndClose(root);
 });
 
 onBeforeUnmount(() => {
@@ -69,6 +74,18 @@ onBeforeUnmount(() => {
 function print(): void {
   window.print();
   emit('printed');
+}
+
+async function printAndClose(root: ShadowRoot): Promise<void> {
+  await Promise.all([...root.querySelectorAll('img')].map((image) => image.decode().catch(() => undefined)));
+  if (!root.isConnected) return;
+
+  // If the browser does not wait for its dialog, the preview stays open until the user closes it.
+  const close = (): void => emit('close');
+  emit('printed');
+  window.addEventListener('afterprint', close);
+  window.print();
+  window.removeEventListener('afterprint', close);
 }
 
 const T = {

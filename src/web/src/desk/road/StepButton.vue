@@ -1,15 +1,17 @@
 <script setup lang="ts">
 /** A button that advances a poll to its next stage after confirmation. */
 import { computed, ref } from 'vue';
+import { useRouter } from 'vue-router';
 import type { Said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import { describeModels } from '../items/models.ts';
+import { openDueNotices } from '../notices/open-due.ts';
 import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
 import { usePlace } from '../work.ts';
 import type { Progress } from './progress.ts';
-import { STEP_ICONS } from './steps.ts';
+import { STEP_ICONS, STEP_NOTICES } from './steps.ts';
 import StepDialog from './StepDialog.vue';
 import { findStepWords, T } from './words.ts';
 
@@ -25,6 +27,7 @@ const name = computed(() => (next.value && findStepWords(next.value)?.name) ?? T
 const icon = computed(() => STEP_ICONS[next.value?.action ?? '']);
 const isOpen = ref(false);
 const context = usePlace();
+const router = useRouter();
 
 /**
  * The service cannot check the preparatory group's deadline without its formation date. In that case, show a reminder
@@ -42,8 +45,14 @@ const reminder = computed(() => {
 });
 
 function finish(): void {
+  const action = next.value?.action ?? '';
+  const message = action === 'announce' ? T.announced : labelled(T.done, name.value);
   isOpen.value = false;
-  tell(next.value?.action === 'announce' ? T.announced : labelled(T.done, name.value));
+
+  const { community, id: poll } = progress.poll;
+  const notice = STEP_NOTICES[action];
+  if (notice) void openDueNotices(router, { community, poll }, notice, message);
+  else tell(message);
   emit('done');
 }
 </script>
@@ -63,6 +72,7 @@ function finish(): void {
       :next="next"
       :road="progress.road"
       :is-paper-only="progress.poll.paper_only === true"
+      :has-election="progress.poll.items.some(({ type }) => type === 'committee')"
       :has-offers="progress.poll.items.some(({ type }) => type === 'choice')"
       :reminder="next.action === 'announce' ? reminder : undefined"
       @close="isOpen = false"

@@ -16,6 +16,7 @@ import { METHOD, explainMethod } from '../items/voting-method.ts';
 import { linkTo } from '../link.ts';
 import { toLocal } from '../local-time.ts';
 import { countPlaceholders } from '../notices/known.ts';
+import LockChoice from '../opening/LockChoice.vue';
 import DialogFrame from '../parts/DialogFrame.vue';
 import NoticeText from '../parts/NoticeText.vue';
 import SecrecyNote from '../parts/SecrecyNote.vue';
@@ -23,6 +24,7 @@ import TimeField from '../parts/TimeField.vue';
 import { readResult } from '../result/result.ts';
 import { T as NAMESAKES } from '../roll/namesakes/words.ts';
 import { labelled, W } from '../words.ts';
+import { followStep } from './follow-ups.ts';
 import './road.css';
 import StepChecks from './StepChecks.vue';
 import { hasNotice, previewStep, STEP_ICONS, takeStep } from './steps.ts';
@@ -38,6 +40,7 @@ const { community, poll, version, next, road, isPaperOnly } = defineProps<{
   next: Schema<'NextStep'>;
   road: Schema<'PollRoad'>;
   isPaperOnly: boolean;
+  hasElection?: boolean;
   hasOffers?: boolean;
   reminder?: Said | undefined;
 }>();
@@ -180,9 +183,12 @@ const lastDayToPost = computed(() =>
     : undefined,
 );
 
+const credentialReason = ref<string>();
+
 const submit = (): Promise<void> =>
   send(async () => {
     await takeStep(input.value);
+    await followStep({ community, poll }, next.action, credentialReason.value);
     emit('done');
   });
 </script>
@@ -214,6 +220,7 @@ const submit = (): Promise<void> =>
             :community="community"
             :poll="poll"
             stage="counted"
+            :is-paper-only="isPaperOnly"
             @ready="isNoteShown = true"
           />
           <template v-if="next.action === 'announce'">
@@ -253,6 +260,16 @@ const submit = (): Promise<void> =>
             ></p
           >
           <p v-for="line in methodLines" :key="line.en" class="panel">{{ say(line) }}</p>
+          <p v-if="next.action === 'publish_roll' && hasElection && road.plan.length > 0" class="hint">{{
+            say(T.reviewsFollow)
+          }}</p>
+          <LockChoice
+            v-if="next.action === 'announce'"
+            :community="community"
+            :poll="poll"
+            :is-paper-only="isPaperOnly"
+            @chosen="credentialReason = $event"
+          />
           <p v-if="next.action === 'announce'" class="hint">{{ say(T.earlyPosting) }}</p>
           <template v-if="hasNotice(next.action)">
             <h3>{{ say(T.noticeLater) }}</h3>

@@ -13,8 +13,14 @@ export const STEP_ICONS: Readonly<Record<string, IconNode>> = {
   file: Archive,
 };
 
-/** Whether the step produces a notice. */
-export const hasNotice = (action: string): boolean => ['publish_roll', 'announce', 'publish_result'].includes(action);
+/** The kind of notice that each step produces. */
+export const STEP_NOTICES: Readonly<Record<string, string>> = {
+  publish_roll: 'roll',
+  announce: 'meeting',
+  publish_result: 'result',
+};
+
+export const hasNotice = (action: string): boolean => action in STEP_NOTICES;
 
 export interface StepInput {
   readonly community: string;

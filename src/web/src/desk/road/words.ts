@@ -220,6 +220,10 @@ export const T = {
     '那一年的放假安排还没有录入，日期是暂定的，遇到节假日会往后推。',
     'That year’s holidays have not been entered, so these dates are provisional.',
   ),
+  reviewsFollow: said(
+    '公示期满以后，您在这台电脑上打开“今天”，同事就可以审查报名。',
+    'After the display period, open Today on this computer so that your colleagues can review the nominations.',
+  ),
   earlyPosting: said(
     '公告期从贴好的第二天算起。早贴好就早期满；投票仍按上面选的日期开始。',
     'The notice period starts the day after posting. Posting early does not change the voting dates above.',

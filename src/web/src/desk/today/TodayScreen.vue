@@ -1,16 +1,19 @@
 <script setup lang="ts">
 /** Today (今天): the tasks in the current community, followed by those in the user's other communities. */
-import { computed, defineAsyncComponent, watch } from 'vue';
+import { computed, defineAsyncComponent, ref, watch } from 'vue';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import ProblemNote from '../../base/parts/ProblemNote.vue';
 import { serviceNow } from '../../base/service.ts';
+import { W } from '../../base/words.ts';
 import { linkTo } from '../link.ts';
 import PageActions from '../parts/PageActions.vue';
 import { dayAt, nameDay, weekdayOf } from '../road/dates.ts';
+import { isPlanned, takeFollowUp } from '../road/follow-ups.ts';
 import NextFrame from '../road/NextFrame.vue';
 import { session } from '../session.ts';
 import SystemAlert from '../system/SystemAlert.vue';
+import { tell } from '../told.ts';
 import {
   isAboutOnePoll,
   isDue,
@@ -44,6 +47,26 @@ const date = computed(() => {
   return said(`${name.zh} 星期${weekday.zh}`, `${weekday.en} ${name.en}`);
 });
 
+const isFollowingUp = ref(false);
+
+async function followUp(): Promise<void> {
+  const task = list.value?.tasks.find(isPlanned);
+  if (!task || !estate.value) return;
+
+  isFollowingUp.value = true;
+  try {
+    const message = await takeFollowUp(estate.value.community, task);
+    if (!message) return;
+
+    await loadWork();
+    tell(message);
+  } finally {
+    isFollowingUp.value = false;
+  }
+}
+
+watch(list, followUp, { immediate: true });
+
 const PARTIAL_LIST_NOTE = said('小区很多，这里只列了一部分。', 'Only some of your communities are shown here.');
 /**
  * The other communities to load tasks for. Each costs a request, so this skips those covered by an office's overview,
@@ -75,6 +98,7 @@ const elsewhere = computed(() =>
   <SystemAlert v-if="session.me?.operator" />
   <template v-if="estate">
     <ProblemNote v-if="problem" :problem="problem" @again="loadWork" />
+    <p v-else-if="isFollowingUp" role="status">{{ say(W.waiting) }}</p>
     <PollToday v-else-if="onlyPoll" :key="`${onlyPoll.poll} ${onlyPoll.state}`" :estate="estate" :poll="onlyPoll" />
     <EstateToday v-else-if="list" :key="estate.community" :estate="estate" :list="list" />
   </template>

@@ -1,0 +1,43 @@
+/** The requests that lock a poll's voter list and setup. */
+import type { Schema } from '../../base/asked.ts';
+import type { Form } from '../../base/form.ts';
+import { api, read } from '../client.ts';
+import { readPreparation, usesServiceKey, type Preparation } from './steps.ts';
+
+export interface PollPath {
+  readonly community: string;
+  readonly poll: string;
+}
+
+/** Locks the voter list. `because` is the published reason for letting the service generate the credentials. */
+export async function lockVoters(path: PollPath, because: string | undefined, key?: Form['key']): Promise<void> {
+  const body = because === undefined ? { made_by: 'authority' as const } : { made_by: 'service' as const, because };
+  const params = { path, header: key?.(body) ?? {} };
+  await read(api.POST('/api/v1/communities/{community}/polls/{poll}/voters', { params, body }));
+}
+
+/** Lists the warnings that the chair must accept. They concern the trustees, whom the service's key would replace. */
+export function listLockWarnings(preparation: Preparation): Schema<'StepWarning'>[] {
+  if (usesServiceKey(preparation)) return [];
+  return preparation.road.warnings.filter(({ step }) => step === 'prepare_opening');
+}
+
+/** The default is the longest extension, because the option cannot be added later. It is empty if there is none. */
+export const proposeExtension = ({ road }: Preparation): string => road.extension_ends?.slice(-1)[0] ?? '';
+
+export async function lockSetup(preparation: Preparation, extendUntil: string, key?: Form['key']): Promise<void> {
+  const { community, id: poll } = preparation.poll;
+  const body = { service_key: usesServiceKey(preparation), ...(extendUntil && { extend_until: extendUntil }) };
+  const params = { path: { community, poll }, header: key?.(body) ?? {} };
+  await read(api.POST('/api/v1/communities/{community}/polls/{poll}/opening', { params, body }));
+}
+
+/** Locks the setup with the defaults, unless a key is missing or there is a warning. Returns whether it did. */
+export async function lockSetupIfReady({ community, poll }: PollPath): Promise<boolean> {
+  const preparation = await readPreparation(community, poll);
+  const hasKey = usesServiceKey(preparation) || preparation.trustees?.list !== undefined;
+  if (!hasKey || listLockWarnings(preparation).length > 0) return false;
+
+  await lockSetup(preparation, proposeExtension(preparation));
+  return true;
+}
