@@ -106,7 +106,7 @@ fn an_oversized_roll_is_refused_with_the_limit_that_it_exceeds(server: &Server) 
     let answer = request.raw("application/octet-stream", file.as_bytes()).send();
 
     answer.problem(413, "roll_file_too_large");
-    assert!(answer.text.contains("100,000") && !answer.text.contains("MiB"), "{}", answer.text);
+    assert!(answer.text.contains("10 万行") && !answer.text.contains("MiB"), "{}", answer.text);
 }
 
 fn build_roll_without_ids(rows: u32) -> String {

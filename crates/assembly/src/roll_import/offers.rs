@@ -330,7 +330,7 @@ impl Preview {
                 offers.push(offer_no_number(at));
             }
             (_, Some(Topic::NameComma | Topic::NameLines)) => {
-                offers.extend(offer_readings(at, row))
+                offers.extend(offer_readings(at, row));
             }
             (RowCode::IdMissing, _) => offers.extend(confirmed(OfferKind::NoNumber)),
             (RowCode::IdLostDigits | RowCode::IdCheckDigit, _) => {
