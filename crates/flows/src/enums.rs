@@ -23,11 +23,14 @@ inline_schemas!(
     voting::nominations::RemovalCause,
     voting::nominations::RollDoubt,
     voting::nominations::SeatRemark,
+    voting::paper::CountStep,
     voting::paper::PaperState,
+    voting::paper::balance::BoxState,
     voting::rulings::Awaited,
     voting::rulings::RulingKind,
     voting::team::KeyHolders,
     voting::team::MemberState,
+    voting::team::StaffQuestionKind,
     voting::review::WarnedStep
 );
 

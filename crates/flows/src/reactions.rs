@@ -9,8 +9,10 @@ use yepiao_store::accounts::invitation::Invitation;
 use yepiao_store::owners::claim::Claim;
 use yepiao_store::voting::objection::ObjectionTopic;
 
+use crate::accounts::communities::Jurisdiction;
 use crate::accounts::roles::Role;
 use crate::accounts::second_factor::EnteredCode;
+use crate::accounts::staff::LockOut;
 use crate::accounts::two_people::TwoPeople;
 use crate::base::statement::Statement;
 use crate::base::submission_limits::Submitter;
@@ -18,7 +20,7 @@ use crate::governance::lists::lapses;
 use crate::governance::petitions::initiator::Initiator;
 use crate::governance::terms;
 use crate::voting::objections::{self, ObjectionInput};
-use crate::voting::{nominations, polls, rulings};
+use crate::voting::{nominations, polls};
 use crate::{CommunityAccess, Context, Result};
 
 /// Checks the codes that a staff member entered, and consumes them if all are correct.
@@ -49,9 +51,10 @@ pub(super) fn before_role_removed(
     polls::dismiss_from_all_polls(ctx, access, account, role)
 }
 
-/// Checks nominees and committee members against the roll version that the account `by` added.
+/// Checks nominees, voters and committee members against the roll version that `by` added.
 pub(super) fn after_roll_changed(ctx: &mut Context<'_>, community: &str, by: &str) -> Result<()> {
     nominations::follow_roll(ctx, community)?;
+    crate::voting::late_owners::follow_roll(ctx, community, by)?;
     terms::compare_with_roll(ctx, community, by)
 }
 
@@ -79,14 +82,14 @@ pub(super) fn after_signed_out_everywhere(
 pub(super) fn after_place_saved(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    before: &str,
-    after: &str,
+    before: &Jurisdiction,
+    after: &Jurisdiction,
 ) -> Result<()> {
     crate::governance::place::announce_change(ctx, access, before, after)
 }
 
-/// Handles a claim with a title document that was confirmed after a poll's roll was frozen. If that
-/// roll has no owner for the unit, requests a second review and returns the unit's area.
+/// Handles a claim that was confirmed after a poll's roll was frozen. If a second review could let
+/// the claimant vote, requests it and returns the unit's area.
 pub(super) fn offer_late_owner(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -132,6 +135,7 @@ pub(super) fn before_account_locked_out(
     ctx: &mut Context<'_>,
     actor: &str,
     account: &str,
+    lock_out: LockOut,
 ) -> Result<()> {
-    rulings::check_may_lock_out(ctx, actor, account)
+    crate::voting::team::check_may_lock_out(ctx, actor, account, lock_out)
 }

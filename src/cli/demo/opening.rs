@@ -23,8 +23,6 @@ pub(super) fn prepare(
     let chair = stage.chair()?;
     let because = "演示：业主同意由系统制作投票资格码";
     chair.post(&stage.path("voters"), &json!({ "made_by": "service", "because": because }))?;
-    stage.appoint("teller")?;
-    stage.appoint("canvasser")?;
 
     let trustees = make_key(stage, rng)?;
     let count = NAMES.len();

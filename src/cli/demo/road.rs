@@ -251,7 +251,7 @@ pub(super) fn candidates(stage: &Stage<'_>) -> Result<(), Unusable> {
 /// Sets the contact shown on notices, slips and the owners' page.
 pub(super) fn set_contact(stage: &Stage<'_>) -> Result<(), Unusable> {
     let chair = stage.chair()?;
-    let place = "小区北门活动室";
+    let place = super::paper::BOX_NAME;
     let (_, etag) = chair.get(&stage.path(""))?;
     let contact = json!({
         "name": "筹备组值班",
@@ -317,6 +317,8 @@ pub(super) fn run_until_announcement(stage: &mut Stage<'_>, days: &Days) -> Resu
     )?;
 
     stage.advance_clock_to(days.announcement)?;
+    stage.appoint("teller")?;
+    stage.appoint("canvasser")?;
     stage.step(
         "announce",
         &json!({ "opens": rfc3339(days.opening), "closes": rfc3339(days.closing) }),

@@ -319,12 +319,12 @@ fn enabling_the_second_factor_cannot_lock_the_operator_out(server: &Server) {
             .put("/api/v1/me/profile", &operator.get("/api/v1/me/profile").etag(), &body)
             .ok(200)
     };
-    save(json!({ "name": "王小明" }));
+    save(json!({ "name": "高志强" }));
     set_second_factor(&operator, &json!({ "is_on": true, "code": code }))
         .problem(403, "phone_required");
     server.sign_in(&operator.login, PASSWORD);
 
-    save(json!({ "name": "王小明", "phone": PHONE }));
+    save(json!({ "name": "高志强", "phone": PHONE }));
     assert_eq!(
         set_second_factor(&operator, &json!({ "is_on": true, "code": code })).ok(200)["is_on"],
         true

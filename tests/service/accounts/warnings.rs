@@ -54,7 +54,7 @@ fn the_supervisor_is_warned_when_staff_view_personal_data_often_in_one_day(serve
         sign_in_again(&supervisor).get(&format!("{path}/account-warnings")).ok(200)["many_looks"]
             [0]
         .clone();
-    assert_eq!((&named["name"], &named["count"]), (&json!("王小明"), &json!(35)));
+    assert_eq!((&named["name"], &named["count"]), (&json!("高志强"), &json!(35)));
 
     server.wait(7 * 86_400 + 1);
     assert_eq!(task_count(&sign_in_again(&supervisor), "many_looks"), None);

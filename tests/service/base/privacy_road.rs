@@ -198,7 +198,7 @@ fn assert_no_leaks(server: Server) {
     // Candidates consent to having their names published, but names must still stay out of URLs and
     // logs.
     personal.extend(
-        OWNERS.iter().map(|(_, name, _)| ("owner", *name)).filter(|(_, name)| *name != "王小明"),
+        OWNERS.iter().map(|(_, name, _)| ("owner", *name)),
     );
     let asked = server.asked();
     assert!(asked.len() > 60 && asked.iter().any(|path| path.contains("place=")), "{asked:?}");

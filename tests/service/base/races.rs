@@ -152,7 +152,7 @@ fn a_request_reads_one_consistent_snapshot() {
     let me = race_with_lock(&server, lock, || chair.get("/api/v1/me").ok(200), &leaves);
     assert_eq!(
         (me["name"].as_str(), me["roles"].as_array().map(Vec::len)),
-        (Some("王小明"), Some(1)),
+        (Some("高志强"), Some(1)),
         "{me}"
     );
 

@@ -118,8 +118,8 @@ fn a_published_recall_suspends_the_members_earlier_invitations(server: &Server) 
 
 fn a_recall_restricts_a_staff_account_with_the_members_name_even_if_unlinked(server: &Server) {
     let working = Working::new(server, 900);
-    // Every test account is named 王小明.
-    let unlinked = working.director.add_staff(&working.estate.community, "member");
+    let link = working.director.invite(&working.estate.community, "member");
+    let unlinked = server.accept_invitation_as(&link, "王小明");
 
     let recall =
         json!({ "member": working.estate.id("王小明"), "grounds": "一年内缺席会议过半。" });
@@ -160,7 +160,8 @@ fn rename(person: &Person<'_>, name: &str) {
 
 fn renaming_the_chair_does_not_avoid_the_thirty_day_recall_restrictions(server: &Server) {
     let mut working = Working::new(server, 900);
-    let unlinked = working.operator.add_staff(&working.estate.community, "chair");
+    let link = working.operator.invite(&working.estate.community, "chair");
+    let unlinked = server.accept_invitation_as(&link, "王小明");
     rename(&unlinked, "老王");
 
     let recall =

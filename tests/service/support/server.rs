@@ -602,11 +602,16 @@ impl Server {
 
     /// Accepts an invitation with a new account and signs in.
     pub(crate) fn accept_invitation(&self, secret: &str) -> Person<'_> {
+        self.accept_invitation_as(secret, "高志强")
+    }
+
+    #[track_caller]
+    pub(crate) fn accept_invitation_as(&self, secret: &str, name: &str) -> Person<'_> {
         let login = format!("person-{}", self.people.fetch_add(1, Ordering::Relaxed));
         let body = json!({
             "secret": secret,
             "login": login,
-            "name": "王小明",
+            "name": name,
             "phone": "13804312345",
             "password": PASSWORD
         });

@@ -235,7 +235,7 @@ fn users_can_change_their_name_and_phone_and_changes_are_audited(server: &Server
 
     let path = "/api/v1/me/profile";
     let before = teller.get(path);
-    assert_eq!(before.ok(200), json!({ "name": "王小明", "phone": "13804312345" }));
+    assert_eq!(before.ok(200), json!({ "name": "高志强", "phone": "13804312345" }));
     let refused = teller.put(path, &before.etag(), &json!({ "name": " ", "phone": "12345" }));
     assert!(
         refused.status == 422 && refused.text.contains("/name") && refused.text.contains("/phone"),
@@ -250,7 +250,7 @@ fn users_can_change_their_name_and_phone_and_changes_are_audited(server: &Server
     );
     assert_eq!(changed.ok(200), json!({ "name": "王晓明", "phone": "13904310002" }));
     assert_eq!(teller.get("/api/v1/me").ok(200)["name"], "王晓明");
-    assert_eq!(chair.get(path).ok(200)["name"], "王小明");
+    assert_eq!(chair.get(path).ok(200)["name"], "高志强");
     let contact = format!("/api/v1/communities/{community}/staff/{}/contact", teller.id);
     assert_eq!(chair.post(&contact, &json!({ "purpose": "call" })).ok(200)["phone"], "13904310002");
     assert!(!server.raw_database().unwrap_or_default().contains("13904310002"));

@@ -1,6 +1,8 @@
 //! Tests of a poll, from its draft to the filed result.
 
 pub(crate) mod annexes;
+mod boxes;
+mod candidate_order;
 pub(crate) mod casting;
 pub(crate) mod choice;
 pub(crate) mod counting;
@@ -12,6 +14,8 @@ pub(crate) mod extent;
 pub(crate) mod extracts;
 pub(crate) mod filing;
 pub(crate) mod holidays;
+mod long_holidays;
+mod interruptions;
 pub(crate) mod mishaps;
 pub(crate) mod next_vote;
 mod nomination_forms;
@@ -19,15 +23,19 @@ pub(crate) mod nominations;
 pub(crate) mod notices;
 pub(crate) mod opening;
 mod own_nominations;
+mod owner_changes;
 pub(crate) mod paper;
+mod paper_count;
 pub(crate) mod places;
 pub(crate) mod plan;
 pub(crate) mod polls;
 pub(crate) mod preparation;
 pub(crate) mod publication;
 pub(crate) mod rulings;
+mod service_key;
 pub(crate) mod sheets;
 pub(crate) mod slept;
 mod team;
 pub(crate) mod time_stamps;
+mod two_people;
 pub(crate) mod whole;

@@ -512,7 +512,7 @@ fn a_candidate_cannot_be_a_teller(server: &Server) {
     candidate
         .post(&format!("{}/papers", election.path()), &json!({ "count": 1 }))
         .problem(403, "not_serving");
-    assert_eq!(name(&tellers[1]).status, 204, "the same name is no more than something to look at");
+    assert_eq!(name(&tellers[1]).status, 204, "a namesake can be appointed");
 
     let details = election
         .chair

@@ -94,7 +94,7 @@ fn a_notice_becomes_public_and_immutable_when_frozen(server: &Server) {
 
     // Try to inject markup into the notice.
     let mut body = filled(&draft, &json!(["1号楼公告栏", "2号楼公告栏"]));
-    body["parts"][3]["text"] = json!("筹备组<script>alert(1)</script>已成立。\n组长：王小明。");
+    body["parts"][3]["text"] = json!("筹备组<script>alert(1)</script>已成立。\n组长：高志强。");
     chair.put(&notice, "\"7\"", &body).problem(412, "stale");
     let changed = chair.put(&notice, "\"1\"", &body);
     assert_eq!(
@@ -259,10 +259,10 @@ fn a_draft_is_prefilled_with_known_details(server: &Server) {
             .unwrap()
             .to_owned()
     };
-    // The chair, 王小明, is the group's only member, and no contact has been set yet.
+    // The chair, 高志强, is the group's only member, and no contact has been set yet.
     assert!(
         part_text("group_formed", 3)
-            .contains("组长：王小明；成员：【请填写】。联系地点：【请填写】；电话：【请填写】。")
+            .contains("组长：高志强；成员：【请填写】。联系地点：【请填写】；电话：【请填写】。")
     );
 
     let contact = json!({

@@ -59,6 +59,21 @@ fn one_invitation_grants_the_reviewer_teller_and_trustee_roles(server: &Server) 
     assert!(!has_task(&chair, &community, "name_team"));
 }
 
+fn a_restart_keeps_the_trustees_and_the_place_of_a_member_who_has_not_joined(server: &Server) {
+    let poll = Announced::new(server);
+    let [link, _] = invite_team(&poll.chair, &poll.path);
+    let member = server.accept_invitation(&link);
+    poll.step("cancel", &json!({ "reason": "日期定错了" }));
+
+    let restarted = poll.chair.request("POST", &format!("{}/begin-again", poll.path)).send();
+    let path = restarted.header("location").unwrap();
+    assert_eq!(request_own_link(&member, path).ok(201)["name"], "刘敏");
+
+    let renewed = poll.chair.request("POST", &format!("{path}/team/3/invitation")).send().ok(201);
+    let latecomer = server.accept_invitation(&secret(renewed["link"].as_str().unwrap()));
+    assert_eq!(request_own_link(&latecomer, path).ok(201)["name"], "陈志远");
+}
+
 fn one_account_cannot_fill_two_team_positions(server: &Server) {
     let Stage { chair, poll, .. } = Stage::new(server, &[election()]);
     appoint_team(&chair, &poll, &[colleague(&chair), newcomer("刘敏")], "team")
@@ -157,8 +172,8 @@ fn the_meeting_notice_lists_the_team_and_any_further_teller(server: &Server) {
 
     let (_, draft) = begun(&poll.chair, &poll.path, &json!({ "kind": "meeting" }));
 
-    let expected = "负责人：王小明（街道或居委会）。成员：刘敏（业主）、陈志远（业主）。\
-        计票人（核对身份、清点纸质选票）：刘敏、陈志远、王小明。钥匙保管人：王小明、刘敏、陈志远。";
+    let expected = "负责人：高志强（街道或居委会）。成员：刘敏（业主）、陈志远（业主）。\
+        计票人（核对身份、清点纸质选票）：刘敏、陈志远、高志强（增补）。钥匙保管人：高志强、刘敏、陈志远。";
     assert!(draft.to_string().contains(expected), "{draft}");
 }
 
@@ -183,6 +198,7 @@ fn an_overseer_with_a_staff_role_joins_only_by_invitation(server: &Server) {
 stories!(
     an_overseer_with_a_staff_role_joins_only_by_invitation,
     one_invitation_grants_the_reviewer_teller_and_trustee_roles,
+    a_restart_keeps_the_trustees_and_the_place_of_a_member_who_has_not_joined,
     one_account_cannot_fill_two_team_positions,
     property_staff_and_auditors_cannot_be_put_on_the_team,
     replaced_members_lose_their_invitation_appointment_and_key,

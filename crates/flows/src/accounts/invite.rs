@@ -11,6 +11,7 @@ use crate::accounts::audit::{self, Action};
 use crate::accounts::join::MAX_NAME_LEN;
 use crate::accounts::roles::{Right, Role, handles_votes};
 use crate::accounts::sign_in_log::{self, Origin, SignInEvent};
+use crate::accounts::staff::LockOut;
 use crate::accounts::{committee, roles};
 use crate::base::{column, fields, token};
 use crate::{Context, Error, Refusal, Result, reactions};
@@ -370,7 +371,7 @@ pub fn create_reset(
     {
         return Err(Refusal::NotSuperior.into());
     }
-    reactions::before_account_locked_out(ctx, &access.caller().account, account_id)?;
+    reactions::before_account_locked_out(ctx, &access.caller().account, account_id, LockOut::Reset)?;
 
     let link = create_reset_link(ctx, account_id, Some(access.caller()))?;
     audit::record_in_community(ctx, access, Action::ResetMade, account_id, &[])?;

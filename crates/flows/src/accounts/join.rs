@@ -14,7 +14,8 @@ use crate::accounts::audit::{self, Action};
 use crate::accounts::invite::InvitationState;
 use crate::accounts::password::Password;
 use crate::accounts::roles::handles_votes;
-use crate::accounts::{committee, invite, second_factor, session};
+use crate::accounts::staff::LockOut;
+use crate::accounts::{history, committee, invite, second_factor, session};
 use crate::base::{fields, token};
 use crate::{Context, Error, Refusal, Result, StorageLocation, reactions};
 
@@ -167,6 +168,7 @@ fn grant_role(ctx: &mut Context<'_>, invitation: &Invitation, account: &str) -> 
         (None, Grant::Operator) => account::make_operator(ctx.conn, account)?,
         (None, _) => {
             let office = invitation.office_id.as_deref().ok_or(Refusal::InvitationOfOtherKind)?;
+            history::record_invitation(ctx, invitation, account)?;
             office::add_staff(ctx.conn, office, account, ctx.now).map_err(refuse_duplicate)?;
         }
         (Some(_), Grant::Operator | Grant::Reset) => {
@@ -196,6 +198,8 @@ fn grant_role(ctx: &mut Context<'_>, invitation: &Invitation, account: &str) -> 
                 granted_by: invitation.invited_by.clone(),
                 granted_at: ctx.now,
             };
+            history::record_invitation(ctx, invitation, account)?;
+            history::record_role(ctx, community, None, account, role)?;
             membership::add(ctx.conn, &row).map_err(refuse_duplicate)?;
             committee::link_account(ctx, community, invitation, account)?;
             reactions::after_invitation_accepted(ctx, invitation, account)?;
@@ -262,12 +266,13 @@ pub fn reset_password(ctx: &mut Context<'_>, secret: &str, password: &str) -> Re
     // the two accounts count as one person from then on.
     let link = invitation::find_valid(ctx.conn, &token::sha256_hex(secret), ctx.now)?;
     if let Some(Invitation { invited_by: Some(creator), account_id: Some(account), .. }) = &link {
-        reactions::before_account_locked_out(ctx, creator, account)?;
+        reactions::before_account_locked_out(ctx, creator, account, LockOut::Reset)?;
     }
 
     let invitation = consume_invitation(ctx, secret)?;
     let account = invitation.account_id.as_deref().ok_or(Refusal::InvitationOfOtherKind)?;
     account::set_password_hash(ctx.conn, account, password)?;
+    history::record_reset(ctx, &invitation, account)?;
     program_token::revoke_all(ctx.conn, account, ctx.now)?;
     session::end_all(ctx, account, SessionEndReason::PasswordChanged)?;
     audit::record(ctx, audit::SERVICE_CHAIN, Some(account), Action::PasswordReset, account, &[])

@@ -10,7 +10,7 @@ use zeroize::Zeroizing;
 use crate::accounts::access::Caller;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::join::PHONE_COLUMN;
-use crate::accounts::{committee, second_factor, staff};
+use crate::accounts::{history, committee, second_factor, staff};
 use crate::base::fields::{self, MAX_NAME_LEN, accept_all};
 use crate::{Context, Refusal, Result, StorageLocation};
 
@@ -110,6 +110,9 @@ fn save_profile(
         .transpose()?;
     if !account::set_profile(ctx.conn, id, version, name, sealed.as_deref())? {
         return Err(Refusal::Stale.into());
+    }
+    if *name != before.name {
+        history::record_rename(ctx, id, &before.name)?;
     }
 
     let memberships = membership::list_by_account(ctx.conn, id)?;

@@ -3,11 +3,13 @@
 pub mod access;
 pub mod audit;
 pub mod audit_progress;
+pub mod authenticator;
 pub mod buildings;
 pub mod committee;
 pub mod communities;
 pub mod estate_rules;
 pub(super) mod estate_search;
+pub mod history;
 pub mod idempotency;
 pub mod invite;
 pub mod join;

@@ -19,6 +19,13 @@ use crate::{
     CommunityAccess, Context, Error, FieldFault, Refusal, Result, StorageLocation, reactions,
 };
 
+/// A way of taking an account's powers away from its holder.
+#[derive(Clone, Copy)]
+pub(crate) enum LockOut {
+    Reset,
+    Removal,
+}
+
 /// Parses the JSON list of building names that is stored with a membership.
 pub fn parse_buildings(json: &str) -> Result<Vec<String>> {
     Ok(column::from_json("memberships.buildings", json)?)
@@ -122,7 +129,7 @@ pub fn remove(
     if member.version != version {
         return Err(Refusal::Stale.into());
     }
-    reactions::before_account_locked_out(ctx, &access.caller().account, account)?;
+    reactions::before_account_locked_out(ctx, &access.caller().account, account, LockOut::Removal)?;
 
     // Locks must always be taken in this order: first the polls, then the audit chain.
     reactions::before_role_removed(ctx, access, account, role)?;

@@ -5,16 +5,19 @@
 //! to its inviter. Earlier invitations do not count, because owners can check the posted names. Two
 //! accounts are one person if the same person could be using both.
 //!
+//! A link ends when a colleague confirms who chose the password. Two kinds of link are disclosed
+//! with the result and block only rulings: invitations, and resets that a notice has announced.
+//!
 //! A step that needs two people takes a [`TwoPeople`], which only this module can create.
 
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 use yepiao_store::Millis;
-use yepiao_store::accounts::account::{self, Account};
-use yepiao_store::accounts::{invitation, membership};
+use yepiao_store::accounts::event::{Event, EventKind};
 
-use crate::{Context, Fault, Refusal, Result};
+use crate::accounts::history::History;
+use crate::{Context, Refusal, Result};
 
 /// Somebody who could be using an account.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
@@ -25,45 +28,197 @@ enum User {
     Account(String),
 }
 
-/// An account with its name and links at the time of an act. Store it with the act, so that a later
-/// reset or a new name cannot hide who acted.
+/// The meeting for which accounts are compared.
+#[derive(Clone, Copy)]
+pub(crate) struct Meeting<'m> {
+    /// `None` for a step that belongs to no poll.
+    pub(crate) community: Option<&'m str>,
+    /// When the meeting was announced, or `Millis::MAX` if it has not been.
+    pub(crate) notice_at: Millis,
+}
+
+impl Meeting<'_> {
+    fn includes(self, event: &Event) -> bool {
+        let communities = self.community.zip(event.community_id.as_deref());
+        communities.is_none_or(|(own, other)| own == other)
+    }
+
+    fn is_late_invitation(self, event: &Event) -> bool {
+        event.kind == EventKind::Invited && event.at > self.notice_at && self.includes(event)
+    }
+
+    /// A confirmation in a newer poll does not count, because it may have come from an account that
+    /// was invited after this meeting's notice.
+    fn accepts_confirmation(self, event: &Event) -> bool {
+        event.kind == EventKind::HolderConfirmed
+            && event.as_of <= self.notice_at
+            && self.includes(event)
+    }
+
+    /// Lists every link that an account has had, oldest first.
+    pub(crate) fn list_links(self, history: &History) -> Vec<Link> {
+        let mut links: Vec<Link> = Vec::new();
+        for event in &history.events {
+            let subject = links.iter().position(|link| event.subject.as_ref() == Some(&link.id));
+
+            if event.kind == EventKind::Reset {
+                // A reset locks out whoever used the previous one.
+                for link in links.iter_mut().filter(|link| link.cause == LinkCause::Reset) {
+                    link.end(event.at);
+                }
+                links.push(Link::new(event, LinkCause::Reset));
+            } else if self.is_late_invitation(event) && event.by_id.is_some() {
+                // An invitation from the command line links nobody. That is how a community whose
+                // accounts are all linked can still get a second person.
+                links.push(Link::new(event, LinkCause::Invitation));
+            } else if self.accepts_confirmation(event) {
+                let ended_count = subject.map_or(0, |position| position.saturating_add(1));
+                for link in links.iter_mut().take(ended_count) {
+                    link.end(event.at);
+                }
+            } else if event.kind == EventKind::ResetAnnounced
+                && self.includes(event)
+                && let Some(link) = subject.and_then(|position| links.get_mut(position))
+            {
+                link.disclosed_from.get_or_insert(event.at);
+            }
+        }
+        links
+    }
+
+    /// Returns the marked name of an account that joined late under a colleague's name.
+    pub(crate) fn find_marked_name(self, history: &History, at: Millis) -> Option<String> {
+        let mut earlier = history.events.iter().filter(|event| event.at <= at);
+        earlier.find(|event| self.is_late_invitation(event))?.name.clone()
+    }
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum LinkCause {
+    Reset,
+    Invitation,
+}
+
+/// A period in which somebody other than an account's holder could be using it.
+pub(crate) struct Link {
+    pub(crate) id: String,
+    pub(crate) cause: LinkCause,
+    /// The account that created the invitation or reset link, or `None` for the command line.
+    pub(crate) creator: Option<String>,
+    created_at: Millis,
+    pub(crate) from: Millis,
+    pub(crate) until: Option<Millis>,
+    /// From this time on, the link is disclosed with the result and blocks only rulings.
+    pub(crate) disclosed_from: Option<Millis>,
+}
+
+impl Link {
+    fn new(event: &Event, cause: LinkCause) -> Self {
+        Self {
+            id: event.id.clone(),
+            cause,
+            creator: event.by_id.clone(),
+            created_at: event.as_of,
+            from: event.at,
+            until: None,
+            disclosed_from: (cause == LinkCause::Invitation).then_some(event.at),
+        }
+    }
+
+    fn end(&mut self, at: Millis) {
+        self.until.get_or_insert(at);
+    }
+
+    pub(crate) fn is_disclosed(&self, at: Millis) -> bool {
+        self.disclosed_from.is_some_and(|from| from <= at)
+    }
+}
+
+/// The earliest and the latest time at which an act may have happened.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Span {
+    pub(crate) from: Millis,
+    pub(crate) until: Millis,
+}
+
+impl Span {
+    pub(crate) const fn instant(at: Millis) -> Self {
+        Self { from: at, until: at }
+    }
+
+    fn overlaps(self, link: &Link) -> bool {
+        link.from <= self.until && link.until.is_none_or(|end| self.from < end)
+    }
+}
+
+/// An account with its name and links at the time of an act.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Person {
     account: String,
     name: String,
     possible_users: BTreeSet<User>,
+    /// The possible users about whom the result would not warn.
+    undisclosed_users: BTreeSet<User>,
 }
 
 impl Person {
-    /// Loads an account that is acting now. `notice_at` is when the meeting was announced.
-    pub fn load(
+    /// Loads the person behind an act that belongs to no poll. In a poll, use `Poll::identify`.
+    pub fn load(ctx: &mut Context<'_>, account: &str, at: Millis) -> Result<Self> {
+        let history = History::load(ctx, account)?;
+        let meeting = Meeting { community: None, notice_at: Millis::MAX };
+        let name = history.name_at(at).to_owned();
+        Self::trace(ctx, meeting, history, name, Span::instant(at))
+    }
+
+    /// Follows an account's links, and the links that their creators had when they created them.
+    pub(crate) fn trace(
         ctx: &mut Context<'_>,
-        community: &str,
-        account: &str,
-        notice_at: Millis,
+        meeting: Meeting<'_>,
+        history: History,
+        name: String,
+        span: Span,
     ) -> Result<Self> {
-        let mut possible_users = BTreeSet::new();
-        let mut pending = vec![User::Account(account.to_owned())];
-        while let Some(user) = pending.pop() {
-            if !possible_users.insert(user.clone()) {
-                continue;
+        let mut person = Self {
+            account: history.account.id.clone(),
+            name,
+            possible_users: BTreeSet::new(),
+            undisclosed_users: BTreeSet::new(),
+        };
+
+        let mut followed = BTreeSet::new();
+        let mut pending = vec![(history, span, false)];
+        while let Some((history, span, is_disclosed)) = pending.pop() {
+            person.add_user(User::Account(history.account.id.clone()), is_disclosed);
+            if history.account.operator {
+                person.add_user(User::Operator, is_disclosed);
             }
-            let User::Account(id) = user else { continue };
 
-            // A reset locks out the account's previous user, but does not take away the other
-            // accounts that this user obtained through it.
-            let resets = invitation::list_reset_origins(ctx.conn, &id)?;
-            let relevant_count = if id == account { 1 } else { resets.len() };
-            let resetters = resets.into_iter().rev().take(relevant_count);
-            pending.extend(resetters.map(|id| id.map_or(User::Operator, User::Account)));
-
-            let row = load_account(ctx, &id)?;
-            pending.extend(row.operator.then_some(User::Operator));
-            pending.extend(find_late_inviter(ctx, community, &row, notice_at)?);
+            let links = meeting.list_links(&history);
+            for link in links.iter().filter(|link| span.overlaps(link)) {
+                let is_disclosed = is_disclosed || link.is_disclosed(span.from.max(link.from));
+                match &link.creator {
+                    None => person.add_user(User::Operator, is_disclosed),
+                    Some(creator) if followed.insert((link.id.clone(), is_disclosed)) => {
+                        let created = Span::instant(link.created_at);
+                        pending.push((History::load(ctx, creator)?, created, is_disclosed));
+                    }
+                    Some(_) => {}
+                }
+            }
         }
+        Ok(person)
+    }
 
-        let name = load_account(ctx, account)?.name;
-        Ok(Self { account: account.to_owned(), name, possible_users })
+    fn add_user(&mut self, user: User, is_disclosed: bool) {
+        if !is_disclosed {
+            self.undisclosed_users.insert(user.clone());
+        }
+        self.possible_users.insert(user);
+    }
+
+    /// Adds a reset that version 0.5.0 stored with an act.
+    pub(crate) fn add_resetter(&mut self, account: &str) {
+        self.add_user(User::Account(account.to_owned()), false);
     }
 
     pub fn account(&self) -> &str {
@@ -74,40 +229,28 @@ impl Person {
         &self.name
     }
 
+    /// Whether [`TwoPeople::new`] would refuse these two.
     pub(crate) fn may_be_same_as(&self, other: &Self) -> bool {
+        !self.undisclosed_users.is_disjoint(&other.undisclosed_users)
+    }
+
+    /// Whether [`TwoPeople::for_ruling`] would refuse these two.
+    pub(crate) fn is_linked_to(&self, other: &Self) -> bool {
         !self.possible_users.is_disjoint(&other.possible_users)
     }
 
-    /// Lists this account and the accounts whose holders could be using it.
+    /// Returns this person as a ruling sees them, with the disclosed links counting too.
+    pub(crate) fn with_all_links(&self) -> Self {
+        Self { undisclosed_users: self.possible_users.clone(), ..self.clone() }
+    }
+
+    /// Lists the other accounts whose holders could be using this one without a public warning.
     pub(crate) fn list_linked_accounts(&self) -> impl Iterator<Item = &str> {
-        self.possible_users.iter().filter_map(|user| match user {
-            User::Account(id) => Some(id.as_str()),
-            User::Operator => None,
+        self.undisclosed_users.iter().filter_map(|user| match user {
+            User::Account(id) if *id != self.account => Some(id.as_str()),
+            _ => None,
         })
     }
-}
-
-fn load_account(ctx: &mut Context<'_>, id: &str) -> Result<Account> {
-    Ok(account::by_id(ctx.conn, id)?.ok_or(Fault::Impossible("an act of an unknown account"))?)
-}
-
-/// Finds who invited an account that joined after the notice.
-///
-/// An invitation from the command line links nobody. That is how a community whose accounts are all
-/// linked can still get a second person.
-fn find_late_inviter(
-    ctx: &mut Context<'_>,
-    community: &str,
-    account: &Account,
-    notice_at: Millis,
-) -> Result<Option<User>> {
-    let memberships = membership::list_in_community(ctx.conn, community, &account.id)?;
-    Ok(match memberships.into_iter().min_by_key(|held| held.granted_at) {
-        Some(first) if first.granted_at > notice_at => first.granted_by.map(User::Account),
-        Some(_) => None,
-        // An office's staff have no membership, and are invited by the operator.
-        None => (account.created_at > notice_at).then_some(User::Operator),
-    })
 }
 
 /// Proof that two different people took part in a step.
@@ -118,11 +261,28 @@ pub struct TwoPeople {
 }
 
 impl TwoPeople {
-    pub fn new(first: Person, second: Person) -> Result<Self, Refusal> {
+    /// Fails with `if_same_account`, or with [`Refusal::AccountsLinked`] for two linked accounts.
+    pub fn new(first: Person, second: Person, if_same_account: Refusal) -> Result<Self, Refusal> {
+        if first.account == second.account {
+            return Err(if_same_account);
+        }
         if first.may_be_same_as(&second) {
+            return Err(Refusal::AccountsLinked);
+        }
+        Ok(Self { first, second })
+    }
+
+    /// Like [`Self::new`], but also refuses the links that would otherwise only be disclosed.
+    pub fn for_ruling(first: Person, second: Person) -> Result<Self, Refusal> {
+        if first.is_linked_to(&second) {
             return Err(Refusal::SamePerson);
         }
         Ok(Self { first, second })
+    }
+
+    /// The person who began the step.
+    pub const fn first(&self) -> &Person {
+        &self.first
     }
 
     /// The person who completed the step.

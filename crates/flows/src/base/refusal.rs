@@ -8,13 +8,16 @@ use yepiao_assembly::course::CourseRefusal;
 use yepiao_assembly::message::quiet::MORNING_HOUR;
 use yepiao_assembly::nomination::conflict::Conflict;
 use yepiao_assembly::nomination::review::ReviewRefusal;
-use yepiao_assembly::roll_import::{AnswersFault, ImportRefusal, MAX_FILE, MAX_LINES, MAX_SHEETS};
+use yepiao_assembly::roll_import::{
+    AnswersFault, Bound, ImportRefusal, MAX_CELLS, MAX_FILE, MAX_LINES, MAX_PARTS, MAX_SHEETS,
+    MAX_TABLES, MAX_UNPACKED,
+};
 use yepiao_election::language::Text;
 use yepiao_election::record::MAX_VOTERS;
 use yepiao_store::Millis;
 
-use crate::base::limits::{
-    ENVELOPE_GRACE_HOURS, MAX_ANNEXES, MAX_BOARD_ENTRIES_PER_DAY, MAX_LINES_PER_VOTER,
+use crate::base::limits::{MAX_IMPORT_DECISION_TEXT, MAX_IMPORT_DECISIONS, 
+    MAX_ANNEXES, MAX_BOARD_ENTRIES_PER_DAY, MAX_LINES_PER_VOTER,
     MAX_LIST_SCANS, MAX_MEETINGS_PER_TERM, MAX_MEMOS, MAX_PICTURE_PIXELS, MAX_PROGRAM_TOKENS,
     MAX_UNFINISHED_LISTS, NEW_NUMBER_WAIT_DAYS, STAIR_REMINDER_DAYS, UNDO_TAKE_DOWN_DAYS,
     UNUSED_ANNEX_DAYS,
@@ -128,6 +131,34 @@ refusals! {
             [
                 "还要输入短信里的验证码；程序请改用程序令牌，在工作台的“我的账号”里生成",
                 "Enter the code sent to you by SMS. API clients should use an API token instead, which you can create under “My account”"
+            ]
+        ),
+        /// The account has an authenticator app, and the request has no code.
+        AuthenticatorCodeRequired => (
+            403,
+            "authenticator_code_required",
+            [
+                "还要输入验证器里的 6 位数字，或者一个备用码",
+                "Enter the 6-digit code from your authenticator app, or a recovery code"
+            ]
+        ),
+        /// The code is wrong, too old or already used.
+        AuthenticatorCodeWrong => (
+            422,
+            "authenticator_code_wrong",
+            [
+                "这个码不对，或者已经用过。请等验证器换了数字再输，并看看手机的时间准不准",
+                "That code is wrong or has been used. Wait for the app's next code, and check your \
+                 phone's clock"
+            ]
+        ),
+        /// An account can have only one authenticator app.
+        AuthenticatorExists => (
+            409,
+            "authenticator_exists",
+            [
+                "这个账号已经有验证器；要换，请先停用原来的",
+                "This account already has an authenticator app. Remove it first"
             ]
         ),
         /// A code is required, but the account has no phone number that can receive one.
@@ -445,6 +476,24 @@ refusals! {
             [
                 "没有这一行，或者这一行没有可以这样处理的问题；请重新打开要处理的行",
                 "This row does not exist or cannot be resolved that way. Reload the rows that need review"
+            ]
+        ),
+        /// The import holds as many decisions as it can.
+        TooManyDecisions => (
+            422,
+            "too_many_decisions",
+            [
+                format!("一次导入最多记 {} 万处确认和修改；请在文件里改好，重新上传", MAX_IMPORT_DECISIONS / 10_000),
+                format!("An import can hold {} decisions. Correct the file and upload it again", with_commas(MAX_IMPORT_DECISIONS))
+            ]
+        ),
+        /// The import's corrections and reasons take too much space.
+        DecisionsTooLong => (
+            422,
+            "decisions_too_long",
+            [
+                format!("各行的修改和理由加起来超过 {} MiB；请写短一些，或在文件里改好，重新上传", MAX_IMPORT_DECISION_TEXT >> 20),
+                format!("The corrections and reasons for all rows exceed {} MiB. Shorten them, or correct the file and upload it again", MAX_IMPORT_DECISION_TEXT >> 20)
             ]
         ),
         /// The new roll would contradict itself: one ID number with two names, or a unit with two
@@ -789,7 +838,7 @@ refusals! {
                 "This flat's owner is unknown, so a title document is required. Ask for a photo, or see the original and enter its number"
             ]
         ),
-        /// The person who confirmed a claim tried to review it too.
+        /// The person who confirmed a claim or changed the owners tried to review it too.
         ClaimNeedsSecondPerson => (
             403,
             "claim_needs_second_person",
@@ -1263,8 +1312,8 @@ refusals! {
             409,
             "objection_stands",
             [
-                "提出以后换过手机号的异议，和说选票不是本人投的异议，不能在网上撤回；请点“补充”写明情况",
-                "You cannot withdraw an objection online if your phone number has changed, or if it is about a ballot you did not cast. Add a note to it instead"
+                "撤回异议，要用提出时的手机号，或者当时已经核验过的那部手机；说选票不是本人投的异议不能撤回。请点“补充”写明情况",
+                "You can withdraw an objection only with the number or checked phone that you raised it with, and not if it is about a ballot you did not cast. Add a note to it instead"
             ]
         ),
         /// The issue has reached its limit of replies or links.
@@ -1743,6 +1792,51 @@ refusals! {
                 "Companies, the developer and owners with no ID number on the roll must show their documents to a staff member"
             ]
         ),
+        /// The roll says that the owner has died.
+        OwnerDeceased => (
+            409,
+            "owner_deceased",
+            [
+                "名册上的这位业主已故。请继承人带身份证、房产证和继承关系的证明找工作人员登记，两人核对以后就能投票",
+                "This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance"
+            ]
+        ),
+        /// A change of owners has been entered, but not yet approved.
+        OwnerChangePending => (
+            409,
+            "owner_change_pending",
+            [
+                "业主变更已经登记，还要另一位工作人员在“业主变更”里复核。复核以前不能投票",
+                "The change of owners has been entered. A second staff member must approve it under “Changes of owner” before the new owner can vote"
+            ]
+        ),
+        /// The person is on the newest roll, but has not been approved for this poll.
+        NotOnFrozenRoll => (
+            409,
+            "not_on_frozen_roll",
+            [
+                "本次表决的名册上没有这位业主。请凭产权证明办理业主登记；复核没有通过的，可以提出异议",
+                "This owner is not on this poll's roll. Register with a title document, or raise an objection if the registration was declined"
+            ]
+        ),
+        /// The person owns only some of the flats that share a frozen vote.
+        VoteNotDivisible => (
+            409,
+            "vote_not_divisible",
+            [
+                "这套房和原业主的其他房屋合算一票，本次表决不能拆开。其他房屋也换了业主的，请工作人员一并变更",
+                "This flat shares one vote with the original owner's other flats, and this poll cannot split it. If those have changed hands too, ask staff to update them"
+            ]
+        ),
+        /// The flat voted before one of its owners was replaced.
+        EarlierBallotStands => (
+            409,
+            "earlier_ballot_stands",
+            [
+                "这套房在业主变更以前已经投过票，那一票仍然算数，不能再投。不是原业主投的，请提出“我没投过”的异议",
+                "This flat voted before its owner changed, and that ballot still counts. If the former owner did not cast it, report “I did not vote”"
+            ]
+        ),
         /// Nobody may vote for a flat whose owner is unknown.
         OwnerUnknown => (
             409,
@@ -1923,16 +2017,26 @@ refusals! {
         OwnerPassEnded => (
             401,
             "owner_pass_ended",
-            ["验证已经过期，请重新获取验证码", "Your verification has expired. Request a new code"]
+            ["验证已经过期，请重新验证", "Your verification has expired. Confirm your identity again"]
         ),
-        /// The token comes from a remembered browser, but this action requires a code entered
-        /// within the last hour.
+        /// The token comes from a remembered browser, but this action requires a code or a check
+        /// from within the last hour.
         OwnerCodeNeeded => (
             403,
             "owner_code_needed",
             [
-                "这件事要再收一次验证码，确认是您本人",
-                "Please request a new code to confirm your identity"
+                "这件事要再确认一次是您本人",
+                "Please confirm your identity again"
+            ]
+        ),
+        /// An in-person check cannot replace a recorded vote that came from another phone.
+        AnsweredOnOtherPhone => (
+            409,
+            "answered_on_other_phone",
+            [
+                "这一户已经用短信验证或在别的手机上表决过。要改，请用原来的办法，或者在纸上签字交给工作人员",
+                "This flat has already voted with an SMS code or on another phone. To change the \
+                 vote, use the same method, or sign a paper form and give it to staff"
             ]
         ),
         /// The newest roll no longer has this owner for the flat.
@@ -2537,8 +2641,8 @@ refusals! {
             409,
             "paper_issued",
             [
-                "已经发过纸质选票；要补发请写明，旧的作废",
-                "This voter already has a paper ballot. You can issue a replacement, which voids the first one"
+                "已经发过纸质选票；要补发请写明。两张里只计一张",
+                "This voter already has a paper ballot. You can issue a replacement, but only one of them will count"
             ]
         ),
         /// All selected voters already have papers.
@@ -2558,13 +2662,13 @@ refusals! {
                 "First record which voter this paper ballot was issued to"
             ]
         ),
-        /// The paper was not recorded as handed over.
+        /// Only releases up to 0.5.0 return this. It stays listed for their clients.
         PaperNotHandedOver => (
             409,
             "paper_not_handed_over",
             [
-                "没有人登记过把这张纸质选票交给业主。还没截止的，请送票的人先登记（在“收票台”选“交给业主的票”），再收票。已经截止的，不能补登，也不能计入：请在“下一个信封”选“别的问题”再登记一次，记为作废，不要拆，在开箱记录的说明里写明",
-                "There is no record that this ballot was handed to the voter. If voting is still open, ask the person who delivered it to record that first. If voting has ended, it cannot be counted. Enter it again as “faulty in another way”, keep it sealed, and explain why when you record the opening of the boxes"
+                "没有人登记过把这张纸质选票交给业主，请先登记",
+                "There is no record that this ballot was handed to the voter. Record that first"
             ]
         ),
         /// This voter already has a mandate: a proxy, a guardian or assisted voting.
@@ -2644,12 +2748,8 @@ refusals! {
             409,
             "entries_ended",
             [
-                format!(
-                    "现在不能补录：补录从投票开始，到开箱为止，最晚截止后 {ENVELOPE_GRACE_HOURS} 小时；截止时没有等待收回的票，就不再补录"
-                ),
-                format!(
-                    "Envelopes cannot be entered now. After voting ends, you can only enter outstanding envelopes, within {ENVELOPE_GRACE_HOURS} hours and before the boxes are opened"
-                )
+                "现在不能登记或改判信封。这只能在投票开始以后、计票开始以前办；有问题请提异议",
+                "Envelopes can be entered or reviewed only between the start of voting and the start of the count. If something is wrong, raise an objection"
             ]
         ),
         /// Some envelopes still need matching entries from two tellers.
@@ -2657,8 +2757,8 @@ refusals! {
             409,
             "entries_waiting",
             [
-                "还有信封只有一个人补录过，或者两人录的不一样；请先在“断网补录”处理完，再开箱",
-                "Some envelopes were entered by only one teller, or the two entries differ. Resolve them before opening the boxes"
+                "还有断网时收的信封只有一个人补录过，或者两人录的不一样；请把它们和票箱里的信封一起清点、扫码，再开箱",
+                "Some envelopes from an outage were entered by only one teller, or the two entries differ. Count and scan them with a box before you record the opening"
             ]
         ),
         /// Voting has ended, so two tellers must record the envelope.
@@ -2666,8 +2766,8 @@ refusals! {
             409,
             "enter_by_two",
             [
-                "投票已经截止。票箱里的信封，请两人先确认封箱，再选好票箱扫码；断网时收的，请在“断网补录”录入",
-                "Voting has ended. Two tellers must confirm the box that this envelope came from, or enter the time it was received"
+                "投票已经截止。请两人先确认封箱，再选好票箱扫码",
+                "Voting has ended. Two people must confirm the box that this envelope came from before you scan it"
             ]
         ),
         /// Envelopes from sealed boxes cannot be recorded at this stage.
@@ -2675,12 +2775,8 @@ refusals! {
             409,
             "boxes_not_awaited",
             [
-                format!(
-                    "现在不能按票箱登记。截止以前，信封直接登记；截止以后，只能在登记开箱以前、{ENVELOPE_GRACE_HOURS} 小时以内办"
-                ),
-                format!(
-                    "You cannot record envelopes by box now. While voting is open, record them directly. Afterwards, record them by box within {ENVELOPE_GRACE_HOURS} hours and before the opening is recorded"
-                )
+                "现在不能按票箱登记。截止以前，信封直接登记；截止以后，只能在登记开箱以前办",
+                "You cannot record envelopes by box now. While voting is open, record them directly. Afterwards, record them by box before the opening is recorded"
             ]
         ),
         /// This box has not been confirmed by two tellers.
@@ -2697,8 +2793,8 @@ refusals! {
             409,
             "box_confirmed",
             [
-                "这个票箱两人已经确认过，不能再改。信封数少了的，请换个名称（如“北门补”）再确认一次",
-                "Two tellers have confirmed this box, so it cannot be changed. If it held more envelopes, confirm those under another box name"
+                "这个票箱两人已经确认过。要更正，请填新的个数或时间并写明理由，再请另一人确认",
+                "Two people have already confirmed this box. To correct it, enter the new number or time with a reason, and have a colleague confirm it"
             ]
         ),
         /// The number of valid envelopes recorded for this box has already reached the number that
@@ -2707,10 +2803,56 @@ refusals! {
             409,
             "box_empty",
             [
-                "这个票箱登记的信封已经到了两人确认的个数。请看是不是选错了票箱；数少了的，请两人换个名称再确认一次",
-                "All the envelopes that the tellers counted in this box have been recorded. Check \
-                 that you chose the right box, or record the extra envelopes under another box \
-                 name"
+                "这个票箱扫过的信封已经到了两人确认的个数。请看是不是选错了票箱；数少了的，请两人更正信封数",
+                "All the envelopes that were counted in this box have been scanned. Check that you chose the right box, or have two people correct its number"
+            ]
+        ),
+        BoxesUnbalanced => (
+            409,
+            "boxes_unbalanced",
+            [
+                "还不能开始计票：每个票箱都要两人确认信封数（空箱填 0），并且全部扫完。系统不收的信封，选“别的问题”再扫；数错了或有扫不出的，请两人更正信封数",
+                "The count cannot begin yet. Two people must confirm the number of envelopes in each box, even an empty one, and all of them must be scanned. Scan any refused envelope again as faulty. If a number is wrong, correct it"
+            ]
+        ),
+        EnvelopesUnsettled => (
+            409,
+            "envelopes_unsettled",
+            [
+                "有业主交回了不止一个信封。请两人先认定哪一个是业主的，再开始计票",
+                "A voter has returned more than one envelope. Two people must decide which is the owner's before the count begins"
+            ]
+        ),
+        NothingToSettle => (
+            409,
+            "nothing_to_settle",
+            [
+                "这个信封不用认定；请核对编号",
+                "This is not one of several valid envelopes from the same voter. Check its serial"
+            ]
+        ),
+        ReplacementIssuer => (
+            403,
+            "replacement_issuer",
+            [
+                "这一户的票是您补发的，请由另一位计票人和组长来认定",
+                "You issued this voter's replacement ballot. Ask the other teller and the chair to decide"
+            ]
+        ),
+        NotReversible => (
+            409,
+            "not_reversible",
+            [
+                "只有按时交回、被判作废的信封才能改判。封箱时间填错了的，请先更正时间",
+                "You can only reverse the rejection of an envelope that arrived in time. If its box's sealing time is wrong, correct that first"
+            ]
+        ),
+        NothingToHandOut => (
+            409,
+            "nothing_to_hand_out",
+            [
+                "这个单元没有要登记的票：都登记过了，或者还没有印；请刷新看看",
+                "There is nothing to record for this stairwell. Its ballots are already recorded or have not been printed"
             ]
         ),
         /// The paper was issued after its box was sealed.
@@ -2861,6 +3003,34 @@ refusals! {
                 "This cannot be changed once the paper count has started"
             ]
         ),
+        AccountsLinked => (
+            409,
+            "accounts_linked",
+            [
+                "有人重设过密码，两个账号暂时算同一个人。请另一位同事来办，或者请他登录，在“今天”的“同事确认”里确认。确认以前办的事，仍然算同一个人办的",
+                "Two accounts count as one person after a password reset. Ask another colleague to \
+                 do this step, or to open Today and confirm the reset under Colleague \
+                 confirmations. A confirmation does not apply to earlier acts"
+            ]
+        ),
+        StaffNamesake => (
+            409,
+            "staff_namesake",
+            [
+                "您和一位参选人同名。参选人不能办理这次选举。如果只是同名，请另一位同事先审查这份报名，再在“同事确认”里确认",
+                "A nominee has your name, and nominees cannot work on their own election. If it is \
+                 somebody else, ask a colleague to review that nomination and confirm this under \
+                 Colleague confirmations"
+            ]
+        ),
+        StaffQuestionClosed => (
+            409,
+            "staff_question_closed",
+            [
+                "这件事已经有人确认，或者情况变了。请刷新页面再看",
+                "Somebody has already confirmed this, or the facts have changed. Reload the page"
+            ]
+        ),
         SamePerson => (
             409,
             "same_person",
@@ -2960,9 +3130,10 @@ refusals! {
             409,
             "needed_for_ruling",
             [
-                "结果生效以前，负责人不能移除这位同事或者给他重设密码。急用的，请系统管理员用命令行重设",
-                "The chair cannot remove this colleague or reset their password until the result \
-                 is final. If it is urgent, the operator can reset it on the command line"
+                "结果生效以前，负责人不能一个人移除同事或者给他重设密码。请另一位同事登录，在“今天”的“同事确认”里点同意，您再试一次",
+                "Until the result is final, you need a colleague's consent to remove this person or \
+                 reset their password. Ask them to open Today and agree under Colleague \
+                 confirmations, then try again"
             ]
         ),
         /// The caller is not one of the two tellers who counted the papers.
@@ -3047,22 +3218,7 @@ fn describe_roll_file(fault: ImportRefusal) -> Description {
                 "No table can be read from this file. If the roll is a Word document, PDF or picture, copy or type it into Excel or WPS and save it as .xlsx"
             ]
         ).into(),
-        ImportRefusal::TooLarge(_) => (
-            413,
-            "roll_file_too_large",
-            [
-                format!(
-                    "文件太大（最多 {} MiB、{MAX_SHEETS} 张表，每张 {} 万行）；请只留名册这张表再上传",
-                    MAX_FILE >> 20,
-                    MAX_LINES / 10_000
-                ),
-                format!(
-                    "This file is too large. The limits are {} MiB, {MAX_SHEETS} sheets and {} rows per sheet. Keep only the sheet with the roll",
-                    MAX_FILE >> 20,
-                    with_commas(MAX_LINES)
-                )
-            ]
-        ).into(),
+        ImportRefusal::TooLarge(bound) => (413, "roll_file_too_large", describe_roll_limit(bound)).into(),
         ImportRefusal::Damaged => (
             422,
             "roll_file_damaged",
@@ -3133,6 +3289,38 @@ fn describe_step(refusal: CourseRefusal) -> Description {
         _ => ["这一步现在还不能做", "This step cannot be taken now"],
     };
     (status, refusal.code(), title).into()
+}
+
+fn describe_roll_limit(bound: Bound) -> Text<String> {
+    let [zh, en] = match bound {
+        Bound::File => {
+            [format!("超过 {} MiB", MAX_FILE >> 20), format!("is larger than {} MiB", MAX_FILE >> 20)]
+        }
+        Bound::Unpacked => [
+            format!("展开以后超过 {} MiB", MAX_UNPACKED >> 20),
+            format!("takes more than {} MiB when unpacked", MAX_UNPACKED >> 20),
+        ],
+        Bound::Parts => [
+            format!("里的表格超过 {MAX_TABLES} 个，或图片等内部文件超过 {MAX_PARTS} 个"),
+            format!("has more than {MAX_TABLES} tables or {} internal parts", with_commas(MAX_PARTS)),
+        ],
+        Bound::Sheets => {
+            [format!("里的工作表超过 {MAX_SHEETS} 张"), format!("has more than {MAX_SHEETS} sheets")]
+        }
+        Bound::Lines => [
+            format!("里有一张表超过 {} 万行", MAX_LINES / 10_000),
+            format!("has more than {} rows in one sheet", with_commas(MAX_LINES)),
+        ],
+        Bound::Cells => [
+            format!("里的格子或段落超过 {} 万个", MAX_CELLS / 10_000),
+            format!("has more than {} cells or paragraphs", with_commas(MAX_CELLS)),
+        ],
+    };
+
+    [
+        format!("文件{zh}；请只把名册复制到一份新的 Excel 或 WPS 表格里再上传"),
+        format!("This file {en}. Copy only the roll into a new workbook and upload that"),
+    ]
 }
 
 /// Writes 50000 as `50,000`.
@@ -3231,7 +3419,6 @@ pub trait Samples: Sized {
 mod samples {
     use jiff::civil::date;
     use yepiao_assembly::course::{LegalPeriod, Phase};
-    use yepiao_assembly::roll_import::Bound;
     use yepiao_election::rules::CalendarFault;
     use yepiao_election::text::TextFault;
 

@@ -10,7 +10,7 @@ use yepiao_store::voting::poll;
 
 use crate::base::column;
 use crate::voting::polls::{self, NewItem, Poll, PollContent};
-use crate::voting::{next_vote, nominations, ties};
+use crate::voting::{next_vote, nominations, team, ties};
 use crate::{CommunityAccess, Context, Result};
 
 /// Whether a poll's undecided items can be put to a new vote.
@@ -186,5 +186,6 @@ pub(super) fn begin(
     if last.has_elected_nobody() {
         nominations::copy_active_nominations(ctx, last, &poll)?;
     }
+    team::copy(ctx, access, last, &poll)?;
     Ok(Some(poll))
 }

@@ -13,7 +13,7 @@ use yepiao_store::voting::poll;
 use crate::accounts::audit::{self, Action as Entry};
 use crate::base::column;
 use crate::voting::polls::Poll;
-use crate::voting::{nominations, polls, repeat, ties};
+use crate::voting::{nominations, polls, repeat, team, ties};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
 /// Creates a new poll from a cancelled one. If the cancelled poll was a re-vote or a run-off, the
@@ -53,6 +53,7 @@ pub fn restart(
     let mut poll = Poll::read(ctx, row)?;
     polls::link_petition(ctx, &mut poll, last.origin.petition_id.clone())?;
     let copied_count = nominations::copy_active_nominations(ctx, last, &poll)?;
+    team::copy(ctx, access, last, &poll)?;
 
     let count = i64::try_from(copied_count)?;
     let details = [

@@ -132,6 +132,8 @@ pub fn make_operator(conn: &mut Connection, id: &str) -> Result<()> {
 /// Erases login, name, phone number and password. The row stays, because the service's audit log
 /// refers to its id.
 pub fn erase(conn: &mut Connection, id: &str) -> Result<()> {
+    super::event::delete_all(conn, id)?;
+
     // The new login contains a space, so nobody can sign in with it.
     let login = accounts::login.eq(format!("erased {id}"));
     let change = (

@@ -1,5 +1,7 @@
 //! Rows of the audit log. `yepiao_flows::accounts::audit` defines how they are chained.
 
+use std::ops::RangeInclusive;
+
 use crate::base::prelude::*;
 use crate::base::schema::{audit_entries, chains};
 use crate::{BATCH_SIZE, Connection, Millis, Result, plus_one, write};
@@ -147,4 +149,21 @@ pub fn chains_by_account(conn: &mut Connection, account: &str) -> Result<Vec<Str
         .select(audit_entries::chain)
         .distinct()
         .load(conn)?)
+}
+
+/// Whether a chain has an entry by this account in this period, apart from `ignored_action`.
+pub fn has_acted(
+    conn: &mut Connection,
+    chain: &str,
+    account: &str,
+    period: RangeInclusive<Millis>,
+    ignored_action: &str,
+) -> Result<bool> {
+    let rows = audit_entries::table
+        .filter(audit_entries::account_id.eq(account))
+        .filter(audit_entries::chain.eq(chain))
+        .filter(audit_entries::at.ge(*period.start()))
+        .filter(audit_entries::at.le(*period.end()))
+        .filter(audit_entries::action.ne(ignored_action));
+    Ok(rows.select(audit_entries::seq).first::<i64>(conn).optional()?.is_some())
 }

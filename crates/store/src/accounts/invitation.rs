@@ -189,32 +189,3 @@ pub fn office_page(
         .filter(invitations::id.gt(after));
     Ok(rows.order(invitations::id).limit(limit).select(Invitation::as_select()).load(conn)?)
 }
-
-/// Lists who made the reset links that were used for an account, oldest first. `None` stands for
-/// the command line.
-pub fn list_reset_origins(conn: &mut Connection, account: &str) -> Result<Vec<Option<String>>> {
-    let rows = invitations::table
-        .filter(invitations::account_id.eq(account))
-        .filter(invitations::ended.eq(InvitationEndReason::Used))
-        .order((invitations::created_at, invitations::id));
-    Ok(rows.select(invitations::invited_by).load(conn)?)
-}
-
-/// Finds who last reset an account's password, unless that was done on the command line.
-pub fn find_last_resetter(conn: &mut Connection, account: &str) -> Result<Option<String>> {
-    Ok(list_reset_origins(conn, account)?.pop().flatten())
-}
-
-/// Lists the accounts that have ever reset this account's password.
-pub fn list_resetters(conn: &mut Connection, account: &str) -> Result<Vec<String>> {
-    Ok(list_reset_origins(conn, account)?.into_iter().flatten().collect())
-}
-
-/// Lists the accounts whose password this account has ever reset.
-pub fn list_reset_accounts(conn: &mut Connection, account: &str) -> Result<Vec<String>> {
-    let rows = invitations::table
-        .filter(invitations::invited_by.eq(account))
-        .filter(invitations::ended.eq(InvitationEndReason::Used));
-    let accounts: Vec<Option<String>> = rows.select(invitations::account_id).load(conn)?;
-    Ok(accounts.into_iter().flatten().collect())
-}

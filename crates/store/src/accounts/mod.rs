@@ -3,9 +3,11 @@
 pub mod account;
 pub mod attempt;
 pub mod audit;
+pub mod authenticator;
 pub mod community;
 pub mod community_rule;
 pub mod company_staff;
+pub mod event;
 pub mod holiday_year;
 pub mod invitation;
 pub mod known_browser;

@@ -13,6 +13,7 @@ diesel::table! {
         rehearsal_of -> Nullable<Text>,
         wipe_at -> Nullable<BigInt>,
         office_id -> Nullable<Text>,
+        unsupported_place -> Nullable<Text>,
     }
 }
 
@@ -276,6 +277,16 @@ diesel::table! {
 }
 
 diesel::table! {
+    box_scans (paper_id) {
+        paper_id -> Text,
+        poll_id -> Text,
+        box_name -> Text,
+        was_recorded -> Bool,
+        scanned_at -> BigInt,
+    }
+}
+
+diesel::table! {
     envelope_notes (poll_id, log_idx) {
         poll_id -> Text,
         log_idx -> BigInt,
@@ -399,6 +410,20 @@ diesel::table! {
         poll_id -> Text,
         digest -> Text,
         package -> Text,
+    }
+}
+
+diesel::table! {
+    account_events (id) {
+        id -> Text,
+        account_id -> Text,
+        kind -> Text,
+        at -> BigInt,
+        community_id -> Nullable<Text>,
+        by_id -> Nullable<Text>,
+        as_of -> BigInt,
+        subject -> Nullable<Text>,
+        name -> Nullable<Text>,
     }
 }
 
@@ -564,6 +589,13 @@ diesel::table! {
         digest -> Text,
         attempts -> BigInt,
         expires_at -> BigInt,
+    }
+}
+
+diesel::table! {
+    authenticators (id) {
+        id -> Text,
+        sealed -> Text,
     }
 }
 
@@ -932,11 +964,18 @@ diesel::table! {
 }
 
 diesel::table! {
-    late_owners (poll_id, claim_id) {
+    late_owners (id) {
+        id -> Text,
         poll_id -> Text,
-        claim_id -> Text,
+        building -> Text,
+        stair -> Text,
+        room -> Text,
+        roll_number -> BigInt,
+        claim_id -> Nullable<Text>,
+        content -> Nullable<Text>,
         state -> Text,
         confirmed_by -> Text,
+        confirmed_at -> BigInt,
         reviewed_by -> Nullable<Text>,
         reviewed_at -> Nullable<BigInt>,
     }

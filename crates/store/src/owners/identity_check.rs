@@ -21,7 +21,8 @@ pub struct CheckRow {
     /// The flat and name that the witness saw, encrypted.
     pub person: String,
     pub witness_id: String,
-    /// The account that had last reset the witness's password at the time of the check.
+    /// The account that had last reset the witness's password at the time of the check. Only
+    /// version 0.5.0 wrote this, because later versions keep each account's history.
     pub reset_by: Option<String>,
     pub checked_at: Millis,
     pub ended: Option<CheckEnd>,
@@ -79,6 +80,31 @@ pub fn list_ids_by_witness(
         .filter(identity_checks::checked_at.gt(since))
         .filter(identity_checks::witness_id.eq(witness));
     Ok(rows.select(identity_checks::id).load(conn)?)
+}
+
+/// Lists each witness's oldest and newest check among those made after `since` and not ended.
+pub fn list_first_and_last(
+    conn: &mut Connection,
+    community: &str,
+    since: Millis,
+) -> Result<Vec<CheckRow>> {
+    let ranges: Vec<(Option<i64>, Option<i64>)> = identity_checks::table
+        .filter(identity_checks::community_id.eq(community))
+        .filter(identity_checks::checked_at.gt(since))
+        .filter(identity_checks::ended.is_null())
+        .group_by(identity_checks::witness_id)
+        .select((
+            diesel::dsl::min(identity_checks::number),
+            diesel::dsl::max(identity_checks::number),
+        ))
+        .load(conn)?;
+    let numbers: Vec<i64> =
+        ranges.into_iter().flat_map(|(first, last)| [first, last]).flatten().collect();
+
+    let rows = identity_checks::table
+        .filter(identity_checks::community_id.eq(community))
+        .filter(identity_checks::number.eq_any(numbers));
+    Ok(rows.select(CheckRow::as_select()).load(conn)?)
 }
 
 /// Counts the checks made in a period, including ended ones, from the first and last number.
@@ -151,4 +177,20 @@ pub fn delete_older(conn: &mut Connection, cutoff: Millis) -> Result<()> {
         .filter(identity_checks::community_id.ne_all(on_hold));
     diesel::delete(rows).execute(conn)?;
     Ok(())
+}
+
+/// Lists the witnesses of a community's checks that have not been ended.
+pub fn list_witness_ids(conn: &mut Connection, community: &str) -> Result<Vec<String>> {
+    let rows = identity_checks::table
+        .filter(identity_checks::community_id.eq(community))
+        .filter(identity_checks::ended.is_null());
+    Ok(rows.select(identity_checks::witness_id).distinct().load(conn)?)
+}
+
+/// Whether an account has ever checked an owner of this community.
+pub fn has_witnessed(conn: &mut Connection, community: &str, account: &str) -> Result<bool> {
+    let rows = identity_checks::table
+        .filter(identity_checks::community_id.eq(community))
+        .filter(identity_checks::witness_id.eq(account));
+    Ok(rows.select(identity_checks::number).first::<i64>(conn).optional()?.is_some())
 }

@@ -6,7 +6,7 @@ use std::collections::HashSet;
 use crate::base::guards;
 use crate::base::prelude::*;
 use crate::base::schema::{
-    announced_packages, audit_entries, ballots, board_entries, board_marks, budget_limits,
+    account_events, announced_packages, audit_entries, ballots, board_entries, board_marks, box_scans, budget_limits,
     candidate_draws, candidate_orders, candidate_strikes, cast_sessions, chains, check_requests,
     claims, closing_signatures, codes, communities, community_rules, company_staff, counts,
     door_photos, door_visits, duty_ticks, envelope_entries, envelope_notes, erasure_holds,
@@ -44,7 +44,7 @@ pub fn delete_rehearsal(conn: &mut Connection, id: &str) -> Result<bool> {
 /// triggers must be disabled.
 fn delete_personal_rows(conn: &mut Connection, ids: &[String]) -> Result<()> {
     // Tables with foreign keys are listed before the tables they reference.
-    delete!(conn, poll_id = ids, [envelope_entries, envelope_notes, mandates, memos, papers]);
+    delete!(conn, poll_id = ids, [box_scans, envelope_entries, envelope_notes, mandates, memos, papers]);
     let slip_ids = slips::table.filter(slips::poll_id.eq_any(ids)).select(slips::id);
     diesel::delete(releases::table.filter(releases::slip_id.eq_any(slip_ids))).execute(conn)?;
     delete!(
@@ -151,6 +151,7 @@ pub fn delete_community(conn: &mut Connection, id: &str) -> Result<bool> {
 
     let community = [id];
     delete!(conn, community_id = community, [polls, claims, sms_reports, community_rules]);
+    delete!(conn, community_id = community, [account_events]);
 
     let lists: Vec<String> = named_lists::table
         .filter(named_lists::community_id.eq(id))

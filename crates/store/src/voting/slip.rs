@@ -2,7 +2,7 @@
 
 use crate::base::prelude::*;
 use crate::base::schema::{slip_printers, slips};
-use crate::{Connection, Millis, Result, column_enum, insert_many};
+use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum, insert_many, load_where_in};
 
 column_enum! {
     /// Why a slip is replaced or voided.
@@ -161,6 +161,12 @@ pub fn has_exported_credentials(conn: &mut Connection, poll: &str, account: &str
         .get_result(conn)?)
 }
 
+/// Lists the accounts that have exported a poll's credentials.
+pub fn list_exporters(conn: &mut Connection, poll: &str) -> Result<Vec<String>> {
+    let rows = slip_printers::table.filter(slip_printers::poll_id.eq(poll));
+    Ok(rows.select(slip_printers::account_id).load(conn)?)
+}
+
 /// Records that an account has exported a poll's credentials. Returns `StoreError::Duplicate` if
 /// this is already recorded.
 pub fn record_credential_export(conn: &mut Connection, poll: &str, account: &str) -> Result<()> {
@@ -176,4 +182,15 @@ pub fn list_in_range(conn: &mut Connection, poll: &str, from: i64, to: i64) -> R
         .filter(slips::number.ge(from))
         .filter(slips::number.le(to));
     Ok(rows.select(Slip::as_select()).load(conn)?)
+}
+
+/// The valid and void slips of the voters with these numbers, in no order.
+pub fn list_by_voters(conn: &mut Connection, poll: &str, numbers: &[i64]) -> Result<Vec<Slip>> {
+    let mut all = Vec::new();
+    for numbers in numbers.chunks(BATCH_SIZE) {
+        let rows = slips::table.filter(slips::poll_id.eq(poll)).select(Slip::as_select());
+        let found: Vec<Slip> = load_where_in!(conn, rows, slips::number, numbers);
+        all.extend(found);
+    }
+    Ok(all)
 }

@@ -11,6 +11,20 @@ const PANEL: &[&str] = &["operator", "chair", "member", "supervisor", "teller"];
 pub(super) const TABLE: &[RouteCase] = &[
     RouteCase {
         method: "GET",
+        path: "/api/v1/communities/{community}/polls/{poll}/staff-questions",
+        who: Roles(PANEL),
+        body: none,
+        status: 200,
+    },
+    RouteCase {
+        method: "POST",
+        path: "/api/v1/communities/{community}/polls/{poll}/staff-questions/confirm",
+        who: Roles(PANEL),
+        body: |_| json!({ "question": "unknown" }),
+        status: 409,
+    },
+    RouteCase {
+        method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/rulings",
         who: Roles(PANEL),
         body: none,

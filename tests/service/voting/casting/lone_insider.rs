@@ -127,7 +127,7 @@ fn one_person_cannot_both_handle_a_slip_and_verify_its_owner_in_any_order() {
         try_plan(&open, &insider, &colleague, index, plan);
 
         // Printing and resetting affect all voters, so they must be undone for the next plan.
-        alter(&server, "DELETE FROM slip_printers; DELETE FROM invitations WHERE role = 'reset'");
+        alter(&server, "DELETE FROM slip_printers; DELETE FROM account_events WHERE kind = 'reset'");
     }
 }
 
@@ -142,14 +142,6 @@ fn a_password_reset_by_the_chair_blocks_new_id_checks_until_an_operator_reset(se
     let request = phone.request_check(&owner(1));
     open.poll.handle_check(&teller, "confirm", &request).problem(403, "witness_password_reset");
 
-    // The check during a voting session follows the same rule only in a poll with a team.
-    let voter = &open.voters[2];
-    assert!(open.attest(&teller, voter, &open.page(voter).pairing).status < 300);
-    alter(
-        server,
-        "INSERT INTO team_members (poll_id, place, name, side, is_trustee) \
-         SELECT id, 1, 'Chair', 'office', FALSE FROM polls",
-    );
     let page = open.page(&open.voters[1]);
     open.attest(&teller, &open.voters[1], &page.pairing).problem(403, "witness_password_reset");
 

@@ -100,7 +100,7 @@ fn a_replacement_slip_can_be_tracked_from_request_to_delivery(server: &Server) {
     assert_eq!(created["request"]["canvasser"], Value::Null);
     assign_buildings(&open, &canvasser, &json!(["1号楼"]));
     let request = read_by_ticket(&open, &created);
-    assert_eq!((&request["state"], &request["canvasser"]), (&json!("waiting"), &json!("王小明")));
+    assert_eq!((&request["state"], &request["canvasser"]), (&json!("waiting"), &json!("高志强")));
 
     let tomorrow = server
         .now()

@@ -34,7 +34,7 @@ fn a_result_that_voided_ballots_decided_waits_until_two_people_let_it_stand(serv
     open.confirm_ruling(second, number).ok(200);
     open.poll.comes_to("final");
     let after = open.result();
-    assert_eq!(after["rulings"][0]["confirmed_by"], "王小明");
+    assert_eq!(after["rulings"][0]["confirmed_by"], "高志强");
     assert_eq!(after["record_digest"], before["record_digest"]);
     open.try_propose(first, &revoke(number)).problem(409, "ruling_not_possible");
     open.try_propose(first, &annul(0)).problem(409, "ruling_not_possible");
@@ -132,7 +132,7 @@ fn the_chair_cannot_cancel_alone_once_voting_has_ended(server: &Server) {
 
     open.rule([chair, &desk.tellers[0]], &ruling("cancel"));
     let poll = server.get(open.path("").trim_end_matches('/'));
-    assert!(poll.text.contains("王小明、王小明（二）共同决定"), "{}", poll.text);
+    assert!(poll.text.contains("高志强、高志强（二）共同决定"), "{}", poll.text);
     open.record(RecordStage::Cancelled);
 }
 

@@ -47,6 +47,7 @@ struct NewNotice {
     kind: Kind,
     /// The digest of the frozen notice to correct, if `kind` is `correction`. If a ruling has yet
     /// to be announced, it defaults to the result notice, and the draft states the ruling.
+    /// Otherwise, leave it out to announce the password resets that no colleague has confirmed.
     #[schema(value_type = Option<String>)]
     corrects: Option<Digest>,
     /// Whether posting the notice counts as delivering ballots to the flats that it lists. The

@@ -155,6 +155,15 @@ actions! {
         ),
         TokenCreated => ("account.token_created", ["生成程序令牌", "API token created"]),
         TokenRevoked => ("account.token_revoked", ["作废程序令牌", "API token revoked"]),
+        AuthenticatorAdded => (
+            "account.authenticator_added",
+            ["启用验证器", "Authenticator app added"]
+        ),
+        AuthenticatorRemoved => (
+            "account.authenticator_removed",
+            ["停用验证器", "Authenticator app removed"]
+        ),
+        RecoveryCodeUsed => ("account.recovery_code_used", ["用了一个备用码", "Recovery code used"]),
         SecondFactorOn => (
             "service.second_factor_on",
             ["开启登录验证码", "Sign-in codes turned on"]
@@ -324,6 +333,10 @@ actions! {
         /// A claimant withdrew a claim.
         ClaimWithdrawn => ("claim.withdrawn", ["业主撤回登记", "Owner registration withdrawn"]),
         ClaimConfirmed => ("claim.confirmed", ["确认业主登记", "Owner registration confirmed"]),
+        LookedAtOwnerChanges => (
+            "looked.owner_changes",
+            ["查看等待复核的业主变更", "Viewed the changes of owner that await approval"]
+        ),
         LateOwnerApproved => (
             "claim.vote_approved",
             ["复核业主登记，准予投票", "Late registration approved for voting"]
@@ -401,6 +414,8 @@ actions! {
         ),
         /// A poll's team of three was named or changed.
         TeamNamed => ("poll.team_named", ["定下三人分工", "Team appointed"]),
+        /// Somebody vouched for a colleague, or agreed to their password reset or removal.
+        ColleagueConfirmed => ("poll.colleague_confirmed", ["为同事作确认", "Confirmation about a colleague"]),
         /// A member of a poll's team was given a role that their duties need.
         TeamRoleGranted => ("poll.team_role_granted", ["按分工增加身份", "Role granted to a team member"]),
         /// A teller or canvasser of a poll was dismissed.
@@ -522,6 +537,10 @@ actions! {
             "papers.tallied",
             ["录入纸质选票计票结果", "Count of paper ballots entered"]
         ),
+        PaperCountBegun => (
+            "papers.count_begun",
+            ["开始录入纸质选票", "Entry of paper ballots started"]
+        ),
         /// A scan of the tally sheet with two tellers' handwritten signatures was uploaded.
         PaperSheetScanned => (
             "papers.sheet_scanned",
@@ -606,6 +625,22 @@ actions! {
         EnvelopeReplaced => (
             "papers.envelope_replaced",
             ["用补投的票换下冒投的信封", "Replaced an envelope that its voter disowned"]
+        ),
+        StairwellHandedOut => (
+            "papers.stairwell_handed_out",
+            ["按签收表登记一个单元的发放", "Recorded a stairwell's hand-out from its signature list"]
+        ),
+        EnvelopeFound => (
+            "papers.envelope_found",
+            ["在票箱里扫到登记过的信封", "Found an envelope in a box that was already recorded"]
+        ),
+        RejectionReversed => (
+            "papers.rejection_reversed",
+            ["撤销信封的作废", "Reversed the rejection of an envelope"]
+        ),
+        EnvelopeChosen => (
+            "papers.envelope_chosen",
+            ["认定哪一个信封是业主的", "Chose which of a voter's envelopes is genuine"]
         ),
         /// Somebody confirmed the time at which a ballot box was sealed.
         BoxSealConfirmed => (

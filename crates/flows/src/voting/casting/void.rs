@@ -4,7 +4,6 @@
 
 use yepiao_assembly::message::kind::Kind;
 use yepiao_election::log::leaf::Entry;
-use yepiao_store::accounts::account;
 use yepiao_store::voting::voter;
 
 use crate::accounts::audit::{self, Action};
@@ -12,7 +11,7 @@ use crate::base::fields;
 use crate::voting::casting::notify_voters;
 use crate::voting::polls::Poll;
 use crate::voting::{log, paper};
-use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result};
+use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 /// Maximum length of the reason, in characters.
 const MAX_REASON_LEN: usize = 400;
@@ -29,9 +28,7 @@ pub fn void(
     let reason = fields::line("reason", reason, MAX_REASON_LEN)?;
     let row = voter::by_number(ctx.conn, id, number)?.ok_or(Error::NotFound)?;
     let credential = row.point.clone().ok_or(Refusal::NothingToVoid)?;
-    let name = account::by_id(ctx.conn, &access.caller().account)?
-        .ok_or(Fault::Impossible("nobody who is signed in"))?
-        .name;
+    let name = poll.identify(ctx, &access.caller().account)?.name().to_owned();
 
     // Lock the log first, so that the voter's counted ballot cannot change between finding and
     // voiding it.

@@ -9,18 +9,16 @@ use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::rules::Identification;
 use yepiao_election::serial::Serial;
-use yepiao_store::accounts::account;
 use yepiao_store::voting::cast_session::{self, CastSession};
-use yepiao_store::voting::team;
 use yepiao_store::voting::voter::{self, Voter};
 
 use crate::accounts::audit::{self, Action};
 use crate::voting::casting::factor::{MAX_ATTEMPTS, check_level_allowed, confirm_session};
 use crate::voting::casting::holders::{self, ExpectedOwners};
-use crate::voting::casting::independence::WitnessAccount;
+use crate::accounts::two_people::Person;
+use crate::voting::casting::independence;
 use crate::voting::casting::load_opened_poll;
 use crate::voting::casting::session::pairing_digest;
-use crate::voting::opening::deliveries;
 use crate::voting::opening::slips::{self, SlipLookup};
 use crate::voting::{opening, polls};
 use crate::{CommunityAccess, Context, Fault, Refusal, Result};
@@ -33,7 +31,7 @@ pub fn look_up(
     serial: &str,
     pairing: &str,
 ) -> Result<Result<(UnitAddress, ExpectedOwners), Refusal>> {
-    let (voter, slip_id) = find_voter(ctx, access, poll, serial)?;
+    let Attestation { voter, slip_id, .. } = find_voter(ctx, access, poll, serial)?;
     let session = match find_session(ctx, &slip_id, pairing)? {
         Ok(session) => session,
         Err(refusal) => return Ok(Err(refusal)),
@@ -55,31 +53,36 @@ pub fn confirm(
     serial: &str,
     pairing: &str,
 ) -> Result<Result<(), Refusal>> {
-    let (voter, slip_id) = find_voter(ctx, access, poll, serial)?;
+    let Attestation { voter, slip_id, witness } = find_voter(ctx, access, poll, serial)?;
     let session = match find_session(ctx, &slip_id, pairing)? {
         Ok(session) => session,
         Err(refusal) => return Ok(Err(refusal)),
     };
 
-    let witness =
-        account::by_id(ctx.conn, &access.caller().account)?.ok_or(Refusal::SessionEnded)?;
     let details = [("voter", voter.number.into()), ("session", session.short_id().into())];
-    confirm_session(ctx, session, Identification::Witness, &[witness.name])?;
+    confirm_session(ctx, session, Identification::Witness, &[witness.name().to_owned()])?;
     audit::record_in_community(ctx, access, Action::VoterAttested, poll, &details)?;
     Ok(Ok(()))
 }
 
-/// Returns the voter and the id of their slip. A witness is refused if they issued or delivered
-/// that slip ([`deliveries`]), are a candidate in the poll, or work for the property company.
+struct Attestation {
+    voter: Voter,
+    slip_id: String,
+    witness: Person,
+}
+
+/// Finds the voter who has this slip. A witness is refused if they issued or delivered
+/// that slip ([`independence`]), are a candidate in the poll, or work for the property company.
 fn find_voter(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &str,
     serial: &str,
-) -> Result<(Voter, String)> {
+) -> Result<Attestation> {
     let opened_poll = load_opened_poll(ctx, access, poll)?;
     check_level_allowed(&opened_poll.rules, Identification::Witness)?;
-    polls::check_no_conflict(ctx, &opened_poll, &access.caller().account)?;
+    let witness = opened_poll.identify(ctx, &access.caller().account)?;
+    polls::check_person_has_no_conflict(ctx, &opened_poll, &witness)?;
     let access = &access.restrict_to_poll(ctx, poll)?;
     access.check_witness(ctx, poll)?;
 
@@ -95,16 +98,9 @@ fn find_voter(
         return Err(Refusal::OtherBuilding.into());
     }
 
-    // Clients written for 0.4.0 never appoint a team, so password resets must not disqualify their
-    // witnesses.
-    let witness = access.caller().account.as_str();
-    if !team::list(ctx.conn, poll)?.is_empty() {
-        WitnessAccount::load(ctx, witness)?.check_independent(ctx, poll, number)?;
-    } else if deliveries::may_know_credential(ctx, poll, number, witness)? {
-        return Err(Refusal::SameHand.into());
-    }
-    holders::check_owner_known(ctx, access.community(), &voter)?;
-    Ok((voter, slip_id))
+    independence::check_independent(ctx, &opened_poll, &witness, number)?;
+    holders::check_may_vote(ctx, access.community(), &voter)?;
+    Ok(Attestation { voter, slip_id, witness })
 }
 
 /// Finds the waiting session that shows these digits, and counts the attempt.

@@ -17,7 +17,7 @@ use crate::owners::rolls::version::NamedHolder;
 use crate::voting::nominations::duplicates::withdraw_superseded;
 use crate::voting::nominations::offices::{RollPerson, find_staff, is_nominee};
 use crate::voting::nominations::{
-    Content, FormInput, IdentityProof, NominationCredentials, StoredNomination,
+    Content, FormInput, IdentityProof, NominationCredentials, NomineeNames, StoredNomination,
     build_circumstances, check_nominations_open, convert_refusal, is_on_roll, load,
 };
 use crate::voting::polls::{self, Poll};
@@ -124,15 +124,13 @@ pub fn record_nomination(
         .map(Person);
 
     let form = entry.form.to_form(&name, &super::address_for_form(&unit), None);
-    let by_document = if origin == Origin::SelfNominated {
-        vec![access.caller().account.clone()]
-    } else {
-        Vec::new()
-    };
+    let mut identity_proof = IdentityProof::default();
+    if origin == Origin::SelfNominated {
+        identity_proof.add_witness(ctx, &poll, &access.caller().account)?;
+    }
     let circumstances = build_circumstances(ctx, &poll, is_owner_on_roll, &offices)?;
     let nomination = Nomination::new(origin, involved_staff.collect(), form, circumstances)
         .map_err(convert_refusal)?;
-    let identity_proof = IdentityProof { by_code: false, by_document };
     let content = Content::new(nomination, phone, entry.form.surname_len, identity_proof);
 
     let created = super::add(ctx, &poll, &holder, account, &content)?;
@@ -173,8 +171,16 @@ pub(super) fn lock_nomination_or_form(
     if stored.row.version != version {
         return Err(Refusal::Stale.into());
     }
-    if is_nominee(ctx, &poll, &access.caller().account)? {
-        return Err(Refusal::Review(ReviewRefusal::Partial).into());
+
+    let reviewer = poll.identify(ctx, &access.caller().account)?;
+    let nominees = NomineeNames::load(ctx, &poll)?;
+    for account in reviewer.list_linked_accounts().chain([reviewer.account()]) {
+        if is_nominee(ctx, &poll, account)? {
+            return Err(Refusal::Review(ReviewRefusal::Partial).into());
+        }
+        nominees.check(ctx, &poll, account)?;
+        // An unchecked form is not among the nominees yet.
+        NomineeNames::of([&stored]).check(ctx, &poll, account)?;
     }
     Ok((stored, poll))
 }
@@ -226,7 +232,7 @@ pub fn record_id_check(
         content.surname = input.surname_len;
     }
 
-    content.identified.by_document.push(account_id.clone());
+    content.identified.add_witness(ctx, &poll, account_id)?;
     stored.save_content(ctx, content)?;
     withdraw_superseded(ctx, &poll, &stored)?;
 

@@ -15,6 +15,7 @@ mod duplicates;
 mod eligibility;
 mod entry;
 mod forms;
+mod namesakes;
 mod nominee;
 mod offices;
 pub mod order;
@@ -33,6 +34,7 @@ pub use entry::{
 };
 pub use forms::{FormCounts, SentForm, submit_form};
 pub(crate) use forms::{count_forms, delete_form_photos};
+pub(crate) use namesakes::NomineeNames;
 pub use nominee::{
     accept_recommendation, find_by_secret, resend_code, self_nominate, send_code,
     send_consent_code, update_form, upload_photo, withdraw,
@@ -69,6 +71,7 @@ use crate::base::files::room::{self, Allowance};
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::base::token;
 use crate::owners::rolls;
+use crate::accounts::two_people::TwoPeople;
 use crate::voting::polls::{self, NewRemoval, Poll};
 use crate::{Context, Error, InvalidField, Refusal, Result, ResultExt as _, StorageLocation};
 
@@ -81,9 +84,28 @@ pub struct IdentityProof {
     pub by_code: bool,
     /// Accounts of the staff members who saw an identity document.
     pub by_document: Vec<String>,
+    /// When the first of them saw it. Releases up to 0.5.0 did not store this.
+    #[serde(default)]
+    first_seen_at: Option<i64>,
 }
 
 impl IdentityProof {
+    /// Records that an account has seen the document. The first two must be different people.
+    fn add_witness(&mut self, ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<()> {
+        match self.by_document.as_slice() {
+            [] => self.first_seen_at = Some(ctx.now),
+            [first] => {
+                let seen_at = self.first_seen_at.unwrap_or(poll.row.created_at);
+                let first = poll.identify_at(ctx, first, seen_at)?;
+                TwoPeople::new(first, poll.identify(ctx, account)?, Refusal::IdentifiedAlready)?;
+            }
+            _ => {}
+        }
+
+        self.by_document.push(account.to_owned());
+        Ok(())
+    }
+
     /// Whether the identity is proved: by a code, or by two staff members who saw a document.
     pub(crate) const fn is_sufficient(&self) -> bool {
         self.missing_checks() == 0

@@ -4,6 +4,7 @@
 //! Until the nominee has entered a code sent to their phone number on the roll, no response reveals
 //! whether they are on the roll.
 
+use yepiao_assembly::course::Phase;
 use yepiao_assembly::nomination::review::Person;
 use yepiao_assembly::nomination::{Nomination, NominationRefusal, Origin, Standing};
 use yepiao_assembly::roll_import::typed;
@@ -19,6 +20,7 @@ use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
 use crate::owners::pass::Owner;
 use crate::owners::rolls;
+use crate::voting::nominations::carry::{follow_restarts, withdraw_from_restarts};
 use crate::voting::nominations::duplicates::withdraw_superseded;
 use crate::voting::nominations::offices::{RollPerson, find_staff};
 use crate::voting::nominations::{
@@ -124,7 +126,7 @@ pub(super) fn add_self_nomination(
     let involved_staff = account.iter().cloned().map(Person).collect();
     let nomination = Nomination::new(Origin::SelfNominated, involved_staff, form, circumstances)
         .map_err(convert_refusal)?;
-    let identity_proof = IdentityProof { by_code: true, by_document: Vec::new() };
+    let identity_proof = IdentityProof { by_code: true, ..IdentityProof::default() };
     let content = Content::new(nomination, phone, input.surname_len, identity_proof);
 
     let credentials = super::add(ctx, poll, holder, account, &content)?;
@@ -147,7 +149,7 @@ pub fn find_by_secret(
     let Some(row) = nomination::by_secret(ctx.conn, &number, &token::sha256_hex(secret))? else {
         return super::own::find_by_pass(ctx, &number, secret);
     };
-    let (poll, _) = polls::load_public(ctx, &row.poll_id)?;
+    let (row, poll) = follow_restarts(ctx, row)?;
     Ok((StoredNomination::open(ctx, row)?, poll))
 }
 
@@ -317,6 +319,10 @@ pub fn upload_photo(
 
 pub fn withdraw(ctx: &mut Context<'_>, number: &str, secret: &str) -> Result<()> {
     let (mut stored, poll) = lock(ctx, number, secret)?;
-    stored.withdraw(ctx, &poll)?;
+    if poll.phase() == Phase::Cancelled {
+        withdraw_from_restarts(ctx, &mut stored, &poll)?;
+    } else {
+        stored.withdraw(ctx, &poll)?;
+    }
     record_audit(ctx, &poll, &stored, Action::NominationWithdrawn)
 }

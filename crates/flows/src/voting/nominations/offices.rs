@@ -120,7 +120,7 @@ pub(super) fn find_staff(
     Ok(matching_staff)
 }
 
-fn is_active(stored: &StoredNomination) -> bool {
+pub(super) fn is_active(stored: &StoredNomination) -> bool {
     matches!(
         stored.row.standing,
         NominationStatus::AwaitsConsent | NominationStatus::InReview | NominationStatus::Accepted

@@ -2,7 +2,7 @@
 
 use yepiao_assembly::course::Actor;
 use yepiao_assembly::message::set::Decision;
-use yepiao_assembly::nomination::review::{Person, Reason, Review, Verdict};
+use yepiao_assembly::nomination::review::{Person, Reason, Review, ReviewRefusal, Verdict};
 use yepiao_assembly::pasted::clean_text;
 use yepiao_assembly::role::Role as Office;
 use yepiao_assembly::roll_import::typed;
@@ -16,6 +16,7 @@ use yepiao_store::voting::nomination::{self, Nomination as Row, NominationStatus
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
+use crate::accounts::two_people::TwoPeople;
 use crate::base::files::{self, Kind, Owner};
 use crate::owners::{messages, phone_changes};
 use crate::voting::nominations::admission::{FormState, admit, classify_form};
@@ -196,7 +197,7 @@ pub fn review(
     let mut content = stored.content()?;
     let account = &access.caller().account;
     if saw_document && !content.identified.by_document.contains(account) {
-        content.identified.by_document.push(account.clone());
+        content.identified.add_witness(ctx, &poll, account)?;
         let details = [("poll", poll.row.id.as_str().into())];
         audit::record_in_community(ctx, access, Action::NomineeIdentified, id, &details)?;
     }
@@ -226,9 +227,15 @@ pub fn review(
     if accepts {
         check_not_sitting(ctx, &poll, &RollPerson::of_nomination(&stored.row.holder, &content))?;
     }
-    // The list of nominees can be empty, because `lock_nomination_or_form` has already refused them as reviewers.
+    let earlier_reviews = content.nomination.reviews().to_vec();
+    // The list of nominees can be empty, because `lock_nomination_or_form` has refused them.
     content.nomination =
         content.nomination.review(review, &[], poll.phase()).map_err(convert_refusal)?;
+    let reviewer = poll.identify(ctx, account)?;
+    for earlier in earlier_reviews {
+        let first = poll.identify_at(ctx, &earlier.by.0, earlier.at)?;
+        TwoPeople::new(first, reviewer.clone(), Refusal::Review(ReviewRefusal::Twice))?;
+    }
     if accepts {
         trace(ctx, access.community(), &stored)?.check_on_roll()?;
     }

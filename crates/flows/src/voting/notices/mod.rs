@@ -14,6 +14,7 @@ mod meaning;
 mod participation;
 mod posting;
 mod prefill;
+mod resets;
 mod result_changes;
 mod result_text;
 mod roll_notes;

@@ -67,6 +67,7 @@ pub fn record_posting_check(
     audit::record_in_community(ctx, access, Entry::NoticePosted, &row.id, &details)?;
 
     let poll = polls::load(ctx, access, &notice.row.poll_id)?;
+    super::resets::record_if_posted(ctx, &poll, notice)?;
     polls::postpone_finalization(ctx, &poll)?;
     polls::retry_refused_steps(ctx, &poll.row.id)?;
     Ok(row)

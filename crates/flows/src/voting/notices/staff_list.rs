@@ -4,6 +4,7 @@
 use yepiao_assembly::notice::{Kind, Notice, Part};
 use yepiao_store::accounts::membership;
 use yepiao_store::base::cursor::StaffCursor;
+use yepiao_store::owners::identity_check;
 use yepiao_store::voting::team::Side;
 use yepiao_store::voting::{poll_staff, trustee};
 
@@ -21,6 +22,8 @@ struct Staff {
     members: Vec<String>,
     tellers: Vec<String>,
     canvassers: Vec<String>,
+    /// People who are not appointed in this poll, but whose identity checks open ballots in it.
+    earlier_witnesses: Vec<String>,
 }
 
 pub(super) fn add_to_notice(ctx: &mut Context<'_>, poll: &Poll, draft: &mut Notice) -> Result<()> {
@@ -37,6 +40,7 @@ pub(super) fn add_to_notice(ctx: &mut Context<'_>, poll: &Poll, draft: &mut Noti
         describe(member_role, &staff.members),
         describe("计票人（核对身份、清点纸质选票）", &staff.tellers),
         describe("上门的工作人员", &staff.canvassers),
+        describe("此前核验过业主身份的其他人员", &staff.earlier_witnesses),
         describe("钥匙保管人", &trustees),
     ];
 
@@ -71,25 +75,36 @@ fn load_staff(ctx: &mut Context<'_>, poll: &Poll) -> Result<Staff> {
         }
     }
 
-    let is_listed = |account: String, role: Role| team_accounts.contains(&(Some(account), role));
-    for row in membership::page(ctx.conn, &poll.row.community_id, StaffCursor::START, i64::MAX)? {
-        let names = match row.membership.role {
-            Role::Chair => &mut staff.chairs,
-            Role::Member => &mut staff.members,
-            _ => continue,
-        };
-        if !is_listed(row.membership.account_id, row.membership.role) {
-            names.push(row.name);
+    let community = poll.row.community_id.as_str();
+    let mut listed = Vec::new();
+    for row in membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)? {
+        if matches!(row.membership.role, Role::Chair | Role::Member) {
+            listed.push((row.membership.account_id, row.membership.role));
         }
     }
-    for (appointment, name) in
-        poll_staff::page(ctx.conn, &poll.row.id, StaffCursor::START, i64::MAX)?
-    {
-        if appointment.role == Role::Canvasser {
-            staff.canvassers.push(name);
-        } else if !is_listed(appointment.account_id, appointment.role) {
-            staff.tellers.push(name);
+    for (held, _) in poll_staff::page(ctx.conn, &poll.row.id, StaffCursor::START, i64::MAX)? {
+        listed.push((held.account_id, held.role));
+    }
+
+    for (account, role) in &listed {
+        let names = match role {
+            Role::Chair => &mut staff.chairs,
+            Role::Member => &mut staff.members,
+            Role::Canvasser => &mut staff.canvassers,
+            _ => &mut staff.tellers,
+        };
+        if !team_accounts.contains(&(Some(account.clone()), *role)) {
+            names.push(poll.identify(ctx, account)?.name().to_owned());
         }
+    }
+
+    if !poll.is_paper_only() {
+        for witness in identity_check::list_witness_ids(ctx.conn, community)? {
+            if listed.iter().all(|(account, _)| *account != witness) {
+                staff.earlier_witnesses.push(poll.identify(ctx, &witness)?.name().to_owned());
+            }
+        }
+        staff.earlier_witnesses.sort();
     }
     Ok(staff)
 }

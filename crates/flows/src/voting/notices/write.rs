@@ -12,10 +12,10 @@ use yepiao_election::package::Agenda;
 use crate::accounts::audit::{self, Action as Entry};
 use crate::base::{column, fields};
 use crate::owners::rolls;
-use crate::voting::notices::meaning::NoticeMeaning;
+use crate::voting::notices::meaning::{CommitteePlaces, NoticeMeaning};
 use crate::voting::notices::prefill::{collect_prefill, copy_voting_place};
 use crate::voting::notices::{
-    CommunityAccess, Context, Error, Notice, Poll, disclosed, notice, rows,
+    CommunityAccess, Context, Error, Notice, Poll, disclosed, notice, resets, rows, seats,
 };
 use crate::voting::polls;
 use crate::{Faults, FieldFault, InvalidField, Refusal, Result, ResultExt as _};
@@ -98,10 +98,17 @@ pub fn create(
     DraftRequest { kind, corrects, is_delivery }: DraftRequest,
     host: &str,
 ) -> Result<Notice> {
-    let corrects = match corrects {
+    let mut corrects = match corrects {
         None if kind == Kind::Correction => disclosed::find_notice_without_ruling(ctx, poll)?,
         given => given,
     };
+    let mut unannounced = Vec::new();
+    if corrects.is_none() && kind == Kind::Correction {
+        unannounced = resets::list_unannounced(ctx, poll)?;
+    }
+    if !unannounced.is_empty() {
+        corrects = Some(resets::find_notice_to_correct(ctx, poll)?.ok_or(Refusal::NoSuchNotice)?);
+    }
     if corrects.is_some() != (kind == Kind::Correction) {
         return Err(Refusal::Field { field: "corrects", reason: FieldFault::Unknown }.into());
     }
@@ -131,6 +138,8 @@ pub fn create(
     }
 
     let mut meaning = NoticeMeaning::new(poll, kind, is_delivery);
+    resets::add_to_notice(&unannounced, &mut text);
+    meaning.resets = unannounced;
     meaning.disclosure = disclosed::add_to_draft(ctx, poll, &mut text)?;
     if super::participation::is_needed(ctx, poll, kind) {
         super::participation::add_to_notice(&mut text);
@@ -328,6 +337,8 @@ fn validate(
         }),
     }
 
+    seats::refresh(poll, notice, &mut text);
+    resets::add_to_notice(&notice.meaning.resets, &mut text);
     disclosed::refresh(ctx, poll, notice, &mut text)?;
     if disclosed::is_superseded(ctx, poll, notice)? {
         let messages = [
@@ -413,7 +424,12 @@ pub fn freeze(
     }
 
     let relayed_by = notice.decide_mark(ctx, &access.caller().account)?;
+    let frozen_places = CommitteePlaces::for_notice(poll, notice.text.kind);
+    let mut meaning = notice.meaning;
+    meaning.frozen_places = frozen_places;
+
     let row = rows::Notice {
+        meaning: column::to_json("notices.meaning", &meaning)?,
         text: String::from_utf8(bytes).or_corrupt("notices.text")?,
         relayed_by,
         ..notice.row

@@ -28,6 +28,7 @@ mod offers;
 mod open;
 mod origin;
 mod paper_only;
+mod people;
 mod petition;
 mod plan;
 mod reasons;
@@ -80,7 +81,7 @@ pub use result_sentences::ResultSentences;
 pub(crate) use roll::{check_publishable, load_original_roll};
 pub use roll::{load_public_roll, publish_roll};
 pub use rules::choose_variants;
-pub(crate) use staff::{add_appointment, check_no_conflict, dismiss_from_all_polls};
+pub(crate) use staff::{add_appointment, check_no_conflict, check_no_interest, check_person_has_no_conflict, dismiss_from_all_polls};
 pub use staff::{appoint, dismiss, list_staff};
 pub use steps::{
     cancel, count_open_objections, go_back, list_steps, open_nomination, publish_candidates,
@@ -112,7 +113,7 @@ use yepiao_store::voting::poll_step::{self, Step, StepAction};
 use yepiao_store::voting::{published, revote as revotes, timer};
 
 use crate::accounts::audit::{self, Action as Entry};
-use crate::accounts::two_people::{Person, TwoPeople};
+use crate::accounts::two_people::TwoPeople;
 use crate::accounts::{estate_rules, estate_search, rehearsal};
 use crate::base::{column, expiry};
 use crate::voting::notices::CurrentNotice;
@@ -254,12 +255,6 @@ impl Poll {
 
     pub const fn phase(&self) -> Phase {
         self.course.phase()
-    }
-
-    /// Loads the person behind an account, for a step of this poll that needs two people.
-    pub(crate) fn identify(&self, ctx: &mut Context<'_>, account: &str) -> Result<Person> {
-        let notice_at = self.course.announced().map_or(Millis::MAX, |meeting| meeting.at);
-        Person::load(ctx, &self.row.community_id, account, notice_at)
     }
 
     /// Whether somebody could know the totals. Tellers can open the boxes as soon as voting has
@@ -491,6 +486,12 @@ pub fn format_voting_end(poll: &Poll) -> Option<String> {
     ))
 }
 
+/// Formats the announced first day of voting: `3月17日`.
+pub fn format_first_voting_day(poll: &Poll) -> Option<String> {
+    let day = local_day(poll, poll.course.announced()?.opens).ok()?;
+    Some(format!("{}月{}日", day.month(), day.day()))
+}
+
 /// Serializes the state machine for the database.
 fn serialize_course(course: &Course) -> Result<String> {
     Ok(column::to_jcs("polls.course", course)?)
@@ -553,7 +554,18 @@ pub(crate) fn apply_as_system(
     poll: &mut Poll,
     action: Action,
 ) -> Result<()> {
-    let act = Act { by: Actor::Schedule, at: ctx.now, action, override_reason: None };
+    let now = ctx.now;
+    apply_as_system_at(ctx, poll, action, now)
+}
+
+/// Like [`apply_as_system`], for a step that took effect earlier. The audit log has the real time.
+pub(crate) fn apply_as_system_at(
+    ctx: &mut Context<'_>,
+    poll: &mut Poll,
+    action: Action,
+    at: Millis,
+) -> Result<()> {
+    let act = Act { by: Actor::Schedule, at, action, override_reason: None };
     let evidence = PeriodEvidence { notices: poll.notices(), ..PeriodEvidence::default() };
     let next = poll.course.apply_with(&act, &evidence, &poll.rules).map_err(Refusal::Course)?;
     transition(ctx, None, poll, act.action, None, next)

@@ -10,8 +10,12 @@ use yepiao_store::voting::poll_staff::{self, Appointment};
 
 use crate::accounts::audit::{self, Action as Entry};
 use crate::accounts::roles::{Exclusion, Role, check_eligible, handles_votes};
+use crate::accounts::history;
+use crate::accounts::staff::LockOut;
+use crate::accounts::two_people::Person;
+use crate::voting::nominations::{self, NomineeNames};
 use crate::voting::polls::{CommunityAccess, Context, Error, Poll, Refusal, term_guards};
-use crate::voting::{nominations, rulings};
+use crate::voting::team;
 use crate::{FieldFault, Result};
 
 /// A page of a poll's tellers and canvassers with their names, ordered by account and role.
@@ -61,7 +65,7 @@ pub(crate) fn add_appointment(
 ) -> Result<()> {
     // The caller has locked the poll, so a concurrent nomination is stored entirely before or
     // entirely after this check.
-    check_no_conflict(ctx, poll, account)?;
+    check_no_interest(ctx, poll, account)?;
 
     let appointment = Appointment {
         poll_id: poll.row.id.clone(),
@@ -80,15 +84,39 @@ pub(crate) fn add_appointment(
     poll_staff::add(ctx.conn, &appointment)?;
     let details = [("account", account.into()), ("role", role.as_str().into())];
     let community = &poll.row.community_id;
+    history::record_role(ctx, community, Some(&poll.row.id), account, role)?;
     audit::record(ctx, community, Some(chair), Entry::PollStaffNamed, &poll.row.id, &details)
 }
 
-/// Refuses anyone with a conflict of interest: a candidate, a member who faces recall in this poll,
-/// or an employee of the property company.
-///
-/// A conflict can arise at any time, so this is checked on appointment and whenever the person
-/// handles a vote.
+/// Refuses an account that somebody with a conflict of interest could be using. A conflict can arise
+/// at any time, so this is checked whenever the account handles a vote.
 pub(crate) fn check_no_conflict(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<()> {
+    let person = poll.identify(ctx, account)?;
+    check_person_has_no_conflict(ctx, poll, &person)
+}
+
+/// Like [`check_no_conflict`], for a person who has already been identified.
+pub(crate) fn check_person_has_no_conflict(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    person: &Person,
+) -> Result<()> {
+    let nominees = NomineeNames::load(ctx, poll)?;
+    let mut check = |account: &str| {
+        check_no_interest(ctx, poll, account)?;
+        nominees.check(ctx, poll, account)
+    };
+
+    check(person.account())?;
+    match person.list_linked_accounts().try_for_each(check) {
+        Err(Error::Refused(_)) => Err(Refusal::AccountsLinked.into()),
+        outcome => outcome,
+    }
+}
+
+/// Refuses a candidate, a member who faces recall in this poll, or an employee of the property
+/// company. This is enough for an appointment, because a colleague can settle mere doubts later.
+pub(crate) fn check_no_interest(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<()> {
     let memberships = membership::list_in_community(ctx.conn, &poll.row.community_id, account)?;
     let property_staff = memberships.iter().any(|membership| membership.property_staff);
     term_guards::check_not_recalled(ctx, poll, account)?;
@@ -114,7 +142,7 @@ pub fn dismiss(
     let memberships = membership::list_in_community(ctx.conn, access.community(), account)?;
     let is_member = memberships.iter().any(|held| held.role == Role::Member);
     if role == Role::Teller && !is_member && poll.phase() == Phase::Closed {
-        rulings::check_may_lock_out(ctx, &access.caller().account, account)?;
+        team::check_may_lock_out(ctx, &access.caller().account, account, LockOut::Removal)?;
     }
 
     if !poll_staff::remove(ctx.conn, &poll.row.id, account, role)? {

@@ -6,14 +6,13 @@
 use yepiao_assembly::course::CourseRefusal;
 use yepiao_election::strike::{MAX_REASON, Strike, StrikeCause};
 use yepiao_store::Millis;
-use yepiao_store::accounts::account;
 use yepiao_store::voting::candidate_strike::{self, CandidateRemoval as Row};
 
 use crate::accounts::audit::{self, Action as Entry};
 use crate::base::fields;
 use crate::voting::log;
 use crate::voting::polls::{
-    Agenda, AgendaItem, CommunityAccess, Context, Error, Fault, LogEntry, Phase, Poll, Refusal,
+    Agenda, AgendaItem, CommunityAccess, Context, Error, LogEntry, Phase, Poll, Refusal,
 };
 use crate::{FieldFault, Result, ResultExt as _};
 
@@ -64,9 +63,7 @@ pub fn remove_candidate_by_chair(
     reason: Option<&str>,
 ) -> Result<()> {
     let account = access.caller().account.as_str();
-    let name = account::by_id(ctx.conn, account)?
-        .ok_or(Fault::Impossible("nobody who is signed in"))?
-        .name;
+    let name = poll.identify(ctx, account)?.name().to_owned();
     remove_candidate(
         ctx,
         poll,

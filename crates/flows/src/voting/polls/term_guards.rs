@@ -105,12 +105,11 @@ pub(super) fn check_impartial(
 
     let runs_poll =
         matches!(access.right(), Right::Conduct | Right::Prepare | Right::AnswerObjections);
-    if runs_poll
-        && poll.election().is_some()
-        && !poll.has_ended()
-        && nominations::is_nominee(ctx, poll, account)?
-    {
-        return Err(Refusal::Stands(Conflict::CandidateInGroup).into());
+    if runs_poll && poll.election().is_some() && !poll.has_ended() {
+        if nominations::is_nominee(ctx, poll, account)? {
+            return Err(Refusal::Stands(Conflict::CandidateInGroup).into());
+        }
+        nominations::NomineeNames::load(ctx, poll)?.check(ctx, poll, account)?;
     }
     Ok(())
 }

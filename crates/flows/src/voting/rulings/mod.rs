@@ -25,7 +25,7 @@ pub(crate) use effects::finish_recount;
 pub use options::RulingOption;
 pub(crate) use overview::is_pending;
 pub use overview::{OpenProposal, Overview, load_overview};
-pub(crate) use panel::{check_may_lock_out, check_may_recount};
+pub(crate) use panel::{check_may_recount, is_on_panel, list_impartial};
 pub(crate) use proposals::drop_outdated_proposals;
 pub use proposals::{confirm, open_scan, propose, save_scan, withdraw};
 use serde::{Deserialize, Serialize};
@@ -138,7 +138,7 @@ impl Ruling {
             .confirmation
             .as_ref()
             .ok_or(Fault::Impossible("a ruling that nobody confirmed"))?;
-        Ok(TwoPeople::new(self.proposed_by.clone(), confirmation.by.clone())?)
+        Ok(TwoPeople::for_ruling(self.proposed_by.clone(), confirmation.by.clone())?)
     }
 
     fn save(&self, ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {

@@ -1,12 +1,10 @@
 //! Decides who may propose and confirm a ruling.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use serde::Deserialize;
-use yepiao_assembly::course::Phase;
 use yepiao_store::accounts::{account, audit as audit_rows, membership};
 use yepiao_store::base::cursor::StaffCursor;
-use yepiao_store::upkeep::task;
 use yepiao_store::voting::objection::ObjectionDecision;
 use yepiao_store::voting::poll_staff;
 
@@ -17,7 +15,7 @@ use crate::accounts::two_people::{Person, TwoPeople};
 use crate::base::column;
 use crate::voting::polls::{self, Poll};
 use crate::voting::rulings::{Ruling, RulingKind};
-use crate::voting::{findings, paper};
+use crate::voting::findings;
 use crate::{Context, Error, Refusal, Result};
 
 /// Which people a ruling needs.
@@ -92,7 +90,7 @@ impl Panel {
             let person = poll.identify(ctx, &account)?;
             members.push(Member {
                 has_conflict: has_conflict(ctx, poll, &person)?,
-                has_raised_doubt: doubters.iter().any(|doubter| doubter.may_be_same_as(&person)),
+                has_raised_doubt: doubters.iter().any(|doubter| doubter.is_linked_to(&person)),
                 person,
                 capacities,
             });
@@ -119,7 +117,7 @@ impl Panel {
         account: &str,
         requirement: Requirement,
     ) -> Result<TwoPeople, Refusal> {
-        let people = TwoPeople::new(proposer.clone(), self.admit(account, requirement)?.clone())?;
+        let people = TwoPeople::for_ruling(proposer.clone(), self.admit(account, requirement)?.clone())?;
 
         let overseers = self.list_overseers(requirement);
         let needs_overseer = requirement == Requirement::Authority || !overseers.is_empty();
@@ -149,7 +147,7 @@ impl Panel {
         // A chair must not gain a veto through a supervisor's account that she could be using.
         let may_be_chair = |member: &Member| {
             let mut chairs = self.members.iter().filter(|other| other.is(Capacity::Chair));
-            chairs.any(|chair| chair.person.may_be_same_as(&member.person))
+            chairs.any(|chair| chair.person.is_linked_to(&member.person))
         };
 
         let mut overseers: Vec<&Member> = eligible()
@@ -191,14 +189,11 @@ fn list_capacities(ctx: &mut Context<'_>, poll: &Poll) -> Result<BTreeMap<String
 
 /// Whether anybody who could be using the account has an interest in the outcome.
 fn has_conflict(ctx: &mut Context<'_>, poll: &Poll, person: &Person) -> Result<bool> {
-    for account in person.list_linked_accounts() {
-        match polls::check_no_conflict(ctx, poll, account) {
-            Ok(()) => {}
-            Err(Error::Refused(_)) => return Ok(true),
-            Err(error) => return Err(error),
-        }
+    match polls::check_person_has_no_conflict(ctx, poll, &person.with_all_links()) {
+        Ok(()) => Ok(false),
+        Err(Error::Refused(_)) => Ok(true),
+        Err(error) => Err(error),
     }
-    Ok(false)
 }
 
 /// Lists who voided a ballot or upheld an objection that casts doubt on the result. It reads the
@@ -216,19 +211,18 @@ fn list_doubters(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Person>> {
     let mut list_entries = |action: Action| {
         audit_rows::list_actions_on(ctx.conn, &poll.row.community_id, action.as_str(), &poll.row.id)
     };
-    let voids = list_entries(Action::BallotVoided)?;
-    let mut accounts: BTreeSet<String> =
-        voids.into_iter().filter_map(|entry| entry.account_id).collect();
+    let mut entries = list_entries(Action::BallotVoided)?;
     for entry in list_entries(Action::ObjectionAnswered)? {
         let answer: AnswerDetails = column::from_json("audit_entries.details", &entry.details)?;
         if answer.decision != ObjectionDecision::Rejected
             && upheld.iter().any(|objection| objection.number == answer.number)
         {
-            accounts.extend(entry.account_id);
+            entries.push(entry);
         }
     }
 
-    accounts.iter().map(|account| poll.identify(ctx, account)).collect()
+    let acts = entries.iter().filter_map(|entry| Some((entry.account_id.as_ref()?, entry.at)));
+    acts.map(|(account, at)| poll.identify_at(ctx, account, at)).collect()
 }
 
 /// Checks that an account may count in a recount. Anybody who may rule can, because a team of three
@@ -241,32 +235,18 @@ pub(crate) fn check_may_recount(
     Ok(Panel::load(ctx, poll)?.admit(account, Requirement::Staff)?.clone())
 }
 
-/// Refuses if `actor` is a chair who would remove, or take over, an account that could overrule her.
-pub(crate) fn check_may_lock_out(ctx: &mut Context<'_>, actor: &str, account: &str) -> Result<()> {
-    let memberships = membership::list_by_account(ctx.conn, actor)?;
-    for chaired in memberships.iter().filter(|held| held.role == Role::Chair) {
-        for id in task::active_poll_ids(ctx.conn, &chaired.community_id, i64::MAX)? {
-            let poll = polls::load_as_system(ctx, &id)?;
-            if is_panel_protected(ctx, &poll)?
-                && list_capacities(ctx, &poll)?.contains_key(account)
-                && !poll.identify(ctx, account)?.may_be_same_as(&poll.identify(ctx, actor)?)
-            {
-                return Err(Refusal::NeededForRuling.into());
-            }
+/// Lists the staff who have no interest in the outcome, and so can vouch for a colleague.
+pub(crate) fn list_impartial(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Person>> {
+    let mut people = Vec::new();
+    for (account, capacities) in list_capacities(ctx, poll)? {
+        let person = poll.identify(ctx, &account)?;
+        if capacities != [Capacity::Operator] && !has_conflict(ctx, poll, &person)? {
+            people.push(person);
         }
     }
-    Ok(())
+    Ok(people)
 }
 
-/// The panel is protected from the end of voting until the result is final. The exception is a
-/// paper count whose totals the chair cannot read yet, because a teller who has forgotten her
-/// password must still be able to count.
-fn is_panel_protected(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    if poll.phase() != Phase::Closed {
-        return Ok(poll.has_provisional_result());
-    }
-
-    let papers = paper::state(ctx, poll)?;
-    let is_sheet_done = papers.serials.issued == 0 || papers.sealed_at.is_some();
-    Ok(is_sheet_done || papers.agreed || !papers.restarts.is_empty())
+pub(crate) fn is_on_panel(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<bool> {
+    Ok(list_capacities(ctx, poll)?.contains_key(account))
 }

@@ -7,6 +7,7 @@ use yepiao_store::accounts::membership::{self, Membership};
 use yepiao_store::voting::team::{self as rows, TeamMember};
 
 use crate::accounts::audit::{self, Action};
+use crate::accounts::history;
 use crate::accounts::invite::{self, InvitationLink, RoleOffer};
 use crate::accounts::roles::Role;
 use crate::voting::polls::{self, Poll};
@@ -116,6 +117,7 @@ pub(super) fn assign_duties(
             granted_at: ctx.now,
         };
         membership::add(ctx.conn, &row)?;
+        history::record_role(ctx, community, None, account, role)?;
         let details = [("role", role.as_str().into())];
         audit::record(ctx, community, Some(chair), Action::TeamRoleGranted, account, &details)?;
     }

@@ -4,9 +4,16 @@
 //! documents and count the paper ballots. A team only combines roles and appointments that can also
 //! be made one by one, so every rule that needs two people applies to it unchanged.
 
+mod changes;
 mod joining;
+mod lock_outs;
 mod naming;
+mod questions;
 
+pub(crate) use changes::list_incidents;
+pub(crate) use lock_outs::check_may_lock_out;
+pub(crate) use naming::copy;
+pub use questions::{StaffQuestion, StaffQuestionKind, confirm_question, list_questions};
 pub(crate) use joining::admit_invited;
 pub use joining::renew_invitation;
 pub use naming::{Colleague, KeyHolders, Person, TeamInput, appoint};

@@ -2,7 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use yepiao_assembly::course::Phase;
 use yepiao_store::accounts::{account, membership};
+use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::text_enum;
 use yepiao_store::voting::team::{self as rows, Side, TeamMember};
 
@@ -12,6 +14,7 @@ use crate::accounts::invite::InvitationLink;
 use crate::accounts::join::MAX_NAME_LEN;
 use crate::accounts::roles::Role;
 use crate::base::fields;
+use crate::voting::opening::service_key;
 use crate::voting::opening::trustees::{self, TrusteeNames};
 use crate::voting::polls::{self, Poll};
 use crate::voting::team::{CHAIR_PLACE, is_teller, joining};
@@ -65,8 +68,11 @@ pub fn appoint(
 ) -> Result<BTreeMap<i64, InvitationLink>> {
     let chair = &access.caller().account;
     committee::check_may_change_staff(ctx, access)?;
-    trustees::check_trustees_editable(ctx, poll)?;
-    polls::check_no_conflict(ctx, poll, chair)?;
+    // The lock fixes the team only because its members may hold keys.
+    if poll.phase() != Phase::Announced || !service_key::is_held(ctx, &poll.row.id)? {
+        trustees::check_trustees_editable(ctx, poll)?;
+    }
+    polls::check_no_interest(ctx, poll, chair)?;
 
     let previous = rows::list(ctx.conn, &poll.row.id)?;
     let mut members = build_members(ctx, access, poll, input)?;
@@ -84,7 +90,7 @@ pub fn appoint(
         }
     }
     if !has_same_trustees(&previous, &members) {
-        replace_trustees(ctx, access, poll, &members, input)?;
+        replace_trustees(ctx, access, poll, &members, input.key_holders, input.restart)?;
     }
 
     let mut links = BTreeMap::new();
@@ -103,6 +109,51 @@ pub fn appoint(
 
     audit::record_in_community(ctx, access, Action::TeamNamed, &poll.row.id, &[])?;
     Ok(links)
+}
+
+/// Gives a repeat, restart or second round the team of the poll that it follows, together with that
+/// poll's other staff. A member who can no longer serve is shown as having left.
+pub(crate) fn copy(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    source: &Poll,
+    target: &Poll,
+) -> Result<()> {
+    let mut members = rows::list(ctx.conn, &source.row.id)?;
+    if members.is_empty() {
+        return Ok(());
+    }
+    for member in &mut members {
+        member.poll_id.clone_from(&target.row.id);
+        // An invitation admits its holder to one poll only.
+        member.invitation_id = None;
+        member.is_trustee &= !target.is_paper_only();
+    }
+
+    let key_holders = match members.iter().filter(|member| member.is_trustee).count() {
+        0 => KeyHolders::Others,
+        1 => KeyHolders::Chair,
+        _ => KeyHolders::Team,
+    };
+    replace_trustees(ctx, access, target, &members, key_holders, false)?;
+    for member in &members {
+        rows::save(ctx.conn, member)?;
+    }
+
+    let community = access.community();
+    for (held, _) in polls::list_staff(ctx, source, StaffCursor::START, i64::MAX)? {
+        let memberships = membership::list_in_community(ctx.conn, community, &held.account_id)?;
+        if memberships.iter().all(|membership| membership.role != held.role) {
+            continue;
+        }
+        let by = &access.caller().account;
+        match polls::add_appointment(ctx, target, &held.account_id, held.role, by) {
+            // This person has had a conflict of interest since they were appointed.
+            Err(Error::Refused(_)) => {}
+            outcome => outcome?,
+        }
+    }
+    Ok(())
 }
 
 fn build_members(
@@ -208,7 +259,8 @@ fn replace_trustees(
     access: &CommunityAccess,
     poll: &Poll,
     members: &[TeamMember],
-    input: &TeamInput,
+    key_holders: KeyHolders,
+    restart: bool,
 ) -> Result<()> {
     let holders = members.iter().filter(|member| member.is_trustee);
     let names: Vec<String> = holders.map(|member| member.name.clone()).collect();
@@ -216,12 +268,12 @@ fn replace_trustees(
         single_key_holders: Vec::new(),
         members: Vec::new(),
         threshold: THRESHOLD,
-        restart: input.restart,
+        restart,
     };
-    match input.key_holders {
+    match key_holders {
         KeyHolders::Team => trustee_names.members = names,
         KeyHolders::Chair => trustee_names.single_key_holders = names,
-        KeyHolders::Others => return trustees::dismiss_all(ctx, poll, input.restart),
+        KeyHolders::Others => return trustees::dismiss_all(ctx, poll, restart),
     }
 
     // The links are discarded, because each member requests their own.

@@ -14,6 +14,7 @@ use yepiao_store::voting::revote as revotes;
 use crate::accounts::audit::{self, Action as Entry};
 use crate::base::column;
 use crate::voting::polls::{self, Poll};
+use crate::voting::team;
 use crate::{CommunityAccess, Context, Refusal, Result};
 
 /// Refuses until the first round's result is public.
@@ -82,6 +83,7 @@ impl SecondRound {
         let details =
             [("rules", poll.rules.digest().to_string().into()), (link, first_id.as_str().into())];
         audit::record_in_community(ctx, access, Entry::PollBegun, &poll.row.id, &details)?;
+        team::copy(ctx, access, first_round, &poll)?;
         Ok(poll)
     }
 }

@@ -1,0 +1,130 @@
+//! What a poll's staff confirm about each other.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::{Body, Call, PathParams, PendingAnswer, PollPath, Router, add_routes, to_rfc3339};
+use yepiao_flows::accounts::access;
+use yepiao_flows::voting::polls::{self, Poll};
+use yepiao_flows::voting::team::{self, StaffQuestionKind};
+use yepiao_flows::{CommunityAccess, Context, Right};
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_staff_questions, confirm_staff_question);
+}
+
+/// The open questions about a poll's staff.
+#[derive(Serialize, ToSchema)]
+struct StaffQuestions {
+    questions: Vec<StaffQuestion>,
+}
+
+/// Something that a colleague can confirm about a staff member.
+#[derive(Serialize, ToSchema)]
+struct StaffQuestion {
+    id: String,
+    /// What you confirm:
+    ///
+    /// - `reset`, `invitation`: you watched this person choose their own password.
+    /// - `namesake`: this person is not the nominee with the same name.
+    /// - `allow_reset`, `allow_removal`: the chair may reset this person's password, or remove them,
+    ///   in the next 24 hours.
+    kind: StaffQuestionKind,
+    account: String,
+    /// The name under which the account acts in this poll.
+    name: String,
+    /// When the reset link or invitation was used.
+    #[schema(format = DateTime)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    since: Option<String>,
+    /// When a posted notice lets the account work without a confirmation, except in rulings.
+    #[schema(format = DateTime)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    announced_from: Option<String>,
+    /// Whether the question currently prevents any step other than a ruling.
+    is_blocking: bool,
+    /// The names of the people who can confirm.
+    confirmers: Vec<String>,
+    /// Whether you are one of them.
+    can_confirm: bool,
+}
+
+/// The question that you answer with yes.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct StaffConfirmation {
+    /// The question's `id`.
+    #[schema(max_length = 200)]
+    question: String,
+}
+
+fn load_questions(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> yepiao_flows::Result<StaffQuestions> {
+    let mut questions = team::list_questions(ctx, poll)?;
+    // An operator without a role must not learn who has been nominated.
+    if access.roles().is_empty() {
+        questions.retain(|question| question.kind != StaffQuestionKind::Namesake);
+    }
+
+    let questions = questions.iter().map(|question| StaffQuestion {
+        id: question.id(),
+        kind: question.kind,
+        account: question.about.account().to_owned(),
+        name: question.about.name().to_owned(),
+        since: question.since.map(to_rfc3339),
+        announced_from: question.announced_from.map(to_rfc3339),
+        is_blocking: question.is_blocking,
+        confirmers: question.confirmers.iter().map(|person| person.name().to_owned()).collect(),
+        can_confirm: question.find_confirmer(&access.caller().account).is_some(),
+    });
+    Ok(StaffQuestions { questions: questions.collect() })
+}
+
+/// List what colleagues can confirm about a poll's staff.
+///
+/// Use this after the errors `accounts_linked`, `witness_password_reset`, `same_person`,
+/// `staff_namesake` and `needed_for_ruling`.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/staff-questions",
+    tag = "polls",
+    params(PollPath),
+    responses((status = 200, description = "The open questions", body = StaffQuestions))
+)]
+fn show_staff_questions(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        access::authorize(ctx, caller, &path.community, Right::Rule)?;
+        // The console asks on every page, including for erased polls and members who face recall.
+        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        reply::json(200, &load_questions(ctx, &access, &poll)?)
+    })
+}
+
+/// Confirm something about a colleague.
+///
+/// You must not be linked to their account or have an interest in the outcome. Confirming a `reset`
+/// or an `invitation` revokes the account's API tokens, and does not change its earlier acts.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/staff-questions/confirm",
+    tag = "polls",
+    params(PollPath),
+    request_body = StaffConfirmation,
+    responses((status = 200, description = "The remaining questions", body = StaffQuestions))
+)]
+fn confirm_staff_question(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<StaffConfirmation>,
+) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access = access::authorize(ctx, caller, &path.community, Right::Rule)?;
+        let poll = polls::lock(ctx, &access, &path.poll)?;
+        team::confirm_question(ctx, &access, &poll, &body.read()?.question)?;
+        reply::json(200, &load_questions(ctx, &access, &poll)?)
+    })
+}

@@ -1,0 +1,210 @@
+//! How honest staff end a link between two accounts.
+
+use serde_json::{Value, json};
+
+use super::{
+    TELLERS, announce_resets, answer, confirm, find_question, hand_out, invite_teller,
+    list_questions, make_chair_a_teller, open_proposal, publish, receive, request_reset,
+    reset_teller, warns_about,
+};
+use crate::stories;
+use crate::support::identity_check::owner;
+use crate::support::owner::Browser;
+use crate::support::server::{PASSWORD, Server};
+use crate::voting::casting::world::alter;
+use crate::voting::notices::begun;
+use crate::voting::opening::DAY;
+use crate::voting::paper::{Desk, tally, weight};
+use crate::voting::polls::matter;
+use crate::voting::rulings::{recount, ruling};
+
+/// Returns a closed poll with one paper ballot, and its totals.
+fn close_with_one_paper(server: &Server) -> (Desk<'_>, Value) {
+    let mut desk = open_proposal(server);
+    receive(&desk.open, &desk.tellers[1], &hand_out(&desk.open, &desk.tellers[0], 0)).ok(200);
+    desk.closes();
+    (desk, tally([0, 1, 0, 0], &weight(1, 8000), &weight(1, 8000)))
+}
+
+fn wait(desk: &mut Desk<'_>, seconds: u32) {
+    desk.open.poll.wait(desk.server, seconds);
+    desk.tellers =
+        desk.tellers.each_ref().map(|teller| desk.server.sign_in(&teller.login, PASSWORD));
+}
+
+fn a_teller_who_forgets_her_password_before_sealing_finishes_that_day(server: &Server) {
+    let (mut desk, totals) = close_with_one_paper(server);
+    let path = desk.open.poll.path.clone();
+    for teller in &desk.tellers {
+        desk.open.enter_totals(teller, &totals).ok(200);
+    }
+    let assert_refused = |desk: &Desk<'_>| {
+        request_reset(&desk.open.poll.community, &desk.open.poll.chair, &desk.tellers[0])
+            .problem(409, "needed_for_ruling");
+    };
+
+    assert_refused(&desk);
+    confirm(&desk.open.poll.chair, &path, "allow_reset", &desk.tellers[0])
+        .problem(409, "same_person");
+    confirm(&desk.tellers[1], &path, "allow_reset", &desk.tellers[0]).ok(200);
+    reset_teller(&mut desk, 0);
+    confirm(&desk.tellers[1], &path, "reset", &desk.tellers[0]).ok(200);
+    assert_refused(&desk);
+
+    desk.open.seal_sheet(desk.tellers.each_ref());
+    let notice = publish(&mut desk.open);
+    assert!(!notice.contains("不能排除"), "{notice}");
+}
+
+fn a_team_of_three_can_recount_after_a_teller_counted_with_a_reset_password(server: &Server) {
+    let (mut desk, totals) = close_with_one_paper(server);
+    reset_teller(&mut desk, 0);
+    desk.open.count_papers(desk.tellers.each_ref(), &totals);
+    publish(&mut desk.open);
+
+    let open = &desk.open;
+    let [forgetful, colleague] = &desk.tellers;
+    open.rule([&open.poll.chair, colleague], &recount());
+    open.enter_totals(&open.poll.chair, &totals).ok(200);
+    // The chair may have made the first count with this colleague.
+    open.enter_totals(colleague, &totals).problem(409, "new_counter_needed");
+    open.enter_totals(forgetful, &totals).problem(409, "accounts_linked");
+
+    confirm(colleague, &open.poll.path, "reset", forgetful).ok(200);
+    open.enter_totals(forgetful, &totals).ok(200);
+    open.seal_sheet([&open.poll.chair, forgetful]);
+}
+
+fn consent_to_a_removal_lasts_a_day_and_allows_no_reset(server: &Server) {
+    let mut desk = open_proposal(server);
+    desk.closes();
+    let path = desk.open.poll.path.clone();
+    let community = desk.open.poll.community.clone();
+    let role = format!("/api/v1/communities/{community}/staff/{}/roles/member", desk.tellers[0].id);
+    let remove = |desk: &Desk<'_>| {
+        desk.open.poll.chair.request("DELETE", &role).header("If-Match", "\"1\"").send()
+    };
+
+    confirm(&desk.tellers[1], &path, "allow_removal", &desk.tellers[0]).ok(200);
+    request_reset(&community, &desk.open.poll.chair, &desk.tellers[0])
+        .problem(409, "needed_for_ruling");
+    wait(&mut desk, DAY + 1);
+    remove(&desk).problem(409, "needed_for_ruling");
+
+    confirm(&desk.tellers[1], &path, "allow_removal", &desk.tellers[0]).ok(200);
+    remove(&desk).ok(204);
+}
+
+fn a_confirmation_covers_neither_earlier_acts_nor_later_resets(server: &Server) {
+    let mut desk = open_proposal(server);
+    let path = desk.open.poll.path.clone();
+    make_chair_a_teller(&desk.open.poll);
+    reset_teller(&mut desk, 0);
+    let earlier = hand_out(&desk.open, &desk.tellers[0], 0);
+    let question = find_question(&desk.tellers[1], &path, "reset", &desk.tellers[0]);
+    assert_eq!(question["confirmers"], json!([TELLERS[1]]));
+
+    reset_teller(&mut desk, 0);
+    answer(&desk.tellers[1], &path, &question).problem(409, "staff_question_closed");
+    confirm(&desk.tellers[1], &path, "reset", &desk.tellers[0]).ok(200);
+
+    let open = &desk.open;
+    receive(open, &open.poll.chair, &earlier).problem(409, "accounts_linked");
+    receive(open, &open.poll.chair, &hand_out(open, &desk.tellers[0], 1)).ok(200);
+}
+
+fn a_late_account_cannot_vouch_even_through_a_newer_poll(server: &Server) {
+    let mut desk = open_proposal(server);
+    reset_teller(&mut desk, 0);
+    let poll = &desk.open.poll;
+    let late = poll.chair.add_staff(&poll.community, "member");
+    confirm(&late, &poll.path, "reset", &desk.tellers[0]).problem(409, "same_person");
+
+    let polls = format!("/api/v1/communities/{}/polls", poll.community);
+    let body = json!({ "title": "另一次表决", "items": [matter("是否换物业")] });
+    let draft = poll.chair.post(&polls, &body).ok(201);
+    let newer = format!("{polls}/{}", draft["id"].as_str().unwrap());
+    confirm(&late, &newer, "reset", &desk.tellers[0]).ok(200);
+
+    let voter = &desk.open.voters[0];
+    desk.open
+        .attest(&desk.tellers[0], voter, &desk.open.page(voter).pairing)
+        .problem(403, "witness_password_reset");
+}
+
+fn a_posted_notice_ends_a_link_after_three_days_except_in_rulings(server: &Server) {
+    let (mut desk, totals) = close_with_one_paper(server);
+    desk.open.enter_totals(&desk.tellers[0], &totals).ok(200);
+    reset_teller(&mut desk, 0);
+    reset_teller(&mut desk, 1);
+    let posted = announce_resets(&desk.open.poll).to_string();
+    assert!(TELLERS.iter().all(|name| posted.contains(name)), "{posted}");
+
+    let count_blocking = |desk: &Desk<'_>| {
+        let questions = list_questions(&desk.open.poll.chair, &desk.open.poll.path);
+        questions.iter().filter(|question| question["is_blocking"] == true).count()
+    };
+    wait(&mut desk, 2 * DAY);
+    assert_eq!(count_blocking(&desk), 2);
+    wait(&mut desk, DAY + 1);
+    assert_eq!(count_blocking(&desk), 0);
+
+    desk.open.enter_totals(&desk.tellers[1], &totals).ok(200);
+    desk.open.seal_sheet(desk.tellers.each_ref());
+    let number = desk.open.propose(&desk.tellers[0], &ruling("cancel"));
+    desk.open.confirm_ruling(&desk.tellers[1], number).problem(409, "same_person");
+    desk.open.withdraw_ruling(&desk.tellers[0], number).ok(200);
+
+    let notice = publish(&mut desk.open);
+    assert!(TELLERS.iter().all(|name| warns_about(&notice, name)), "{notice}");
+}
+
+fn a_late_teller_who_is_confirmed_before_working_causes_no_warning(server: &Server) {
+    let mut desk = open_proposal(server);
+    let path = desk.open.poll.path.clone();
+    let [patient, hasty] = ["赵青", "孙红"].map(|name| invite_teller(&desk.open, name));
+
+    desk.open.votes(&hasty, 0, 0, 1);
+    for teller in [&patient, &hasty] {
+        confirm(&desk.tellers[0], &path, "invitation", teller).ok(200);
+    }
+    desk.open.votes(&patient, 1, 0, 1);
+
+    desk.closes();
+    let notice = publish(&mut desk.open);
+    assert!(notice.contains("赵青") && !warns_about(&notice, "赵青"), "{notice}");
+    assert!(warns_about(&notice, "孙红"), "{notice}");
+}
+
+fn the_meeting_notice_names_a_dismissed_teller_whose_checks_still_count(server: &Server) {
+    let desk = open_proposal(server);
+    let poll = &desk.open.poll;
+    let teller = invite_teller(&desk.open, "赵青");
+    Browser::new(server, &poll.community).get_checked(poll, &teller, &owner(0));
+    poll.office("DELETE", &teller, "teller").ok(204);
+
+    let (_, draft) = begun(&poll.chair, &poll.path, &json!({ "kind": "meeting" }));
+    assert!(draft.to_string().contains("此前核验过业主身份的其他人员：赵青。"), "{draft}");
+}
+
+fn resets_from_before_the_upgrade_link_nobody(server: &Server) {
+    let mut desk = open_proposal(server);
+    reset_teller(&mut desk, 0);
+    reset_teller(&mut desk, 1);
+    // Version 0.5.0 kept the used reset links, but no events.
+    alter(server, "DELETE FROM account_events");
+
+    receive(&desk.open, &desk.tellers[1], &hand_out(&desk.open, &desk.tellers[0], 0)).ok(200);
+}
+
+stories!(
+    a_teller_who_forgets_her_password_before_sealing_finishes_that_day,
+    a_team_of_three_can_recount_after_a_teller_counted_with_a_reset_password,
+    consent_to_a_removal_lasts_a_day_and_allows_no_reset,
+    a_confirmation_covers_neither_earlier_acts_nor_later_resets,
+    a_late_account_cannot_vouch_even_through_a_newer_poll,
+    a_posted_notice_ends_a_link_after_three_days_except_in_rulings,
+    a_late_teller_who_is_confirmed_before_working_causes_no_warning,
+    the_meeting_notice_names_a_dismissed_teller_whose_checks_still_count,
+    resets_from_before_the_upgrade_link_nobody,
+);
