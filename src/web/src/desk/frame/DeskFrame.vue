@@ -1,7 +1,7 @@
 <script setup lang="ts">
 /** The console's layout: the sidebar, the top bar, and the page header with the active menu entry's tabs. */
 import { CircleQuestionMark, ExternalLink, Menu } from 'lucide';
-import { computed, nextTick, provide, ref, useTemplateRef, watch } from 'vue';
+import { computed, defineAsyncComponent, nextTick, provide, ref, useTemplateRef, watch } from 'vue';
 import { RouterLink, useRoute } from 'vue-router';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
@@ -54,6 +54,15 @@ const publicPage = computed(() => {
 });
 
 const roles = computed(() => rolesIn(community.value));
+
+const ColleagueConfirmations = defineAsyncComponent(() => import('../people/ColleagueConfirmations.vue'));
+const showsConfirmations = computed(
+  () =>
+    (route.path === '/' || screen.value?.of === 'poll') &&
+    community.value?.roles.some((role) => ['chair', 'member', 'teller', 'supervisor'].includes(role)),
+);
+const isAboutStaff = computed(() => ['', 'staff', 'team'].includes(screen.value?.path ?? ''));
+
 const hasOtherWork = computed(() => {
   const { operator, company_of: company, roles: grants = [] } = session.me ?? {};
   return (
@@ -175,6 +184,14 @@ const T = {
           </nav>
           <div id="page-actions" class="page-actions"></div>
         </div>
+        <ColleagueConfirmations
+          v-if="community && poll && showsConfirmations"
+          :key="poll.id"
+          :community="community.community"
+          :poll="poll.id"
+          :is-chair="roles.includes('chair')"
+          :shows-all="isAboutStaff"
+        />
         <slot />
       </main>
     </div>

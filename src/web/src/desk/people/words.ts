@@ -101,8 +101,8 @@ export const T = {
   forgot: said('忘记密码了？', 'Forgotten password?'),
   reset: said('生成设新密码的链接', 'Create a password reset link'),
   resetHint: said(
-    '旧密码在新密码设好以前还能用。通知单是您印的话，他用了这个链接就不能再当面核验业主；要核验的人，请找系统管理员重设。',
-    'The old password works until the new one is set. If you print the slips, anyone who uses your reset link can no longer check owners’ IDs. For staff who check IDs, ask the operator to reset the password instead.',
+    '旧密码在新密码设好以前还能用。正在办表决的，请另一位同事看着他设密码，再登录确认；否则他和您只算一个人。',
+    'The old password works until the new one is set. During a poll, ask another colleague to watch them choose it, and then to sign in and confirm. Otherwise you and they count as one person.',
   ),
   remove: said('撤销身份', 'Remove a role'),
   removeHint: said(

@@ -1,0 +1,129 @@
+<script setup lang="ts">
+/** Asks staff to vouch for a colleague. It opens by itself if somebody's work depends on the answer. */
+import { computed, ref, shallowRef, watch } from 'vue';
+import { useRouter } from 'vue-router';
+import { ask } from '../../base/asked.ts';
+import { moment } from '../../base/figures.ts';
+import { useForm } from '../../base/form.ts';
+import { say } from '../../base/lang.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import { api, read } from '../client.ts';
+import { linkTo } from '../link.ts';
+import { draftNotice } from '../notices/begin.ts';
+import FormDialog from '../parts/FormDialog.vue';
+import { tell } from '../told.ts';
+import { W } from '../words.ts';
+import { work } from '../work.ts';
+import { describeAnnouncement, describeConfirmers, describeQuestion, T, type Question } from './confirmation-words.ts';
+
+const { community, poll, showsAll } = defineProps<{
+  community: string;
+  poll: string;
+  isChair: boolean;
+  /** Whether to include the questions that hold nobody up. */
+  showsAll: boolean;
+}>();
+
+const path = { community, poll };
+const router = useRouter();
+const { sending, problem, send } = useForm();
+
+// A failure is not shown here, because the screen below reports its own errors.
+const query = ask(() =>
+  read(api.GET('/api/v1/communities/{community}/polls/{poll}/staff-questions', { params: { path } })),
+);
+watch(work, () => query.again());
+
+const isConsent = ({ kind }: Question): boolean => kind === 'allow_reset' || kind === 'allow_removal';
+const urgent = computed(() => query.value?.questions.filter((question) => question.is_blocking) ?? []);
+const optional = computed(
+  () =>
+    query.value?.questions.filter(
+      (question) => showsAll && !question.is_blocking && (question.can_confirm || !isConsent(question)),
+    ) ?? [],
+);
+const rows = computed(() =>
+  [...urgent.value, ...optional.value].map((question) => ({
+    question,
+    ...describeQuestion(question, question.since ? say(moment(question.since)) : ''),
+  })),
+);
+const mayNeedNotice = computed(() =>
+  urgent.value.some((question) => question.kind === 'reset' && !question.announced_from && !question.can_confirm),
+);
+
+const isOpen = ref(false);
+watch(
+  () => urgent.value.length > 0,
+  (isUrgent) => (isOpen.value = isUrgent),
+);
+function followToggle(event: Event): void {
+  isOpen.value = (event.target as HTMLDetailsElement).open;
+}
+
+const chosen = shallowRef<(typeof rows.value)[number]>();
+async function confirm(): Promise<void> {
+  if (!chosen.value) return;
+  const { question } = chosen.value;
+
+  await api.POST('/api/v1/communities/{community}/polls/{poll}/staff-questions/confirm', {
+    params: { path },
+    body: { question: question.id },
+  });
+  await query.again();
+
+  chosen.value = undefined;
+  tell(isConsent(question) ? T.allowed : T.confirmed);
+}
+
+const announce = (): Promise<void> =>
+  send(async () => {
+    const draft = await draftNotice(path, { kind: 'correction' });
+    isOpen.value = false;
+    await router.push(linkTo(`notices/${draft.id}`, community, poll));
+  });
+</script>
+
+<template>
+  <details
+    v-if="rows.length > 0"
+    class="confirmations"
+    :class="{ 'panel warn': urgent.length > 0 }"
+    :open="isOpen"
+    @toggle="followToggle"
+  >
+    <summary>{{ say(T.heading) }}</summary>
+    <template v-if="isOpen">
+      <div v-for="row in rows" :key="row.question.id">
+        <p>{{ say(row.situation) }}</p>
+        <p v-if="row.question.announced_from">{{ say(describeAnnouncement(say(moment(row.question.announced_from)))) }}</p>
+        <p v-if="row.question.can_confirm">
+          <button type="button" class="button" :class="{ main: row.question.is_blocking }" @click="chosen = row">{{
+            say(row.button)
+          }}</button>
+        </p>
+        <p v-else>
+          <b>{{ say(row.question.confirmers.length > 0 ? describeConfirmers(row.question.confirmers) : T.nobody) }}</b>
+        </p>
+      </div>
+      <template v-if="mayNeedNotice">
+        <p>{{ say(T.announceHint) }}</p>
+        <FormProblem :problem="problem" />
+        <button v-if="isChair" type="button" class="button" :disabled="sending" @click="announce">{{
+          say(T.announce)
+        }}</button>
+      </template>
+    </template>
+  </details>
+  <FormDialog
+    v-if="chosen"
+    :heading="say(chosen.button)"
+    :hint="say(T.logged)"
+    :button="say(T.confirm)"
+    :close-label="say(W.back)"
+    :submit="confirm"
+    @close="chosen = undefined"
+  >
+    <p>{{ say(chosen.statement) }}</p>
+  </FormDialog>
+</template>
