@@ -117,7 +117,7 @@ it('ballots are printed by building, handed out by stairwell and scanned once', 
   await scanner.close();
 });
 
-it('the first teller sees names as she types, and loses nothing by closing the tab', async () => {
+it('the first teller sees names as she types, and loses nothing to a closed tab and a restart', async () => {
   await seeHeading('第 1 捆 第 1 张');
   laptop.on('request', (request) => {
     requests.push({ method: request.method(), url: new URL(request.url()), body: request.postData() });
@@ -134,6 +134,7 @@ it('the first teller sees names as she types, and loses nothing by closing the t
   await seeHeading('第 1 捆 第 13 张');
 
   await page.close();
+  await program.restart();
   page = await openScreen(laptop, 'count');
   await seeHeading('第 1 捆 第 13 张');
   await enter(page, lines.slice(12, 25));
@@ -181,6 +182,7 @@ it('the first teller corrects her entry, and the totals match an independent sum
   await seeHeading('第 2 捆 第 7 张');
   await enter(page, [lineOf(31)]);
   await page.getByText('第 2 捆一致').waitFor();
+  await page.getByText('都一致，谁先交都可以').waitFor();
 
   await changeSeats(second);
   await openBundle(2);

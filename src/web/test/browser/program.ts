@@ -85,6 +85,13 @@ export class Program {
     return done;
   }
 
+  /** Kills the service, as a power cut would, and starts it again at the same address. */
+  async restart(): Promise<void> {
+    const clock = ['--test-clock-from', new Date((await this.now()) + 60_000).toISOString()];
+    await new Promise((resolve) => this.#child.on('exit', resolve).kill('SIGKILL'));
+    this.#child = (await serve(new URL(this.url).host, [...this.#common, ...clock])).child;
+  }
+
   /** Lets time pass as on a sleeping laptop. The service watches its clock, as a real one does, until `awake` is done. */
   async sleep(seconds: number, awake: () => Promise<void>): Promise<void> {
     const options = [...this.#common, '--test-clock', '--test-clock-from', new Date(await this.now()).toISOString()];

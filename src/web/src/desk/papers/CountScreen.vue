@@ -107,6 +107,9 @@ async function refresh(): Promise<void> {
         @changed="refresh"
       />
       <BalancePart :balance="papers.balance" />
+      <p v-if="isTeller && papers.balance.issued > 0 && details.state !== 'filed'">
+        <RouterLink :to="linkTo('papers', community, poll)">{{ say(T.addLists) }}</RouterLink>
+      </p>
     </template>
   </AskedPart>
 </template>

@@ -10,6 +10,7 @@ import OwnerChangeHelp from '../owner-changes/OwnerChangeHelp.vue';
 import { createFrameFilter } from './frame-filter.ts';
 import type { PollPath } from './papers.ts';
 import { useScans } from './scans.ts';
+import { selectBox } from './select-box.ts';
 import VerdictLine from './VerdictLine.vue';
 import { ENVELOPES, SEALS, T } from './words.ts';
 
@@ -31,12 +32,10 @@ const envelope = ref<Schema<'EnvelopeSeen'>>('sound');
 const box = ref('');
 const camera = ref<'off' | 'on' | 'failed'>('off');
 
-// Keep the current box selected until it balances.
 watch(
   () => boxes,
   () => {
-    const unfinished = boxes.filter(({ state }) => state === 'scanning').map((other) => other.box);
-    if (!unfinished.includes(box.value)) box.value = unfinished[0] ?? boxes[0]?.box ?? '';
+    box.value = selectBox(boxes, box.value);
   },
   { immediate: true },
 );
@@ -70,7 +69,7 @@ function recordTyped(): void {
           <div v-if="boxes.length > 0" class="field">
             <label :for="`${id}-box`">{{ say(SEALS.from) }}</label>
             <select :id="`${id}-box`" v-model="box" lang="zh-CN">
-              <option v-for="option in boxes" :key="option.box" :value="option.box">{{ option.box }}</option>
+              <option v-for="option in boxes" :key="option.box" :value="option.box">{{ option.box }}{{ option.seal?.late ? say(SEALS.lateMark) : '' }}</option>
             </select>
           </div>
           <div class="field">

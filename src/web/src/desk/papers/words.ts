@@ -104,7 +104,7 @@ export const T = {
     '这张票是您印发或登记送达的，请另一位计票人用自己的账号来扫。信封没有作废。',
     'You issued this ballot or recorded its hand-out, so the other teller must scan it. The envelope is not void.',
   ),
-  confirmBoxFirst: said('投票已经截止。请先由两人确认票箱，再扫一次。', 'Voting has ended. Have two people confirm the box, then scan this again.'),
+  confirmBoxFirst: said('投票已经截止。请先由两人确认票箱，选好是哪一箱，再扫一次。', 'Voting has ended. Have two people confirm the box, select it, and scan this again.'),
   scannedTwice: said('多扫一次没有关系，以第一次的结果为准。', 'Scanning twice does no harm. The first result stands.'),
   sortFirst: said(
     '先挑出没有签名、有破损的信封，最后选好情况再扫。信封都不要拆。',
@@ -181,6 +181,7 @@ export const T = {
     '还没有开箱照片，备案要用。请先在下面的“开箱记录”里上传。',
     'You need photos of the box opening for the filing. Upload them below first.',
   ),
+  addLists: said('补传签收表的照片', 'Add photos of the signature lists'),
   withoutPhotos: said('照片不在手边，先封存，以后补传', 'Seal now and add the photos later'),
   seal: said('看过了，封存', 'Confirm and seal'),
   sealed: said('计票单已封存：', 'Tally sheet sealed on '),
@@ -229,6 +230,7 @@ export const SEALS = {
   correct: said('填错了，或有扫不上的', 'Correct this box'),
   further: said('还有别的票箱', 'Add another box'),
   from: said('从哪个票箱取出的', 'Ballot box'),
+  lateMark: said('（封晚了，不计入）', ' (sealed late, so not counted)'),
   balanced: said('都扫完了', 'All scanned'),
   remaining: (scanned: number, remaining: number): Said =>
     said(`已扫 ${scanned} 个，还差 ${remaining} 个`, `${scanned} scanned, ${remaining} to go`),

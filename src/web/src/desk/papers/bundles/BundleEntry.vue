@@ -107,7 +107,7 @@ function clearBundle(): void {
         <p v-if="comparison && comparison.kind !== 'same'" class="panel warn" role="alert">
           <b v-if="comparison.kind === 'one'">{{ say(T.oneDiffers(comparison.index + 1)) }}</b>
           <b v-else>{{ say(comparison.kind === 'several' ? T.severalDiffer : T.miscopied) }}</b>
-          {{ say(step.kind === 'paper' ? T.checkPaper : T.askColleague) }}
+          <template v-if="comparison.kind !== 'miscopied'">{{ say(step.kind === 'paper' ? T.checkPaper : T.askColleague) }}</template>
         </p>
         <div class="field" :class="{ wrong: error }">
           <label :for="id">{{ say(step.kind === 'paper' ? T.line : T[step.kind]) }}</label>

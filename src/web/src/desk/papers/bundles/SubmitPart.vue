@@ -31,6 +31,8 @@ const suspects = computed(() => {
 });
 /** Whoever compared the codes submits first, so that the server never receives two counts that differ by a ballot. */
 const isCompared = computed(() => papers.entered.length > 0 || !states.value.includes('written'));
+/** Tellers who worked side by side have each compared some bundles, so they must not be told to wait for each other. */
+const isShared = computed(() => states.value.includes('agreed'));
 
 const card = useTemplateRef<HTMLElement>('card');
 const button = useTemplateRef<HTMLElement>('button');
@@ -81,7 +83,7 @@ async function submit(): Promise<void> {
       <p v-if="states.includes('differs')">{{ say(BUNDLES.askColleague) }}</p>
     </template>
     <template v-else>
-      <p v-if="!isCompared">{{ say(T.wait) }}</p>
+      <p v-if="!isCompared">{{ say(isShared ? T.askFirst : T.wait) }}</p>
       <template v-if="suspects.length > 0">
         <p class="panel warn">{{ say(T.surplus) }}</p>
         <p class="actions">
@@ -99,7 +101,7 @@ async function submit(): Promise<void> {
         <p>{{ say(T.ready) }}</p>
         <button ref="button" type="button" class="button main" :disabled="sending" @click="submit">{{ say(T.submit) }}</button>
       </template>
-      <button v-else type="button" class="quiet" :disabled="sending" @click="submit">{{ say(T.submitFirst) }}</button>
+      <button v-else type="button" :class="isShared ? 'button' : 'quiet'" :disabled="sending" @click="submit">{{ say(T.submitFirst) }}</button>
       <div v-if="problem" class="panel bad" role="alert" tabindex="-1">
         <p v-if="problem.fields.length === 0">{{ problem.message }}</p>
         <p v-for="({ pointer, detail }, index) in problem.fields" :key="index">

@@ -116,6 +116,10 @@ export const SUBMIT = {
     '您录完了。请另一位用自己的账号把每一捆录一遍，对封面上的核对码。等对方交上以后，您再回来交。合用一台电脑的，现在可以退出登录。',
     'You have finished. The other teller now enters every bundle from their own account and compares the codes. Come back to submit once they have. If you share a computer, you can sign out now.',
   ),
+  askFirst: said(
+    '您录完了。标着“已录”的捆由另一位核对，请问问对方是不是都一致了。都一致，谁先交都可以。',
+    'You have finished. The other teller compares the bundles marked “entered”, so ask whether they all agree. If they do, either of you can submit first.',
+  ),
   submit: said('交上我的计票', 'Submit my count'),
   submitFirst: said('两人都录完了，每捆都一致，我先交', 'We agree on every bundle, so submit mine first'),
   submitted: said('您已经交上，等另一位交。这一页会自己更新。', 'Your count is in. This page will update when the other teller submits.'),
