@@ -2,7 +2,7 @@
 //! `YEPIAO_VECTORS=write cargo test --test election disclosure::` regenerates it.
 
 use serde_json::{Value, json};
-use yepiao::election::disclosure::{Doubt, Facts, Period, ShortPeriod, Stands};
+use yepiao::election::disclosure::{Doubt, Facts, Incident, IncidentKind, Period, ShortPeriod, Stands};
 use yepiao::election::rules::Ranking;
 use yepiao::election::ruling::{Remedy, Ruling};
 
@@ -68,9 +68,77 @@ fn list_wording_cases() -> Vec<Value> {
     ]
 }
 
+fn list_incident_cases() -> Vec<Value> {
+    let kinds = [
+        IncidentKind::StaffInvited,
+        IncidentKind::StaffReset,
+        IncidentKind::OwnersChanged,
+        IncidentKind::WeightsKept,
+        IncidentKind::BoxesUnchecked,
+        IncidentKind::BoxesDelayed,
+        IncidentKind::BoxSealedLate,
+        IncidentKind::BoxRaised,
+        IncidentKind::BoxLowered,
+        IncidentKind::BoxRetimed,
+        IncidentKind::SealBroken,
+        IncidentKind::RejectionReversed,
+        IncidentKind::DoubleSettled,
+        IncidentKind::EnvelopeUnsigned,
+        IncidentKind::EnvelopeNotTheVoter,
+        IncidentKind::EnvelopeTorn,
+        IncidentKind::EnvelopeSpoiled,
+        IncidentKind::EnvelopeFaulty,
+        IncidentKind::EnvelopeLate,
+        IncidentKind::EnvelopeSuperseded,
+        IncidentKind::EnvelopeDuplicate,
+        IncidentKind::Unlisted,
+        IncidentKind::OpenedLate,
+        IncidentKind::StaffAdded,
+        IncidentKind::ServiceTrustee,
+    ];
+    let incidents = kinds.map(|kind| Incident {
+        kind,
+        count: 130,
+        names: vec!["甲".into(), "乙".into()],
+        ballot_box: Some("北\n门".into()),
+        reason: (kind == IncidentKind::BoxLowered).then(|| "数错了".into()),
+    });
+    let all = Facts { incidents: incidents.to_vec(), ..Facts::default() };
+
+    let staff = Incident::named(IncidentKind::StaffAdded, vec!["丙".into(); 21]);
+    let routine = Facts { incidents: Vec::from_iter(staff), ..Facts::default() };
+
+    let poll = Poll::new(Kind::Matter, &[(12, FAVOUR, None)]);
+    let mut cases = vec![to_case("incidents", &poll, &all, &[]), to_case("routine", &poll, &routine, &[])];
+    for doubt in [Doubt::Doubled, Doubt::Unrecorded] {
+        let mut facts = Facts::default();
+        facts.add(doubt, poll.decision().participation.took_part);
+        cases.push(to_case(&format!("{doubt:?}"), &poll, &facts, &[]));
+    }
+    cases
+}
+
+#[test]
+fn any_number_of_corrections_fits_into_the_log_without_hiding_other_incidents() {
+    let correction = Incident {
+        ballot_box: Some("北门".into()),
+        reason: Some("错".repeat(100)),
+        ..Incident::new(IncidentKind::BoxRaised)
+    };
+    let mut incidents = vec![correction; 500];
+    incidents.push(Incident::new(IncidentKind::SealBroken));
+
+    let incidents = Incident::fit_into_log(incidents);
+    let (unlisted, listed) = incidents.split_last().unwrap();
+    assert_eq!(listed[0].kind, IncidentKind::SealBroken);
+    assert_eq!(listed.len() + usize::try_from(unlisted.count).unwrap(), 501);
+    Facts { incidents, ..Facts::default() }.to_reason().unwrap();
+}
+
 #[test]
 fn disclosures_match_the_vectors() {
     let mut cases = list_wording_cases();
+    cases.extend(list_incident_cases());
     for seed in 0..150_u64 {
         let poll = Poll::random(seed);
         let mut facts = poll.facts();

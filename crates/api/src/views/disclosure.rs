@@ -10,7 +10,7 @@ use crate::views::polls::BilingualText;
 /// could change the outcome.
 #[derive(Serialize, ToSchema)]
 pub struct ResultDisclosure {
-    /// Whether there is nothing to disclose. `lines` then has one sentence that says so.
+    /// Whether there is nothing to disclose. The first of the `lines` then says so.
     clean: bool,
     /// Whether the outcome of any item is uncertain.
     could_change: bool,

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, HashMap};
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::group::Encoding;
 
+use super::Incident;
 use crate::credential::CredentialList;
 use crate::jcs::{from_jcs, to_jcs};
 use crate::json::JsonFault;
@@ -26,6 +27,8 @@ pub struct Facts {
     pub doubts: BTreeMap<Doubt, Weight>,
     /// The legal periods that were shortened.
     pub periods: Vec<ShortPeriod>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub incidents: Vec<Incident>,
     /// Whether a miscount was admitted and the paper has not been recounted since.
     pub miscount: bool,
     /// The ruling that the result stands despite these doubts.
@@ -55,13 +58,17 @@ pub enum Doubt {
     Rejected,
     /// The paper ballot was handed out but never returned.
     Unreturned,
+    /// Several valid envelopes came back in the voter's name, and one of them counts.
+    Doubled,
+    /// The paper ballot counts although nobody recorded handing it out.
+    Unrecorded,
 }
 
 impl Doubt {
-    /// Whether this doubt can hold up a result. Rejected and unreturned papers cannot, or any owner
-    /// could delay a close result by keeping a ballot.
+    /// Whether this doubt can hold up a result. Doubts about paper cannot without an objection, or
+    /// any owner could delay a close result by keeping a ballot or returning two.
     pub const fn is_blocking(self) -> bool {
-        !matches!(self, Self::Replaced | Self::Rejected | Self::Unreturned)
+        matches!(self, Self::Voided | Self::Reverted | Self::Lost | Self::Challenged | Self::Excluded)
     }
 }
 
@@ -144,6 +151,9 @@ impl Facts {
         self.miscount |= proven.miscount;
         self.periods.retain(|own| proven.periods.iter().all(|other| other.period != own.period));
         self.periods.splice(..0, proven.periods.iter().cloned());
+
+        self.incidents.retain(|own| !proven.incidents.contains(own));
+        self.incidents.splice(..0, proven.incidents.iter().cloned());
     }
 
     /// Encodes the facts as the reason of a `state` entry.

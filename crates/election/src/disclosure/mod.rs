@@ -4,11 +4,13 @@
 //! The service and the verifier both use [`Disclosure`], so that they always say the same.
 
 mod facts;
+mod incident;
 mod item;
 mod sentences;
 
 pub(crate) use facts::TAG;
 pub use facts::{Doubt, Facts, Period, ShortPeriod, Stands};
+pub use incident::{Incident, IncidentKind};
 pub use item::Margin;
 pub use sentences::Line;
 use serde::Serialize;
@@ -90,9 +92,12 @@ impl Disclosure {
         self.items.iter().any(|item| !item.annulled && (item.contested || self.facts.miscount))
     }
 
-    /// Whether there is nothing to disclose.
+    /// Whether there is nothing to disclose except routine incidents. The first line then says so.
     pub fn is_clean(&self) -> bool {
-        self.stated && self.facts == Facts::default() && self.lines.iter().all(|line| !line.warning)
+        let mut facts = self.facts.clone();
+        facts.incidents.retain(|incident| !incident.kind.is_routine());
+
+        self.stated && facts == Facts::default() && self.lines.iter().all(|line| !line.warning)
     }
 }
 
@@ -140,7 +145,9 @@ impl Sums {
         for (doubt, weight) in facts.doubts.iter().filter(|(doubt, _)| is_included(**doubt)) {
             let sum = match doubt {
                 Doubt::Replaced => continue,
-                Doubt::Reverted | Doubt::Challenged => &mut sums.replaceable,
+                Doubt::Reverted | Doubt::Challenged | Doubt::Doubled | Doubt::Unrecorded => {
+                    &mut sums.replaceable
+                }
                 Doubt::Voided
                 | Doubt::Lost
                 | Doubt::Excluded

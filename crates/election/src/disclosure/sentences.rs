@@ -104,6 +104,12 @@ pub(super) fn describe(disclosure: &Disclosure, subject: &Subject<'_>) -> Vec<Li
         lines.push(Line { warning: could_change || doubt.is_blocking(), ..line });
     }
 
+    let (routine, irregular): (Vec<_>, Vec<_>) =
+        facts.incidents.iter().partition(|incident| incident.kind.is_routine());
+    for incident in irregular {
+        lines.push(Line { warning: incident.kind.is_warning(), ..Line::note(incident.describe()) });
+    }
+
     lines.extend(facts.periods.iter().map(|period| Line::warn(describe_period(period))));
     if !facts.periods.is_empty() {
         lines.push(Line::note(COURT));
@@ -122,6 +128,8 @@ pub(super) fn describe(disclosure: &Disclosure, subject: &Subject<'_>) -> Vec<Li
     if lines.is_empty() {
         lines.push(Line::note(if subject.is_record { CLEAN_AT_COUNT } else { CLEAN }));
     }
+
+    lines.extend(routine.iter().map(|incident| Line::note(incident.describe())));
     lines
 }
 
@@ -231,6 +239,14 @@ fn describe_doubt(doubt: Doubt, weight: Weight) -> Text<String> {
         Doubt::Unreturned => {
             ["领了纸质选票，没有交回", "Paper ballots handed out and not returned"]
         }
+        Doubt::Doubled => [
+            "交回了不止一个信封，只计入其中一个（列为有争议）",
+            "Voters with several envelopes, of which one is counted (treated as disputed)",
+        ],
+        Doubt::Unrecorded => [
+            "工作人员漏登了发放，选票照常计入（列为有争议）",
+            "Paper ballots counted without a recorded hand-out (treated as disputed)",
+        ],
     };
 
     let [weight_zh, weight_en] = format_weight(weight);
@@ -260,7 +276,7 @@ fn describe_period(short: &ShortPeriod) -> Text<String> {
 }
 
 /// Rounds a duration down to its largest unit.
-fn format_duration(millis: u64) -> Text<String> {
+pub(super) fn format_duration(millis: u64) -> Text<String> {
     let units =
         [(DAY_MS, ["天", "day"]), (HOUR_MS, ["小时", "hour"]), (MINUTE_MS, ["分钟", "minute"])];
     let (length, unit) = units
@@ -326,7 +342,7 @@ fn name_items(positions: &[usize]) -> Text<String> {
 }
 
 /// Quotes a reason on the same line, so that it cannot pass for one of our own sentences.
-fn append_reason([zh, en]: Text<String>, reason: &str) -> Text<String> {
+pub(super) fn append_reason([zh, en]: Text<String>, reason: &str) -> Text<String> {
     let reason = reason.replace('\n', " ");
     [format!("{zh}理由：“{reason}”"), format!("{en} Reason: “{reason}”")]
 }

@@ -8,7 +8,7 @@ use yepiao_election::weight::Weight;
 use yepiao_store::Millis;
 use yepiao_store::voting::log::{self as logs, Participation};
 use yepiao_store::voting::objection::ObjectionTopic;
-use yepiao_store::voting::paper::{self, Paper};
+use yepiao_store::voting::paper::{self, InvalidReason, Paper};
 use yepiao_store::voting::{ballot, voter};
 
 use crate::voting::findings;
@@ -117,7 +117,19 @@ impl VoterHistory {
                 return Ok(Some(Doubt::Challenged));
             }
         }
-        Ok(self.has_replaced_envelope.then_some(Doubt::Replaced))
+        Ok(self.find_doubt_about_counted_paper())
+    }
+
+    fn find_doubt_about_counted_paper(&self) -> Option<Doubt> {
+        if self.has_replaced_envelope {
+            Some(Doubt::Replaced)
+        } else if self.papers.iter().any(|row| row.because == Some(InvalidReason::VotedOnPaper)) {
+            Some(Doubt::Doubled)
+        } else if self.papers.iter().any(|row| row.log_idx.is_some() && row.handed_at.is_none()) {
+            Some(Doubt::Unrecorded)
+        } else {
+            None
+        }
     }
 
     fn explain_missing_vote(&self) -> Option<Doubt> {

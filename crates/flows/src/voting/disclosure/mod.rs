@@ -5,6 +5,7 @@
 //! Whoever changes a fact must therefore call [`log_if_changed`].
 
 mod doubts;
+mod incidents;
 pub mod own_ballots;
 mod printed;
 mod short_periods;
@@ -37,8 +38,8 @@ pub fn load(ctx: &mut Context<'_>, poll: &Poll) -> Result<Disclosure> {
     let posting = short_periods::describe_missing_posting(ctx, poll)?;
     let objections = describe_other_objections(ctx, poll)?;
     for line in posting.into_iter().chain(objections) {
-        if disclosure.is_clean() {
-            disclosure.lines.clear();
+        if disclosure.is_clean() && !disclosure.lines.is_empty() {
+            disclosure.lines.remove(0);
         }
         disclosure.lines.push(line);
     }
@@ -124,9 +125,16 @@ pub(crate) fn log_lost_ballots(ctx: &mut Context<'_>, id: &str) -> Result<()> {
     log_if_changed(ctx, &poll)
 }
 
-/// Collects the doubts and periods from the database. This reads every voter of the poll.
+/// Collects the facts from the database. This reads every voter of the poll.
 fn gather(ctx: &mut Context<'_>, poll: &Poll) -> Result<Facts> {
-    let mut facts = Facts { periods: short_periods::list(ctx, poll)?, ..Facts::default() };
+    // Incidents concern the voting and the count, so they are fixed once the sheet is logged.
+    let log = logs::by_poll(ctx.conn, &poll.row.id)?;
+    let incidents = match log.filter(|log| log.sheet_at.is_some()) {
+        Some(log) => find_logged(ctx, &log)?.unwrap_or_default().incidents,
+        None => incidents::list(ctx, poll)?,
+    };
+
+    let mut facts = Facts { periods: short_periods::list(ctx, poll)?, incidents, ..Facts::default() };
     doubts::add_to_facts(ctx, poll, &mut facts)?;
     Ok(facts)
 }

@@ -5,9 +5,10 @@ import type { Entry } from '../../crypto/log/leaf.ts';
 import { oneOf, readCanonical, U16, wholeNumber } from '../json.ts';
 import { add } from '../outcome/uncertainty.ts';
 import { equals, lessOf, readWeight, ZERO, type Weight } from '../outcome/weight.ts';
+import { readIncident, type Incident } from './incident.ts';
 
 const TAG = 'yepiao/disclosure/v1 ';
-const DOUBTS = ['voided', 'reverted', 'lost', 'replaced', 'challenged', 'excluded', 'rejected', 'unreturned'] as const;
+const DOUBTS = ['voided', 'reverted', 'lost', 'replaced', 'challenged', 'excluded', 'rejected', 'unreturned', 'doubled', 'unrecorded'] as const;
 const PERIODS = ['roll', 'candidates', 'notice', 'vote_window', 'result_comment'] as const;
 
 /** Why a voter's ballot may have been wrongly counted or wrongly left out. */
@@ -26,6 +27,7 @@ export interface ShortPeriod {
 export interface Facts {
   readonly doubts: Readonly<Doubts>;
   readonly periods: readonly ShortPeriod[];
+  readonly incidents: readonly Incident[];
   /** Whether a miscount was admitted and the paper has not been recounted since. */
   readonly miscount: boolean;
   /** The ruling that the result stands despite these doubts. */
@@ -34,10 +36,10 @@ export interface Facts {
   readonly corrections: number;
 }
 
-export const NO_FACTS: Facts = { doubts: {}, periods: [], miscount: false, stands: undefined, corrections: 0 };
+export const NO_FACTS: Facts = { doubts: {}, periods: [], incidents: [], miscount: false, stands: undefined, corrections: 0 };
 
 /** Whether a doubt can hold up a result. If unreturned papers could, any owner could delay it by keeping a ballot. */
-export const isBlocking = (doubt: Doubt): boolean => !['replaced', 'rejected', 'unreturned'].includes(doubt);
+export const isBlocking = (doubt: Doubt): boolean => ['voided', 'reverted', 'lost', 'challenged', 'excluded'].includes(doubt);
 
 /** Whether a period was shortened before voting ended. */
 export const mayHaveLoweredTurnout = ({ periods }: Facts): boolean =>
@@ -63,13 +65,14 @@ function readPeriod(reader: Reader): ShortPeriod {
 }
 
 export function readFacts(reader: Reader): Facts {
-  const fields = reader.fields(['corrections', 'doubts', 'miscount', 'periods'], ['stands']);
+  const fields = reader.fields(['corrections', 'doubts', 'miscount', 'periods'], ['incidents', 'stands']);
   const doubts = Object.entries(fields.doubts.fields([], DOUBTS));
   const stands = fields.stands?.fields(['by', 'reason']);
 
   return {
     doubts: Object.fromEntries(doubts.map(([doubt, weight]) => [doubt, readWeight(weight)])),
     periods: fields.periods.list(readPeriod),
+    incidents: fields.incidents?.list(readIncident) ?? [],
     miscount: fields.miscount.bool(),
     stands: stands && { by: stands.by.list((name) => name.text()), reason: stands.reason.text() },
     corrections: wholeNumber(fields.corrections),
@@ -93,10 +96,13 @@ export function includeFacts(stated: Facts, proven: Facts): Facts {
   }
 
   const newPeriods = stated.periods.filter(({ period }) => proven.periods.every((other) => other.period !== period));
+  const provenIncidents = new Set(proven.incidents.map((incident) => JSON.stringify(incident)));
+  const newIncidents = stated.incidents.filter((incident) => !provenIncidents.has(JSON.stringify(incident)));
   return {
     ...stated,
     doubts,
     periods: [...proven.periods, ...newPeriods],
+    incidents: [...proven.incidents, ...newIncidents],
     miscount: stated.miscount || proven.miscount,
   };
 }

@@ -6,6 +6,7 @@ import type { Disclosure, ItemDisclosure } from './weigh.ts';
 const writeFacts = (facts: Facts): object => ({
   ...facts,
   doubts: Object.fromEntries(listDoubts(facts).map(({ doubt, weight }) => [doubt, writeWeight(weight)])),
+  incidents: facts.incidents.length > 0 ? facts.incidents : undefined,
   periods: facts.periods.map(({ period, requiredDays, isWorkingDays, actualMs, reason }) => ({
     period,
     required_days: requiredDays,

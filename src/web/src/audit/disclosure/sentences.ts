@@ -5,6 +5,8 @@ import type { ItemResult } from '../record/decide.ts';
 import { findAnnulledBy, type Ruling } from '../record/rulings.ts';
 import { at, nth, said, type Said } from '../said.ts';
 import { isBlocking, listDoubts, mayHaveLoweredTurnout, type Doubt, type Facts, type ShortPeriod } from './facts.ts';
+import { summarizeIncident } from './incident-sentences.ts';
+import { isRoutine, isWarning, type Incident } from './incident.ts';
 import type { Margin } from './item.ts';
 import type { CurrentResult, Disclosure, ItemDisclosure } from './weigh.ts';
 
@@ -76,6 +78,8 @@ const DOUBT_NAMES: Readonly<Record<Doubt, Said>> = {
   excluded: said('异议成立，涉及的业主没有选票计入', 'Owners named in an upheld objection who have no counted ballot'),
   rejected: said('交回的信封不合要求，没有计入', 'Envelopes rejected and not counted'),
   unreturned: said('领了纸质选票，没有交回', 'Paper ballots handed out and not returned'),
+  doubled: said('交回了不止一个信封，只计入其中一个（列为有争议）', 'Voters with several envelopes, of which one is counted (treated as disputed)'),
+  unrecorded: said('工作人员漏登了发放，选票照常计入（列为有争议）', 'Paper ballots counted without a recorded hand-out (treated as disputed)'),
 };
 
 const PERIOD_NAMES: Readonly<Record<ShortPeriod['period'], Said>> = {
@@ -112,11 +116,21 @@ function describeDoubt(doubt: Doubt, weight: Weight): Said {
   return said(`${name.zh}：${zh}。`, `${name.en}: ${en}.`);
 }
 
+/** Rounds a duration down to its largest unit. */
+function formatDuration(length: number): Said {
+  const unit = [DAY, HOUR, MINUTE].find(({ millis }) => length >= millis) ?? SECOND;
+  return formatCount(Math.floor(length / unit.millis), unit.name);
+}
+
+function describeIncident(incident: Incident): Said {
+  const summary = summarizeIncident(incident, formatDuration(incident.count * MINUTE.millis));
+  return incident.reason === undefined ? summary : appendReason(summary, incident.reason);
+}
+
 function describePeriod({ period, requiredDays, isWorkingDays, actualMs, reason }: ShortPeriod): Said {
   const name = PERIOD_NAMES[period];
   const required = formatCount(requiredDays, isWorkingDays ? said('个工作日', 'working day') : DAY.name);
-  const unit = [DAY, HOUR, MINUTE].find(({ millis }) => actualMs >= millis) ?? SECOND;
-  const actual = formatCount(Math.floor(actualMs / unit.millis), unit.name);
+  const actual = formatDuration(actualMs);
 
   const summary = said(
     `${name.zh}不足：应满 ${required.zh}，实际历时 ${actual.zh}。`,
@@ -128,6 +142,7 @@ function describePeriod({ period, requiredDays, isWorkingDays, actualMs, reason 
 /** Describes the facts for the trustees, who sign them before there is a result to weigh them against. */
 export const describeFacts = (facts: Facts): Said[] => [
   ...listDoubts(facts).map(({ doubt, weight }) => describeDoubt(doubt, weight)),
+  ...facts.incidents.map(describeIncident),
   ...facts.periods.map(describePeriod),
 ];
 
@@ -213,6 +228,10 @@ export function describeDisclosure(
     lines.push({ ...describeDoubt(doubt, weight), warning: couldChange || isBlocking(doubt) });
   }
 
+  for (const incident of facts.incidents.filter((one) => !isRoutine(one))) {
+    lines.push({ ...describeIncident(incident), warning: isWarning(incident) });
+  }
+
   for (const period of facts.periods) lines.push(warn(describePeriod(period)));
   if (facts.periods.length > 0) lines.push(note(COURT));
 
@@ -226,5 +245,7 @@ export function describeDisclosure(
 
   if (facts.stands) lines.push(warn(describeStands(facts.stands)));
   if (!isStated) lines.push(note(NOT_STATED));
-  return lines.length > 0 ? lines : [note(CLEAN)];
+  if (lines.length === 0) lines.push(note(CLEAN));
+
+  return [...lines, ...facts.incidents.filter(isRoutine).map(describeIncident).map(note)];
 }

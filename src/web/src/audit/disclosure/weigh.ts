@@ -42,7 +42,7 @@ function sumDoubts(facts: Facts, nonVoters: Weight, isIncluded: (doubt: Doubt) =
   let uncounted = ZERO;
   for (const { doubt, weight } of listDoubts(facts)) {
     if (doubt === 'replaced' || !isIncluded(doubt)) continue;
-    if (doubt === 'reverted' || doubt === 'challenged') counted = add(counted, weight);
+    if (['reverted', 'challenged', 'doubled', 'unrecorded'].includes(doubt)) counted = add(counted, weight);
     else uncounted = add(uncounted, weight);
   }
 

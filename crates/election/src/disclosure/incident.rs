@@ -1,0 +1,246 @@
+//! Events in the conduct of a poll that readers should know about, but that have no weight of their
+//! own. They never hold up a result.
+
+use serde::{Deserialize, Serialize};
+
+use super::sentences::{append_reason, format_duration};
+use crate::jcs::to_jcs;
+use crate::language::Text;
+use crate::time::MINUTE_MS;
+
+const MAX_NAMES: usize = 20;
+/// The incidents' share of the size limit for all facts.
+const MAX_BYTES: usize = 10 << 10;
+
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Incident {
+    pub kind: IncidentKind,
+    /// A number whose meaning depends on the kind, or zero if the kind needs none.
+    pub count: u32,
+    /// The staff who were involved.
+    pub names: Vec<String>,
+    #[serde(rename = "box", skip_serializing_if = "Option::is_none")]
+    pub ballot_box: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub reason: Option<String>,
+}
+
+/// What happened. The `Envelope` kinds count the envelopes that were left out for one reason.
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum IncidentKind {
+    /// Accounts were invited after the meeting notice, and nobody confirmed who uses them.
+    StaffInvited,
+    /// Somebody else reset these passwords, and nobody confirmed who uses the accounts.
+    StaffReset,
+    /// The owners of this many flats changed after the roll was locked.
+    OwnersChanged,
+    /// A change of owner in this many flats may have split or merged voters.
+    WeightsKept,
+    /// The log was closed without accounting for every envelope in the boxes.
+    BoxesUnchecked,
+    /// The boxes were emptied this many hours after voting ended, which is more than two days.
+    BoxesDelayed,
+    /// A box with this many envelopes was sealed after voting ended.
+    BoxSealedLate,
+    /// A box's confirmed number of envelopes was raised by this many.
+    BoxRaised,
+    /// A box's confirmed number of envelopes was lowered by this many.
+    BoxLowered,
+    /// A box's confirmed sealing time was changed.
+    BoxRetimed,
+    /// A seal was found broken when the boxes were opened.
+    SealBroken,
+    /// The named person reversed this many rejections.
+    RejectionReversed,
+    /// The named people decided for this many voters which envelope is the owner's.
+    DoubleSettled,
+    EnvelopeUnsigned,
+    EnvelopeNotTheVoter,
+    EnvelopeTorn,
+    EnvelopeSpoiled,
+    EnvelopeFaulty,
+    EnvelopeLate,
+    EnvelopeSuperseded,
+    EnvelopeDuplicate,
+    /// This many further incidents did not fit into the log.
+    Unlisted,
+    /// The service recorded the start of a paper-only poll this many minutes after it began.
+    OpenedLate,
+    /// These people joined the staff after the meeting notice.
+    StaffAdded,
+    /// The service was the only trustee of a paper-only poll.
+    ServiceTrustee,
+}
+
+impl IncidentKind {
+    /// Whether this also happens in a well-run poll, whose disclosure then still counts as clean.
+    pub(super) const fn is_routine(self) -> bool {
+        matches!(self, Self::OwnersChanged | Self::OpenedLate | Self::StaffAdded | Self::ServiceTrustee)
+    }
+
+    pub(super) const fn is_warning(self) -> bool {
+        matches!(self, Self::StaffInvited | Self::StaffReset | Self::BoxesUnchecked | Self::BoxesDelayed | Self::BoxSealedLate | Self::BoxRaised | Self::BoxLowered | Self::BoxRetimed | Self::SealBroken | Self::Unlisted)
+    }
+}
+
+impl Incident {
+    pub const fn new(kind: IncidentKind) -> Self {
+        Self { kind, count: 0, names: Vec::new(), ballot_box: None, reason: None }
+    }
+
+    /// Returns `None` if the count is zero.
+    pub fn counted(kind: IncidentKind, count: usize) -> Option<Self> {
+        let count = u32::try_from(count).unwrap_or(u32::MAX);
+        (count > 0).then(|| Self { count, ..Self::new(kind) })
+    }
+
+    /// Counts these people and names the first 20. Returns `None` if there are none.
+    pub fn named(kind: IncidentKind, mut names: Vec<String>) -> Option<Self> {
+        let incident = Self::counted(kind, names.len())?;
+        if names.len() > MAX_NAMES {
+            names.truncate(MAX_NAMES);
+            names.push("…".to_owned());
+        }
+        Some(Self { names, ..incident })
+    }
+
+    /// Leaves out what would not fit into a log entry, because that would stop the count. Staff can
+    /// correct boxes any number of times, so those incidents must not crowd out the others.
+    pub fn fit_into_log(mut incidents: Vec<Self>) -> Vec<Self> {
+        incidents.sort_by_key(|incident| (incident.ballot_box.is_some(), incident.kind));
+
+        let total = incidents.len();
+        let mut bytes = 0_usize;
+        incidents.retain(|incident| {
+            bytes = bytes.saturating_add(to_jcs(incident).map_or(usize::MAX, |json| json.len()));
+            bytes <= MAX_BYTES
+        });
+
+        let unlisted = total.saturating_sub(incidents.len());
+        incidents.extend(Self::counted(IncidentKind::Unlisted, unlisted));
+        incidents
+    }
+
+    /// Describes the incident in Chinese and English.
+    pub fn describe(&self) -> Text<String> {
+        let summary = self.summarize().map(|text| text.replace('\n', " "));
+        match &self.reason {
+            Some(reason) => append_reason(summary, reason),
+            None => summary,
+        }
+    }
+
+    fn summarize(&self) -> Text<String> {
+        let count = self.count;
+        let ballot_box = self.ballot_box.as_deref().unwrap_or_default();
+        let names_zh = self.names.join("、");
+        let names_en = self.names.join(if self.names.len() == 2 { " and " } else { ", " });
+        let [delay_zh, delay_en] =
+            format_duration(u64::from(count).saturating_mul(MINUTE_MS.unsigned_abs()));
+
+        match self.kind {
+            IncidentKind::StaffInvited => [
+                format!("{names_zh}的账号是会议公告发出后才邀请的，没有其他工作人员当面确认，不能排除由邀请人操作。"),
+                format!("These accounts were invited after the meeting notice, and no colleague confirmed who uses them, so the inviter could have used them: {names_en}."),
+            ],
+            IncidentKind::StaffReset => [
+                format!("{names_zh}的密码由他人重置过，已经公告，但没有其他工作人员当面确认，不能排除由重置的人操作。"),
+                format!("Somebody else reset the passwords of these accounts. This was announced, but no colleague confirmed who uses them, so that person could have used them: {names_en}."),
+            ],
+            IncidentKind::OwnersChanged => [
+                format!("有 {count} 套房屋在名册锁定后变更了业主，都经两人核准。"),
+                format!("Flats whose owners changed after the roll was locked, with the approval of two people: {count}."),
+            ],
+            IncidentKind::WeightsKept => [
+                format!("有 {count} 套房屋换了业主，可能涉及表决权拆分或合并，人数和面积仍按原名册计算。"),
+                format!("Flats that kept their weight although a change of owner may have split or merged voters: {count}."),
+            ],
+            IncidentKind::BoxesUnchecked => [
+                "计票以前没有核对票箱里的信封是否全部登记。".to_owned(),
+                "The count began without a check that every envelope in the boxes was recorded.".to_owned(),
+            ],
+            IncidentKind::BoxesDelayed => [
+                format!("投票截止 {count} 小时以后，票箱里的信封才登记完。"),
+                format!("The envelopes in the boxes were not all recorded until {count} hours after voting ended."),
+            ],
+            IncidentKind::BoxSealedLate => [
+                format!("票箱“{ballot_box}”在投票截止以后才封箱，内有 {count} 个信封，由{names_zh}确认。"),
+                format!("The box “{ballot_box}” was sealed after voting ended, as confirmed by {names_en}. Envelopes in it: {count}."),
+            ],
+            IncidentKind::BoxRaised => [
+                format!("{names_zh}把票箱“{ballot_box}”的信封数改多了 {count} 个。"),
+                format!("{names_en} raised the number of envelopes in the box “{ballot_box}” by {count}."),
+            ],
+            IncidentKind::BoxLowered => [
+                format!("{names_zh}把票箱“{ballot_box}”的信封数改少了 {count} 个。"),
+                format!("{names_en} lowered the number of envelopes in the box “{ballot_box}” by {count}."),
+            ],
+            IncidentKind::BoxRetimed => [
+                format!("{names_zh}更正了票箱“{ballot_box}”的封箱时间。"),
+                format!("{names_en} corrected the time at which the box “{ballot_box}” was sealed."),
+            ],
+            IncidentKind::SealBroken => [
+                "开箱时发现封条破损，详见开箱记录。".to_owned(),
+                "A seal was found broken when the boxes were opened. See the record of the opening.".to_owned(),
+            ],
+            IncidentKind::RejectionReversed => [
+                format!("有 {count} 个信封先被判为作废，经{names_zh}复核，撤销了作废。"),
+                format!("Rejections of envelopes that {names_en} reversed: {count}."),
+            ],
+            IncidentKind::DoubleSettled => [
+                format!("有 {count} 户交回了不止一个信封，由{names_zh}认定哪一个是业主的。"),
+                format!("Voters with several envelopes for whom {names_en} decided which one counts: {count}."),
+            ],
+            IncidentKind::EnvelopeUnsigned => [
+                format!("有 {count} 个信封没有计入，因为没有签名。"),
+                format!("Envelopes not counted because they were not signed: {count}."),
+            ],
+            IncidentKind::EnvelopeNotTheVoter => [
+                format!("有 {count} 个信封没有计入，因为不是业主本人或代理人交的。"),
+                format!("Envelopes not counted because they came from neither the voter nor a proxy: {count}."),
+            ],
+            IncidentKind::EnvelopeTorn => [
+                format!("有 {count} 个信封没有计入，因为已经拆开或破损。"),
+                format!("Envelopes not counted because they were open or torn: {count}."),
+            ],
+            IncidentKind::EnvelopeSpoiled => [
+                format!("有 {count} 个信封没有计入，因为业主写错了。"),
+                format!("Envelopes not counted because the voter had spoiled the ballot: {count}."),
+            ],
+            IncidentKind::EnvelopeFaulty => [
+                format!("有 {count} 个信封没有计入，因为有别的问题。"),
+                format!("Envelopes not counted because of another defect: {count}."),
+            ],
+            IncidentKind::EnvelopeLate => [
+                format!("有 {count} 个信封没有计入，因为迟交或没有按时封箱。"),
+                format!("Envelopes not counted because they arrived late or their box was sealed late: {count}."),
+            ],
+            IncidentKind::EnvelopeSuperseded => [
+                format!("有 {count} 个信封没有计入，因为已经补发了新票。"),
+                format!("Envelopes not counted because a replacement had been issued: {count}."),
+            ],
+            IncidentKind::EnvelopeDuplicate => [
+                format!("有 {count} 个信封没有计入，因为同一户已经有一张票计入。"),
+                format!("Envelopes not counted because another ballot of the same voter counts: {count}."),
+            ],
+            IncidentKind::Unlisted => [
+                format!("另有 {count} 项情况没有列出，详见开箱记录。"),
+                format!("Further incidents that are not listed here: {count}. See the record of the opening."),
+            ],
+            IncidentKind::OpenedLate => [
+                format!("纸质投票按公告的时间开始，本系统在 {delay_zh}后才补记。"),
+                format!("Paper voting began at the announced time, but the service recorded this {delay_en} later."),
+            ],
+            IncidentKind::StaffAdded => [
+                format!("会议公告发出后增加的工作人员：{names_zh}。"),
+                format!("Staff added after the meeting notice: {names_en}."),
+            ],
+            IncidentKind::ServiceTrustee => [
+                "本次只用纸质选票，没有钥匙保管人，计票记录由本系统签署。".to_owned(),
+                "This poll used only paper ballots, so the service acted as its trustee.".to_owned(),
+            ],
+        }
+    }
+}
