@@ -688,6 +688,25 @@ fn interfere_with_voting(demo: &Demo) {
 
 /// Makes changes after voting that could break the tour.
 fn interfere_with_count(demo: &Demo) {
+    let poll_path = format!("polls/{}", demo.tour("poll"));
+    let poll = demo.in_community("zuzhang", Method::Get, &poll_path, &Value::Null);
+    let end = &poll["meeting"]["closes"];
+    let name = &demo.get_in_poll("jianpiao1", "papers/boxes")["boxes"][0]["box"];
+    let seal = json!({ "box": name, "sealed_at": end, "envelopes": 0 });
+    for teller in ["jianpiao1", "jianpiao2"] {
+        demo.in_poll(teller, Method::Post, "papers/boxes/seals", &seal);
+    }
+
+    let opening = json!({
+        "opened_at": end,
+        "place": "活动室",
+        "boxes": name,
+        "witnesses": ["见证甲", "见证乙"],
+        "seals_intact": true,
+        "remark": ""
+    });
+    demo.in_poll("jianpiao1", Method::Post, "papers/boxes", &opening);
+
     let versions = demo.in_community("zuzhang", Method::Get, "roll/versions", &Value::Null);
     let voters =
         format!("roll/versions/{}/voters?limit=200", versions["items"][0]["id"].as_str().unwrap());

@@ -18,6 +18,7 @@ use crate::cli::client::Refused;
 
 /// The number of envelopes printed.
 const PRINTED: usize = 290;
+pub(super) const BOX_NAME: &str = "小区北门活动室";
 /// The number of counting rounds. A visitor's own entry can spoil the first one.
 const ROUNDS: usize = 2;
 
@@ -82,7 +83,7 @@ pub(super) fn hand_out(stage: &Stage<'_>, voters: &[&Slip]) -> Result<Vec<String
     let voters: Vec<Value> = voters.iter().map(|slip| json!({ "number": slip.number })).collect();
     let issued = issuer.post(
         &stage.path("papers/issue"),
-        &json!({ "voters": voters, "handed": true, "boxes": true }),
+        &json!({ "voters": voters, "handed": true, "box_names": [BOX_NAME] }),
     )?;
     Ok(list(&issued, "papers").iter().map(|paper| text(paper, "serial")).collect())
 }
@@ -100,6 +101,48 @@ pub(super) fn vote(stage: &Stage<'_>, voters: &[&Slip], envelope: &str) -> Resul
     Ok(())
 }
 
+/// Confirms that each box held only the envelopes that a visitor has scanned from it, if any.
+fn balance_boxes(stage: &Stage<'_>, boxes: &Value) -> Result<(), Unusable> {
+    let (poll, _) = stage.fetch_poll()?;
+    for ballot_box in list(boxes, "boxes").iter().filter(|one| text(one, "state") != "balanced") {
+        let seal = json!({
+            "box": text(ballot_box, "box"),
+            "sealed_at": poll.pointer("/meeting/closes"),
+            "envelopes": number(ballot_box, "scanned"),
+            "reason": "演示：箱里没有别的信封"
+        });
+
+        for teller in stage.tellers()? {
+            match teller.post(&stage.path("papers/boxes/seals"), &seal) {
+                Err(refused) if refused.code != "box_confirmed" => return Err(refused.into()),
+                _ => {}
+            }
+        }
+    }
+    Ok(())
+}
+
+/// Chooses the original envelope wherever a visitor has also returned a replacement.
+fn settle_doubles(stage: &Stage<'_>, teller: &Person<'_>) -> Result<(), Unusable> {
+    let [first, second] = stage.tellers()?;
+    let (review, _) = teller.get(&stage.path("papers/review"))?;
+
+    for double in list(&review, "doubles").iter().filter(|one| list(one, "settled_by").is_empty()) {
+        let choice = json!({ "serial": double.pointer("/envelopes/0/serial") });
+        for person in [first, second, stage.chair()?] {
+            match person.post(&stage.path("papers/settlements"), &choice) {
+                Err(refused)
+                    if !matches!(refused.code.as_str(), "replacement_issuer" | "same_person") =>
+                {
+                    return Err(refused.into());
+                }
+                _ => {}
+            }
+        }
+    }
+    Ok(())
+}
+
 /// Records the opening of the ballot box, unless a visitor has already done so.
 fn open_box(stage: &Stage<'_>, teller: &Person<'_>) -> Result<(), Unusable> {
     let (boxes, _) = teller.get(&stage.path("papers/boxes"))?;
@@ -113,6 +156,11 @@ fn open_box(stage: &Stage<'_>, teller: &Person<'_>) -> Result<(), Unusable> {
             &stage.path("papers/offline/discard"),
             &json!({ "serial": text(entry, "serial") }),
         )?;
+    }
+
+    if boxes.get("takes_entries") == Some(&Value::Bool(true)) {
+        balance_boxes(stage, &boxes)?;
+        settle_doubles(stage, teller)?;
     }
 
     let opening = json!({ "opened_at": rfc3339(stage.now()?), "place": "小区北门活动室", "boxes": "北门活动室的票箱",

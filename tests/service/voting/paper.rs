@@ -193,7 +193,7 @@ fn only_outstanding_ballots_are_printed_and_they_do_not_name_the_voter(server: &
         assert!(!ballot.contains(hidden), "{hidden}: {ballot}");
     }
 
-    // Issuing a replacement voids the first ballot.
+    // Only the replacement is printed from now on.
     let again = json!({ "voters": [{ "number": desk.open.voters[0].number }], "again": true });
     let second =
         desk.does(0, "issue", &again).ok(200)["papers"][0]["serial"].as_str().unwrap().to_owned();
@@ -222,7 +222,7 @@ fn envelopes_stay_sealed_when_a_poll_is_cancelled(server: &Server) {
     assert_eq!((record.report.log.papers, record.report.log.ballots), (1, 0));
     assert_eq!(
         record.report.cancelled.unwrap().reason,
-        "已经当面核实（王小明、王小明（二）共同决定）"
+        "已经当面核实（高志强、高志强（增补）共同决定）"
     );
 }
 
@@ -376,7 +376,7 @@ fn paper_ballots_are_tracked_by_serial_from_issue_to_return(server: &Server) {
     );
     back(0, "sound").problem(409, "paper_returned");
 
-    // A voter can get a replacement ballot. If the original turns up later, it is void.
+    // A voter can get a replacement ballot. Whichever comes back first counts.
     let serial = |answer: &Value| answer["papers"][0]["serial"].as_str().unwrap().to_owned();
     let again =
         |number: &Value| json!({ "voters": [{ "number": number }], "again": true, "handed": true });
@@ -384,8 +384,8 @@ fn paper_ballots_are_tracked_by_serial_from_issue_to_return(server: &Server) {
     let old = desk
         .does(1, "return", &json!({ "serial": papers[1]["serial"], "envelope": "sound" }))
         .ok(200);
-    assert_eq!(old["because"], "replaced");
-    assert_eq!(desk.takes(&newer, "sound").ok(200)["fate"], "valid");
+    assert_eq!(old["fate"], "valid");
+    assert_eq!(desk.takes(&newer, "sound").ok(200)["fate"], "duplicate");
 
     // A ballot that was never issued cannot be returned.
     let left = desk.tellers[0].get(&desk.path("list")).ok(200);
@@ -406,7 +406,7 @@ fn paper_ballots_are_tracked_by_serial_from_issue_to_return(server: &Server) {
     assert!(!audit.contains(papers[0]["serial"].as_str().unwrap()));
 }
 
-fn an_undelivered_paper_ballot_cannot_be_counted(server: &Server) {
+fn nobody_receives_a_ballot_that_they_issued_or_delivered(server: &Server) {
     let desk = Desk::new(server, 4, &[], 4);
     // These ballots are labelled for a building but have not been delivered.
     let issued = desk.does(0, "issue", &json!({ "building": "1" })).ok(200);
@@ -417,9 +417,9 @@ fn an_undelivered_paper_ballot_cannot_be_counted(server: &Server) {
         .map(|paper| paper["serial"].as_str().unwrap())
         .collect();
     let before = desk.open.checkpoint().size;
-    desk.takes(serials[0], "sound").problem(409, "paper_not_handed_over");
+    let envelope = json!({ "serial": serials[0], "envelope": "sound" });
+    desk.does(0, "return", &envelope).problem(403, "paper_same_hand");
 
-    // The teller cannot get around this by claiming to have delivered the ballot.
     desk.does(1, "hand-over", &json!({ "serial": serials[0] })).ok(200);
     desk.takes(serials[0], "sound").problem(403, "paper_same_hand");
     assert_eq!(desk.open.checkpoint().size, before);
@@ -610,7 +610,7 @@ stories!(
     the_first_vote_counts_whether_paper_or_electronic,
     a_paper_ballot_overrides_an_electronic_one_if_the_rules_say_so,
     paper_ballots_are_tracked_by_serial_from_issue_to_return,
-    an_undelivered_paper_ballot_cannot_be_counted,
+    nobody_receives_a_ballot_that_they_issued_or_delivered,
     two_tellers_count_independently_until_they_agree,
     the_count_can_be_restarted_when_a_teller_falls_ill
 );

@@ -14,6 +14,7 @@ use zeroize::Zeroizing;
 use crate::accounts::audit::{self, Action};
 use crate::base::column;
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
+use crate::voting::paper::hand_out_lists;
 use crate::voting::polls::Poll;
 use crate::voting::{filing, mandates, paper};
 use crate::{CommunityAccess, Context, Error, Refusal, Result, Right};
@@ -57,6 +58,19 @@ pub fn check_access(
         // An assisted voter can vote before the mandate's form is scanned, so the folder stays
         // editable until it contains a scan.
         poll.phase() > Phase::Closed || !mandate.is_open() && !mandate.scans.is_empty()
+    } else if folder.starts_with(hand_out_lists::FOLDER_PREFIX) {
+        // The preparatory group may add a forgotten photo for the filing.
+        let is_for_filing = match operation {
+            Operation::View => access.has_right(Right::SeeFiling),
+            Operation::Add => access.has_right(Right::Prepare),
+            Operation::Remove => false,
+        };
+        if !is_for_filing {
+            hand_out_lists::check_carrier(ctx, access, poll)?;
+        }
+        hand_out_lists::check_folder(ctx, access, poll, folder)?;
+
+        poll.phase() >= Phase::Filed || operation == Operation::Remove && poll.phase() > Phase::Open
     } else if folder == BALLOT_BOX_FOLDER || folder == OFFLINE_FORMS_FOLDER {
         // The filing needs photos of the opening, often after the tellers have left. So the
         // preparatory group may add some, but cannot remove any.

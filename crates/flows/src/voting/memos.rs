@@ -3,14 +3,14 @@
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use yepiao_store::Millis;
-use yepiao_store::accounts::account;
 use yepiao_store::voting::memo;
 use yepiao_store::voting::memo::MemoKind;
 
 use crate::accounts::audit::{self, Action};
+use crate::accounts::history::History;
 use crate::base::limits::MAX_MEMOS;
 use crate::voting::polls::Poll;
-use crate::{CommunityAccess, Context, Fault, Refusal, Result, StorageLocation};
+use crate::{CommunityAccess, Context, Refusal, Result, StorageLocation};
 
 const CONTENT_COLUMN: &str = "memos.content";
 
@@ -20,6 +20,8 @@ pub(crate) trait MemoContent: Serialize + DeserializeOwned {
     const KIND: MemoKind;
     /// The audit action for writing such a memo.
     const ACTION: Action;
+    /// How many such memos a poll can have.
+    const LIMIT: usize = MAX_MEMOS;
 }
 
 /// A memo, with who wrote it and when.
@@ -39,7 +41,7 @@ pub(crate) fn add<T: MemoContent>(
     content: &T,
 ) -> Result<()> {
     let existing_memos = memo::list(ctx.conn, &poll.row.id, T::KIND)?;
-    if existing_memos.len() >= MAX_MEMOS {
+    if existing_memos.len() >= T::LIMIT {
         return Err(Refusal::MemosFull.into());
     }
 
@@ -72,15 +74,20 @@ pub(crate) fn read_for_polls<T: MemoContent>(
     Ok(memos)
 }
 
+/// Loads the contents of a poll's memos of one kind, oldest first.
+pub(crate) fn read<T: MemoContent>(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<T>> {
+    let memos = read_for_polls(ctx, &[poll.row.id.as_str()])?;
+    Ok(memos.into_iter().map(|(_, _, content)| content).collect())
+}
+
 /// A poll's memos of a kind, oldest first.
 pub(crate) fn list<T: MemoContent>(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Memo<T>>> {
     let rows = memo::list(ctx.conn, &poll.row.id, T::KIND)?;
     let decrypt = |row: memo::Memo| {
         let content =
             ctx.vault.open_json(StorageLocation(CONTENT_COLUMN, &row.id), &row.content)?;
-        let author = account::by_id(ctx.conn, &row.recorded_by)?
-            .ok_or(Fault::Impossible("a memo of nobody"))?
-            .name;
+        let history = History::load(ctx, &row.recorded_by)?;
+        let author = poll.load_posted_name(ctx, &history, row.recorded_at)?;
         Ok(Memo { id: row.id, author, recorded_at: row.recorded_at, content })
     };
     rows.into_iter().map(decrypt).collect()

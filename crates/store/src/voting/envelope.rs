@@ -1,8 +1,8 @@
-//! Envelope entries that wait for a second teller, and the notes about envelopes that go into the
-//! poll's record.
+//! Envelope entries that wait for a second teller, the box in which each envelope was found, and
+//! the notes about envelopes that go into the poll's record.
 
 use crate::base::prelude::*;
-use crate::base::schema::{envelope_entries as entries, envelope_notes as notes};
+use crate::base::schema::{box_scans, envelope_entries as entries, envelope_notes as notes};
 use crate::{Connection, Millis, Result, column_enum};
 
 column_enum! {
@@ -80,4 +80,32 @@ pub fn notes(conn: &mut Connection, poll: &str) -> Result<Vec<String>> {
         .order(notes::log_idx)
         .select(notes::document)
         .load(conn)?)
+}
+
+/// An envelope that was taken out of a ballot box.
+#[derive(Queryable, Selectable, Insertable)]
+#[diesel(table_name = box_scans, treat_none_as_default_value = false)]
+pub struct BoxScan {
+    pub paper_id: String,
+    pub poll_id: String,
+    pub box_name: String,
+    /// Whether the envelope had already been recorded before it went into the box.
+    pub was_recorded: bool,
+    pub scanned_at: Millis,
+}
+
+pub fn add_scan(conn: &mut Connection, scan: &BoxScan) -> Result<()> {
+    diesel::insert_into(box_scans::table).values(scan).execute(conn)?;
+    Ok(())
+}
+
+pub fn find_scan(conn: &mut Connection, paper: &str) -> Result<Option<BoxScan>> {
+    Ok(box_scans::table.find(paper).select(BoxScan::as_select()).first(conn).optional()?)
+}
+
+pub fn count_scans(conn: &mut Connection, poll: &str, box_name: &str) -> Result<i64> {
+    let rows = box_scans::table
+        .filter(box_scans::poll_id.eq(poll))
+        .filter(box_scans::box_name.eq(box_name));
+    Ok(rows.count().get_result(conn)?)
 }

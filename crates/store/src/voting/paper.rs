@@ -1,5 +1,6 @@
 //! Paper ballots of polls, and their count.
 
+use crate::base::guards;
 use crate::base::prelude::*;
 use crate::base::schema::{paper_counts, paper_tallies, papers};
 use crate::{Connection, Millis, Result, column_enum};
@@ -71,7 +72,7 @@ pub struct Paper {
 
 /// The columns that are updated when a paper ballot is returned.
 #[derive(AsChangeset)]
-#[diesel(table_name = papers)]
+#[diesel(table_name = papers, treat_none_as_null = true)]
 pub struct PaperReturn {
     /// The account that received the returned paper ballot.
     pub returned_by: String,
@@ -128,7 +129,7 @@ pub struct Tally {
     pub account_id: String,
     pub name: String,
     pub entered_at: Millis,
-    /// The totals as JSON.
+    /// The totals as a JSON array, which is empty once the round has been superseded.
     pub content: String,
 }
 
@@ -221,33 +222,31 @@ pub fn mark_handed_over(
     account: &str,
     now: Millis,
 ) -> Result<bool> {
-    let row = papers::table
-        .find(id)
-        .filter(papers::handed_at.is_null())
-        .filter(papers::returned_at.is_null());
+    let row = papers::table.find(id).filter(papers::handed_at.is_null());
     Ok(diesel::update(row)
         .set((papers::handed_by.eq(account), papers::handed_at.eq(now)))
         .execute(conn)?
         == 1)
 }
 
-/// Records the return of a paper. Returns false if it was never issued or was returned already.
-pub fn mark_returned(conn: &mut Connection, id: &str, change: &PaperReturn) -> Result<bool> {
-    let row = papers::table
-        .find(id)
-        .filter(papers::number.is_not_null())
-        .filter(papers::returned_at.is_null());
-    Ok(diesel::update(row)
-        .set((change, papers::fate.eq(PaperStatus::from_reason(change.because))))
-        .execute(conn)?
-        == 1)
+/// Records the return of an issued paper, replacing any earlier verdict on it.
+pub fn mark_returned(conn: &mut Connection, id: &str, change: &PaperReturn) -> Result<()> {
+    let fate = papers::fate.eq(PaperStatus::from_reason(change.because));
+    diesel::update(papers::table.find(id)).set((change, fate)).execute(conn)?;
+    Ok(())
 }
 
-/// Voids a paper that was accepted but did not come from its voter, and frees its log entry.
-pub fn mark_disowned(conn: &mut Connection, id: &str) -> Result<()> {
+/// Lists the papers that were returned but do not count, by voter.
+pub fn list_uncounted(conn: &mut Connection, poll: &str) -> Result<Vec<Paper>> {
+    let rows = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::because.is_not_null());
+    Ok(rows.order((papers::number, papers::id)).select(Paper::as_select()).load(conn)?)
+}
+
+/// Takes an accepted paper out of the count, and frees its log entry for another paper.
+pub fn set_aside(conn: &mut Connection, id: &str, reason: InvalidReason) -> Result<()> {
     let change = (
-        papers::fate.eq(PaperStatus::Void),
-        papers::because.eq(InvalidReason::NotTheVoter),
+        papers::fate.eq(PaperStatus::from_reason(Some(reason))),
+        papers::because.eq(reason),
         papers::log_idx.eq(None::<i64>),
         papers::serial_digest.eq(None::<String>),
         papers::attested_by.eq(None::<String>),
@@ -276,6 +275,17 @@ pub fn save_count(conn: &mut Connection, count: &Count, exists: bool) -> Result<
 pub fn add_tally(conn: &mut Connection, tally: &Tally) -> Result<()> {
     diesel::insert_into(paper_tallies::table).values(tally).execute(conn)?;
     Ok(())
+}
+
+/// Erases the totals of this round and of all later ones, but keeps who entered them and when.
+pub fn erase_totals_from(conn: &mut Connection, poll: &str, round: i64) -> Result<()> {
+    let rows = paper_tallies::table
+        .filter(paper_tallies::poll_id.eq(poll))
+        .filter(paper_tallies::round.ge(round));
+
+    guards::disable_triggers(conn)?;
+    diesel::update(rows).set(paper_tallies::content.eq("[]")).execute(conn)?;
+    guards::enable_triggers(conn)
 }
 
 /// The last round in which anybody entered totals.

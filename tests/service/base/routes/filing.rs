@@ -79,19 +79,19 @@ pub(super) const TABLE: &[RouteCase] = &[
     RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/boxes",
-        who: Roles(TELLER),
+        who: Roles(&["chair", "teller"]),
         body: |_| {
             json!({ "opened_at": PAST, "place": "门厅", "boxes": "1", "witnesses": ["甲", "乙"],
             "seals_intact": true, "remark": "" })
         },
-        status: 403,
+        status: 409,
     },
     RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/boxes/seals",
-        who: Roles(TELLER),
+        who: Roles(&["chair", "teller"]),
         body: |_| json!({ "box": "北门", "sealed_at": PAST, "envelopes": 3 }),
-        status: 403,
+        status: 409,
     },
     RouteCase {
         method: "GET",

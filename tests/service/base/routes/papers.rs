@@ -8,6 +8,7 @@ use super::Who::Roles;
 use crate::support::pictures::PAPER;
 
 const TELLER: &[&str] = &["teller"];
+const TELLER_OR_CHAIR: &[&str] = &["chair", "teller"];
 const SEE: &[&str] = &["chair", "member", "supervisor", "teller", "auditor"];
 
 fn none(_: &super::World<'_>) -> Value {
@@ -19,6 +20,13 @@ fn paper_serial_body(_: &super::World<'_>) -> Value {
 }
 
 pub(super) const TABLE: &[RouteCase] = &[
+    RouteCase {
+        method: "POST",
+        path: "/api/v1/communities/{community}/polls/{poll}/papers/draft-key",
+        who: Roles(TELLER),
+        body: none,
+        status: 403,
+    },
     RouteCase {
         method: "GET",
         path: "/api/v1/communities/{community}/polls/{poll}/papers",
@@ -57,7 +65,7 @@ pub(super) const TABLE: &[RouteCase] = &[
     RouteCase {
         method: "POST",
         path: "/api/v1/communities/{community}/polls/{poll}/papers/return",
-        who: Roles(TELLER),
+        who: Roles(TELLER_OR_CHAIR),
         body: |_| json!({ "serial": "K7P4-92XD", "envelope": "sound" }),
         status: 403,
     },
@@ -121,5 +129,40 @@ pub(super) const TABLE: &[RouteCase] = &[
         who: Roles(TELLER),
         body: |_| json!({ "reason": "住院" }),
         status: 403,
+    },
+    RouteCase {
+        method: "GET",
+        path: "/api/v1/communities/{community}/polls/{poll}/papers/hand-outs",
+        who: Roles(&["teller", "canvasser"]),
+        body: none,
+        status: 403,
+    },
+    RouteCase {
+        method: "POST",
+        path: "/api/v1/communities/{community}/polls/{poll}/papers/hand-outs",
+        who: Roles(&["teller", "canvasser"]),
+        body: |_| json!({ "building": "1", "stair": "1" }),
+        status: 403,
+    },
+    RouteCase {
+        method: "GET",
+        path: "/api/v1/communities/{community}/polls/{poll}/papers/review",
+        who: Roles(TELLER_OR_CHAIR),
+        body: none,
+        status: 200,
+    },
+    RouteCase {
+        method: "POST",
+        path: "/api/v1/communities/{community}/polls/{poll}/papers/reversals",
+        who: Roles(TELLER_OR_CHAIR),
+        body: |_| json!({ "serial": "K7P4-92XD", "envelope": "sound" }),
+        status: 409,
+    },
+    RouteCase {
+        method: "POST",
+        path: "/api/v1/communities/{community}/polls/{poll}/papers/settlements",
+        who: Roles(TELLER_OR_CHAIR),
+        body: paper_serial_body,
+        status: 409,
     },
 ];

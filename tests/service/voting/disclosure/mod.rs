@@ -5,6 +5,7 @@ mod desk;
 mod papers;
 mod periods;
 mod posted_rulings;
+mod unsupported_places;
 mod voids;
 
 use serde_json::{Value, json};
@@ -59,11 +60,11 @@ fn uphold(open: &Open<'_>, number: &Value) {
     open.poll.chair.put(&path, "\"1\"", &answer).ok(200);
 }
 
-fn weight(people: u64) -> Value {
+pub(super) fn weight(people: u64) -> Value {
     json!({ "people": people, "area": people * 8000 })
 }
 
-fn read_disclosure(open: &Open<'_>) -> Value {
+pub(super) fn read_disclosure(open: &Open<'_>) -> Value {
     open.server.get(&open.path("result")).ok(200)["disclosure"].clone()
 }
 
@@ -74,7 +75,7 @@ fn read_sheet(open: &Open<'_>, name: &str) -> String {
 }
 
 /// Verifies the record and returns the disclosure in the verifier's report.
-fn verify_record(open: &Open<'_>) -> Value {
+pub(super) fn verify_record(open: &Open<'_>) -> Value {
     let file = open.server.folder().join("record.zip");
     std::fs::write(&file, open.server.get(&open.path("record")).bytes).unwrap();
     let report = program(&["verify", "--json", file.to_str().unwrap()]).ok();
@@ -84,7 +85,7 @@ fn verify_record(open: &Open<'_>) -> Value {
 /// Asserts that the chair's dialog, the notice, the result and the printouts of a counted poll all
 /// contain these sentences.
 #[track_caller]
-fn assert_disclosed(open: &Open<'_>, sentences: &[&str]) {
+pub(super) fn assert_disclosed(open: &Open<'_>, sentences: &[&str]) {
     let chair = &open.poll.chair;
     let preview = chair
         .request("POST", &format!("{}/preview", open.poll.path))
@@ -102,7 +103,7 @@ fn assert_disclosed(open: &Open<'_>, sentences: &[&str]) {
 }
 
 #[track_caller]
-fn assert_contains(text: &str, sentences: &[&str]) {
+pub(super) fn assert_contains(text: &str, sentences: &[&str]) {
     for sentence in sentences {
         assert!(text.contains(sentence), "{sentence} is missing from {text}");
     }

@@ -33,7 +33,11 @@ fn an_owner_replaces_a_disowned_envelope(server: &Server) {
     desk.count(&mut open, &[2, 0, 0], 0);
     desk.seal_and_decrypt(&mut open);
     assert_disclosed(&open, &["已换票重投：1 人"]);
-    assert_eq!(open.result()["disclosure"]["could_change"], false);
+    assert_eq!(
+        verify_record(&open)["facts"]["doubts"],
+        json!({ "replaced": weight(1), "doubled": weight(1) })
+    );
+    assert_eq!(read_disclosure(&open)["items_in_doubt"], json!([]));
     assert_contains(&read_sheet(&open, "boxes"), &[forged.as_str().unwrap()]);
 }
 

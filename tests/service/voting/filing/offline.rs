@@ -65,10 +65,7 @@ fn an_envelope_counts_if_two_tellers_confirm_that_its_box_was_sealed_in_time(ser
     let early = server.now().as_millisecond();
     server.wait(120);
     let [first, second, added] = [0, 1, 2].map(|voter| desk.issue_for_box(voter));
-    let issued = desk
-        .does(0, "issue", &json!({ "voters": [{ "number": desk.open.voters[3].number }] }))
-        .ok(200);
-    let undelivered = issued["papers"][0]["serial"].as_str().unwrap();
+    desk.issue_for_box(3);
     let all = weight(2, desk.area(&[0, 1]));
     let areas = [0, 1].map(|voter| desk.area(&[voter]));
     let one_off = weight(2, desk.area(&[0, 1]) + 72);
@@ -101,7 +98,6 @@ fn an_envelope_counts_if_two_tellers_confirm_that_its_box_was_sealed_in_time(ser
     }
     desk.receive_from_box(1, "南门", &first).problem(409, "paper_after_seal");
     desk.receive_from_box(0, "北门", &first).problem(403, "paper_same_hand");
-    desk.receive_from_box(1, "北门", undelivered).problem(409, "paper_not_handed_over");
 
     // The second entry has invisible characters, as if pasted from a chat.
     for (name, serial) in [("北门", &first), ("北门\u{200b}", &format!("\u{202d}{second}\u{202c}"))]
@@ -114,6 +110,11 @@ fn an_envelope_counts_if_two_tellers_confirm_that_its_box_was_sealed_in_time(ser
     assert_eq!((&north["box"], &north["valid"]), (&json!("北门"), &json!(2)));
 
     assert!(tasks(&desk).contains("envelopes") && !tasks(&desk).contains("paper_count"));
+    desk.does(0, "boxes", &desk.box_opening()).problem(409, "boxes_unbalanced");
+    let empty = json!({ "box": "南门", "sealed_at": rfc3339(early), "envelopes": 0, "reason": "空箱" });
+    for teller in 0..2 {
+        desk.does(teller, "boxes/seals", &empty).ok(204);
+    }
     desk.does(0, "boxes", &desk.box_opening()).ok(204);
     assert!(entries_until(&desk).is_null() && tasks(&desk).contains("paper_count"));
     desk.receive_from_box(1, "南门", &added).problem(409, "boxes_not_awaited");
@@ -207,7 +208,7 @@ fn a_timely_envelope_counts_when_two_tellers_enter_it_after_the_close(server: &S
     assert_eq!(notes[0].afterwards.as_ref().unwrap().received.cast_signed(), end - 1);
 }
 
-fn an_undelivered_ballot_cannot_be_entered_after_the_close(server: &Server) {
+fn a_ballot_without_a_recorded_hand_out_can_be_entered_after_the_close(server: &Server) {
     let mut desk = Desk::new(server, 3, &[], 1);
     let issued = desk.does(0, "issue", &json!({ "voters": [{ "number": 1 }] })).ok(200);
     let serial = issued["papers"][0]["serial"].as_str().unwrap();
@@ -217,18 +218,7 @@ fn an_undelivered_ballot_cannot_be_entered_after_the_close(server: &Server) {
     desk.upload_document(&desk.tellers[0], "offline").ok(201);
     desk.does(0, "hand-over", &json!({ "serial": serial })).problem(409, "wrong_state");
     desk.enter_envelope(0, serial, end - 1).ok(200);
-    desk.enter_envelope(1, serial, end - 1).problem(409, "paper_not_handed_over");
-
-    // The error explains how to record such an envelope, and following that advice works.
-    for teller in 0..2 {
-        desk.confirm_seal(teller, "北门", end, 1).ok(204);
-    }
-    assert!(desk.receive_from_box(1, "北门", serial).text.contains("选“别的问题”"));
-    assert_eq!(
-        desk.does(1, "return", &json!({ "serial": serial, "envelope": "other", "box": "北门" }))
-            .ok(200)["fate"],
-        "void"
-    );
+    assert_eq!(desk.enter_envelope(1, serial, end - 1).ok(200)["received"]["fate"], "valid");
 }
 
 fn tellers_are_reminded_to_record_ballot_deliveries_while_they_still_can(server: &Server) {
@@ -253,7 +243,7 @@ fn tellers_are_reminded_to_record_ballot_deliveries_while_they_still_can(server:
     assert!(!is_reminded(&desk));
 }
 
-fn the_count_waits_at_most_two_days_for_envelopes(server: &Server) {
+fn without_boxes_the_count_waits_at_most_two_days_for_envelopes(server: &Server) {
     let mut desk = Desk::new(server, 3, &[], 1);
     let serial = desk.gives(0);
     desk.enable_offline_entry().ok(204);
@@ -326,8 +316,8 @@ stories!(
     an_envelope_counts_if_two_tellers_confirm_that_its_box_was_sealed_in_time,
     the_count_does_not_wait_for_boxes_once_all_ballots_are_returned,
     a_timely_envelope_counts_when_two_tellers_enter_it_after_the_close,
-    an_undelivered_ballot_cannot_be_entered_after_the_close,
+    a_ballot_without_a_recorded_hand_out_can_be_entered_after_the_close,
     tellers_are_reminded_to_record_ballot_deliveries_while_they_still_can,
-    the_count_waits_at_most_two_days_for_envelopes,
+    without_boxes_the_count_waits_at_most_two_days_for_envelopes,
     a_poll_can_be_cancelled_while_it_waits_for_envelopes
 );

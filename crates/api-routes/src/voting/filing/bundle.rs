@@ -141,6 +141,12 @@ fn build_bundle(
         )?;
     }
 
+    for list in paper::hand_out_lists::list(ctx, poll)? {
+        let name = format!("送达/签收表{}", list.number);
+        let title = format!("第 {} 号纸质选票签收表", list.number);
+        bundle.add_folder(ctx, poll, &list.folder(), &name, &title)?;
+    }
+
     bundle.add_box_photos(ctx, source)?;
     for (folder, name, title) in [
         (documents::OFFLINE_FORMS_FOLDER, "计票/断网登记表", "断网登记表"),

@@ -27,7 +27,8 @@ struct FolderPath {
     community: String,
     /// The poll's id.
     poll: String,
-    /// The folder's name: `boxes`, `offline`, `answer`, an authorisation's `folder`, or the `key`
+    /// The folder's name: `boxes`, `offline`, `answer`, the `folder` of an authorisation or a
+    /// signature list, or the `key`
     /// of a checklist item.
     folder: String,
 }

@@ -5,10 +5,13 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::{Body, Call, PathParams, PendingAnswer, PollPath, Router, add_routes};
+use yepiao_assembly::course::Phase;
 use yepiao_flows::Right;
 use yepiao_flows::accounts::access;
-use yepiao_flows::voting::paper::{boxes, offline, seals};
-use yepiao_flows::voting::{documents, polls};
+use yepiao_flows::voting::documents;
+use yepiao_flows::voting::paper::balance::{self, BoxBalance, BoxState};
+use yepiao_flows::voting::paper::{boxes, doubles, offline, seals};
+use yepiao_flows::voting::polls::{self, Poll};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, show_boxes, confirm_box, record_box_opening);
@@ -48,6 +51,15 @@ struct Boxes {
     /// The number of photos of the box opening. The filing needs at least one if any envelopes were
     /// returned.
     photos: usize,
+    /// Every box, including those that nobody has confirmed yet.
+    #[schema(required = false)]
+    boxes: Vec<BallotBox>,
+    /// The number of voters with several envelopes, between which two people must still choose.
+    #[schema(required = false)]
+    unsettled: usize,
+    /// Whether voting has ended and nothing prevents recording the opening.
+    #[schema(required = false)]
+    balanced: bool,
 }
 
 /// The details of a sealed box, as entered by a teller.
@@ -58,12 +70,18 @@ struct NewBoxSeal {
     #[serde(rename = "box")]
     #[schema(min_length = 1, max_length = 64, example = "北门活动室")]
     name: String,
-    /// When the box was sealed. Must not be after the end of voting.
+    /// When the box was sealed. It can be after the end of voting only if `late` is set.
     #[schema(format = DateTime)]
     sealed_at: String,
-    /// The number of envelopes in the box. At most this many envelopes from the box can be counted.
-    #[schema(minimum = 1, maximum = 4_294_967_295_u32)]
+    /// The number of envelopes in the box. Exactly this many must be scanned from it.
+    #[schema(minimum = 0, maximum = 4_294_967_295_u32)]
     envelopes: u32,
+    /// Confirms that the box was sealed after voting ended, so that its envelopes are void.
+    #[serde(default)]
+    late: bool,
+    /// The reason for correcting a confirmed box. It is published with the result.
+    #[schema(max_length = 100)]
+    reason: Option<String>,
 }
 
 /// A sealed box.
@@ -82,12 +100,70 @@ struct BoxSeal {
     valid: usize,
 }
 
-impl From<seals::SealedBox> for BoxSeal {
-    fn from(sealed_box: seals::SealedBox) -> Self {
-        let tellers = sealed_box.tellers();
-        let valid = sealed_box.valid_count;
-        let seals::BoxSeal { name, sealed_at, envelopes } = sealed_box.seal;
-        Self { name, sealed_at: to_rfc3339(sealed_at), envelopes, tellers, valid }
+impl BoxSeal {
+    fn new(balance: &BoxBalance) -> Option<Self> {
+        let statement = balance.ballot_box.latest()?;
+        Some(Self {
+            name: statement.seal.name.clone(),
+            sealed_at: to_rfc3339(statement.seal.sealed_at),
+            envelopes: statement.seal.envelopes,
+            tellers: statement.tellers.clone(),
+            valid: usize::try_from(balance.valid).unwrap_or(usize::MAX),
+        })
+    }
+}
+
+/// A ballot box. Its `seal` is confirmed by two people, and a `proposal` is waiting for the second.
+#[derive(Serialize, ToSchema)]
+struct BallotBox {
+    #[serde(rename = "box")]
+    name: String,
+    state: BoxState,
+    /// The envelopes scanned from the box, including rejected and previously recorded ones.
+    scanned: u32,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    seal: Option<BoxStatement>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    proposal: Option<BoxStatement>,
+}
+
+/// What one or two people stated about a box.
+#[derive(Serialize, ToSchema)]
+struct BoxStatement {
+    #[schema(format = DateTime)]
+    sealed_at: String,
+    envelopes: u32,
+    /// Whether the box was sealed after voting ended.
+    late: bool,
+    tellers: Vec<String>,
+    /// The reason, if this is a correction.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    reason: Option<String>,
+    /// Whether the caller stated this first.
+    mine: bool,
+}
+
+impl BallotBox {
+    fn new(balance: &BoxBalance, poll: &Poll, account: &str) -> Self {
+        let to_view = |statement: &seals::Statement| BoxStatement {
+            sealed_at: to_rfc3339(statement.seal.sealed_at),
+            envelopes: statement.seal.envelopes,
+            late: statement.seal.is_late(poll),
+            tellers: statement.tellers.clone(),
+            reason: statement.seal.reason.clone(),
+            mine: statement.account == account,
+        };
+
+        Self {
+            name: balance.ballot_box.name.clone(),
+            state: balance.state(),
+            scanned: balance.scanned,
+            seal: balance.ballot_box.confirmed.last().map(to_view),
+            proposal: balance.ballot_box.proposal.as_ref().map(to_view),
+        }
     }
 }
 
@@ -120,11 +196,23 @@ fn show_boxes(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
             }
         });
 
+        let account = access.caller().account.as_str();
+        let balances = balance::list(ctx, &poll)?;
+        let takes_entries = offline::envelope_deadline(ctx, &poll)?.is_some();
+        let balanced = if takes_entries {
+            balance::find_obstacle(ctx, &poll, &balances)?.is_none()
+        } else {
+            poll.phase() >= Phase::Closed
+        };
+
         let boxes = Boxes {
             openings: openings.collect(),
-            takes_entries: offline::envelope_deadline(ctx, &poll)?.is_some(),
+            takes_entries,
             emptied_afterwards: seals::uses_ballot_boxes(ctx, &poll)?,
-            seals: seals::list(ctx, &poll)?.into_iter().map(BoxSeal::from).collect(),
+            seals: balances.iter().filter_map(BoxSeal::new).collect(),
+            boxes: balances.iter().map(|one| BallotBox::new(one, &poll, account)).collect(),
+            unsettled: doubles::count_unsettled(ctx, &poll)?,
+            balanced,
             photos: documents::list(ctx, &poll, documents::BALLOT_BOX_FOLDER)?.len(),
         };
         reply::json(200, &boxes)
@@ -133,9 +221,10 @@ fn show_boxes(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 
 /// Confirm when a box was sealed.
 ///
-/// The poll's tellers may do this after voting ends, while the count is waiting for envelopes. Once
-/// two tellers have entered the same details, the box's envelopes can be recorded with
-/// `…/papers/return`. Until then, entering different details replaces the earlier ones.
+/// The poll's tellers and the chair may do this after voting ends, while the count is waiting for
+/// envelopes. Once two people have entered the same details, the box's envelopes can be recorded
+/// with `…/papers/return`. Until then, entering different details replaces the earlier ones. To
+/// correct a confirmed box, two people send the same new details with the same `reason`.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/boxes/seals",
@@ -147,20 +236,22 @@ fn show_boxes(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 fn confirm_box(call: Call, path: PathParams<PollPath>, body: Body<NewBoxSeal>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::EmptyBoxes)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
-        let NewBoxSeal { name, sealed_at, envelopes } = body.read()?;
+        let NewBoxSeal { name, sealed_at, envelopes, late, reason } = body.read()?;
         let sealed_at = parse_time_field("sealed_at", &sealed_at)?;
-        seals::confirm(ctx, &access, &poll, &seals::BoxSeal { name, sealed_at, envelopes })?;
+        let seal = seals::BoxSeal { name, sealed_at, envelopes, reason };
+        seals::confirm(ctx, &access, &poll, &seal, late)?;
         Ok(reply::no_content())
     })
 }
 
 /// Record the opening of ballot boxes.
 ///
-/// The poll's tellers may do this after voting ends. It cannot be changed, and no envelope can be
-/// recorded afterwards.
+/// The poll's tellers and the chair may do this after voting ends. It cannot be changed, and no
+/// envelope can be recorded afterwards. It therefore fails with `boxes_unbalanced` or
+/// `envelopes_unsettled` while envelopes are not accounted for.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/boxes",
@@ -176,7 +267,7 @@ fn record_box_opening(
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::EmptyBoxes)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
         let BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark } =

@@ -1,16 +1,25 @@
 //! Printing paper ballots.
 
+use serde::Deserialize;
 use yepiao_api::http::reply;
-use yepiao_api::render::print::ballots::{Header, html};
+use yepiao_api::render::print::ballots::{Header, html, html_with_lists};
 use yepiao_api::render::print::frame::Frame;
 use yepiao_api::views::voters::VoterQuery;
-use yepiao_api::{Body, Call, Code, PathParams, PendingAnswer, PollPath, Router, add_routes};
+use yepiao_api::{Body, Call, Code, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes};
 use yepiao_flows::Right;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::{paper, polls};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, print_forms);
+}
+
+#[derive(Debug, Deserialize, utoipa::IntoParams)]
+#[into_params(parameter_in = Query)]
+struct FormsQuery {
+    /// Whether to print a signature list before each stairwell's ballots.
+    #[serde(default)]
+    lists: bool,
 }
 
 /// Get the paper ballots that were issued and not yet returned, as printable pages.
@@ -23,11 +32,12 @@ pub(super) fn routes(router: &mut Router) {
     path = "/api/v1/communities/{community}/polls/{poll}/papers/forms",
     tag = "papers",
     operation_id = "forms",
-    params(PollPath),
+    params(PollPath, FormsQuery),
     request_body = VoterQuery,
     responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
 )]
-fn print_forms(call: Call, path: PathParams<PollPath>, body: Body<VoterQuery>) -> PendingAnswer {
+fn print_forms(call: Call, path: PathParams<PollPath>, query: QueryParams<FormsQuery>, body: Body<VoterQuery>) -> PendingAnswer {
+    let FormsQuery { lists } = query.into_inner();
     let service = call.shared_service();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access =
@@ -37,7 +47,14 @@ fn print_forms(call: Call, path: PathParams<PollPath>, body: Body<VoterQuery>) -
         let (package, forms) =
             paper::list_printable_papers(ctx, &access, &poll, &body.read()?.into())?;
         let frame = Frame::for_poll(ctx, &service, &poll)?;
+        let header = Header::new(&frame, &poll).with_boxes(paper::seals::list_names(ctx, &poll)?);
+        let page = if lists {
+            html_with_lists(&header, &package, &forms)
+        } else {
+            html(&header, &package, &forms)
+        };
+
         // This cannot fail, because all serials are short enough for a QR code.
-        Ok(reply::page(&html(&Header::new(&frame, &poll), &package, &forms).ok_or(Code::Internal)?))
+        Ok(reply::page(&page.ok_or(Code::Internal)?))
     })
 }

@@ -4,7 +4,9 @@
 mod boxes;
 mod count;
 mod form;
+mod hand_outs;
 mod offline;
+mod review;
 mod words;
 
 use serde::{Deserialize, Serialize};
@@ -12,6 +14,7 @@ use utoipa::ToSchema;
 use words::Instruction;
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
+use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rolls::Address;
 use yepiao_api::views::voters::PaperListItem;
 use yepiao_api::{
@@ -57,7 +60,8 @@ struct NewIssue {
     /// The voters who get a paper ballot.
     #[schema(max_items = 500)]
     voters: Option<Vec<PaperRecipient>>,
-    /// Whether voters who already have a paper ballot get a new one, which voids the old one.
+    /// Whether voters who already have a paper ballot get a new one. The old one stays valid, and
+    /// the first to come back counts.
     #[serde(default)]
     again: bool,
     /// Issue paper ballots to everybody in this building who has none yet. Use either this field or
@@ -72,10 +76,16 @@ struct NewIssue {
     #[serde(default)]
     handed: bool,
     /// Whether envelopes can be returned to ballot boxes that are emptied only after voting ends.
-    /// If so, and paper ballots are still outstanding when voting ends, the count waits up to 48
-    /// hours for the box opening to be recorded.
+    /// If so, and paper ballots are still outstanding when voting ends, the count waits for the
+    /// box opening to be recorded.
     #[serde(default)]
     boxes: bool,
+    /// The names of ballot boxes, each of at most 64 characters. They imply `boxes`, are added to
+    /// any earlier names and are printed on the labels. The count cannot begin until two people
+    /// have confirmed each box and all of its envelopes are scanned.
+    #[serde(default)]
+    #[schema(max_items = 100)]
+    box_names: Vec<String>,
 }
 
 /// A voter who gets a paper ballot.
@@ -165,6 +175,18 @@ struct ReceivedPaperView {
     replaces_ballot: bool,
     /// What the teller has to do with the envelope.
     said: Instruction,
+    /// True if an envelope from a box was already recorded during voting. It keeps its verdict.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    recorded_before: Option<bool>,
+    /// How many envelopes have now been scanned from the box.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    scanned: Option<u32>,
+    /// A warning that the flat's owner has changed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    owner_note: Option<BilingualText>,
 }
 
 impl From<ReceivedPaper> for ReceivedPaperView {
@@ -177,6 +199,9 @@ impl From<ReceivedPaper> for ReceivedPaperView {
             fate: PaperStatus::from_reason(paper.verdict.reason()),
             because: paper.verdict.reason(),
             replaces_ballot: paper.verdict == Verdict::Valid { replaces_ballot: true },
+            recorded_before: matches!(paper.verdict, Verdict::RecordedBefore(_)).then_some(true),
+            scanned: paper.scanned,
+            owner_note: paper.owner_note.map(BilingualText::from),
         }
     }
 }
@@ -233,6 +258,8 @@ impl ListRow for PaperSummary {
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, list_papers, create_papers, issue_papers, record_handover, receive_paper);
     form::routes(router);
+    hand_outs::routes(router);
+    review::routes(router);
     boxes::routes(router);
     offline::routes(router);
     count::routes(router);
@@ -285,7 +312,7 @@ fn issue_papers(call: Call, path: PathParams<PollPath>, body: Body<NewIssue>) ->
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
-        let NewIssue { voters, again: reissue, building, stair, handed: handed_over, boxes } =
+        let NewIssue { voters, again: reissue, building, stair, handed: handed_over, boxes, box_names } =
             body.read()?;
         let to_request =
             |voter: PaperRecipient| PaperRequest { number: voter.number, serial: voter.serial };
@@ -298,8 +325,8 @@ fn issue_papers(call: Call, path: PathParams<PollPath>, body: Body<NewIssue>) ->
         };
 
         let papers = paper::issue(ctx, &access, &poll, recipients, handed_over)?;
-        if boxes {
-            paper::seals::mark_boxes_in_use(ctx, &access, &poll)?;
+        if boxes || !box_names.is_empty() {
+            paper::seals::mark_boxes_in_use(ctx, &access, &poll, &box_names)?;
         }
         reply::json(
             200,
@@ -345,7 +372,7 @@ fn record_handover(
 ///
 /// A valid envelope that arrived in time is recorded in the public log. If the voter also voted
 /// electronically, the response says which vote counts. Only tellers of the poll may do this, but
-/// not the teller who handed out the paper ballot.
+/// not the teller who handed out the paper ballot. The chair may also record envelopes from a box.
 ///
 /// If an objection to the voter's earlier envelope was upheld, the new one replaces it. This works
 /// once, while voting is open, and only if the voter brings the envelope in person.
@@ -369,7 +396,7 @@ fn receive_paper(
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::EmptyBoxes)?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 

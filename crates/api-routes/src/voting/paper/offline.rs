@@ -96,7 +96,8 @@ fn show_offline(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 ///
 /// Only tellers of the poll may do this, and only before voting ends. The paper form is at
 /// `…/sheets/offline_form`. After this request, envelopes can still be entered after voting ends,
-/// until the boxes are opened or 48 hours have passed. During that time the count does not start,
+/// until the boxes are opened or, in a poll without boxes, 48 hours have passed.
+/// During that time the count does not start,
 /// and the log shows only hashes.
 #[utoipa::path(
     put,

@@ -32,24 +32,32 @@ pub(super) struct Instruction {
 pub(super) fn instruction_for(verdict: Verdict, is_voting_open: bool) -> Instruction {
     let [zh, en] = match verdict {
         Verdict::Valid { replaces_ballot: false } => [
-            "已登记，不要拆。截止以前投入票箱，截止以后留着计票。",
-            "Recorded. Keep the envelope sealed. Put it in the ballot box, or keep it for the count if voting has ended.",
+            "已登记，不要拆。放进已登记的票袋，留着计票。",
+            "Recorded. Keep the envelope sealed and put it in the bag of recorded envelopes.",
         ],
         Verdict::Valid { replaces_ballot: true } => [
-            "已登记，不要拆。截止以前投入票箱，截止以后留着计票。这一户在网上投过票；按规则以纸质选票为准，网上那张不再计。",
-            "Recorded. Keep the envelope sealed. Put it in the ballot box, or keep it for the count if voting has ended. This voter also voted online. Under the rules, the paper ballot replaces their online vote.",
+            "已登记，不要拆。放进已登记的票袋，留着计票。这一户在网上投过票；按规则以纸质选票为准，网上那张不再计。",
+            "Recorded. Keep the envelope sealed and put it in the bag of recorded envelopes. This voter also voted online. Under the rules, the paper ballot replaces their online vote.",
+        ],
+        Verdict::RecordedBefore(None) => [
+            "截止以前登记过，有效。不要拆，放进已登记的票袋。",
+            "Already recorded as valid. Keep it sealed and put it in the bag of recorded envelopes.",
+        ],
+        Verdict::RecordedBefore(Some(_)) => [
+            "截止以前登记过，不计入。不要拆，和不计入的信封放在一起。",
+            "Already recorded as not counted. Keep it sealed and put it with the others that do not count.",
         ],
         Verdict::Replacement => [
-            "补投的票已登记，不要拆，投入票箱。这一户原来那个信封已作废：开箱时按计票页上的编号挑出来，不要拆。",
-            "The replacement is recorded. Put it in the ballot box sealed. This voter's earlier envelope is now void. When you open the box, find it by the serial on the counting page and keep it sealed.",
+            "补投的票已登记，不要拆，放进已登记的票袋。这一户原来那个信封已作废：计票以前按计票页上的编号挑出来，不要拆。",
+            "The replacement is recorded. Put it in the bag of recorded envelopes sealed. This voter's earlier envelope is now void. Before the count, find it by the serial on the counting page and keep it sealed.",
         ],
         Verdict::Invalid(InvalidReason::VotedElectronically) => [
             "不拆封，放入重复票袋。这一户已经在网上投过票；按规则先投的有效，这张不计。",
             "Keep the envelope sealed and put it with the duplicates. This voter has already voted online, and only their first vote counts.",
         ],
         Verdict::Invalid(InvalidReason::VotedOnPaper) => [
-            "不拆封，放入重复票袋。这一户已经交过一张纸质选票。",
-            "Keep the envelope sealed and put it with the duplicates. This voter has already returned a paper ballot.",
+            "不拆封，单独放。这一户已经交过一个信封：把它也找出来，请两人认定哪一个是业主的。",
+            "Keep the envelope sealed and set it aside. This voter has already returned one. Find that too, and have two people decide which is the owner's.",
         ],
         Verdict::Invalid(InvalidReason::Unsigned) if !is_voting_open => {
             ["作废：信封没有签名。", "Void: the envelope is not signed."]

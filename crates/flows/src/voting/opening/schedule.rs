@@ -5,10 +5,11 @@
 
 use yepiao_assembly::course::{Action, Phase};
 use yepiao_crypto::hash::Digest;
+use yepiao_election::disclosure::{Incident, IncidentKind};
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::log::opening::Opening;
 use yepiao_election::log::rules::Rules;
-use yepiao_election::time::HOUR_MS;
+use yepiao_election::time::{HOUR_MS, MINUTE_MS};
 use yepiao_store::Millis;
 use yepiao_store::base::cursor::TimeCursor;
 pub use yepiao_store::voting::timer::Timer;
@@ -16,7 +17,7 @@ use yepiao_store::voting::timer::TimerAction;
 use yepiao_store::voting::{opening, timer};
 
 use crate::voting::opening::prepare;
-use crate::voting::paper::offline;
+use crate::voting::paper::{offline, seals};
 use crate::voting::polls::{self, Poll, WaiverReasons};
 use crate::voting::time_stamps::{self, Subject};
 use crate::voting::{log, nominations};
@@ -92,8 +93,42 @@ fn open(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
         opening: Some(prepare::summary_from_row(&row)?),
         notice_since: polls::notice_posted_since(poll),
     };
-    polls::apply_as_system(ctx, poll, action)?;
-    begin_log(ctx, poll, &row)
+    let now = ctx.now;
+    let began_at = find_unattended_start(ctx, poll, &row)?.unwrap_or(now);
+    polls::apply_as_system_at(ctx, poll, action, began_at)?;
+
+    // The log dates its entries by the context's clock.
+    ctx.now = began_at;
+    let begun = begin_log(ctx, poll, &row);
+    ctx.now = now;
+    begun
+}
+
+/// Returns the announced start if voting began then without the service. Owners can use a ballot
+/// box while the laptop is switched off.
+fn find_unattended_start(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    row: &opening::Opening,
+) -> Result<Option<Millis>> {
+    if !poll.is_paper_only() || !seals::uses_ballot_boxes(ctx, poll)? {
+        return Ok(None);
+    }
+
+    let opens = poll.course.announced().map(|meeting| meeting.opens);
+    Ok(opens.filter(|opens| row.prepared_at <= *opens))
+}
+
+/// Reports if the log's `open` entry was written well after the time that it carries.
+pub(crate) fn list_incidents(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Incident>> {
+    let id = poll.row.id.as_str();
+    let began_at = log::leaf(ctx, id, 0)?.time.cast_signed();
+    let timers = timer::list(ctx.conn, id)?;
+    let opening_timer = timers.iter().find(|timer| timer.action == TimerAction::Open);
+    let recorded_at = opening_timer.and_then(|timer| timer.done_at).unwrap_or(began_at);
+
+    let minutes = recorded_at.saturating_sub(began_at).max(0).div_euclid(MINUTE_MS);
+    Ok(Vec::from_iter(Incident::counted(IncidentKind::OpenedLate, usize::try_from(minutes)?)))
 }
 
 /// Lets the chair open the voting (投票开始) if it cannot open automatically.

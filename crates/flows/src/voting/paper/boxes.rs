@@ -5,16 +5,15 @@ use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Phase;
 use yepiao_election::log::leaf::Entry;
 use yepiao_store::Millis;
-use yepiao_store::voting::envelope;
 use yepiao_store::voting::memo::MemoKind;
 
 use crate::accounts::audit::Action;
 use crate::base::fields;
 use crate::voting::log;
 use crate::voting::memos::{self, Memo, MemoContent};
-use crate::voting::paper::{check_teller, offline, wrong_phase_error};
+use crate::voting::paper::{balance, check_teller_or_chair, offline, wrong_phase_error};
 use crate::voting::polls::Poll;
-use crate::{CommunityAccess, Context, Refusal, Result};
+use crate::{CommunityAccess, Context, Result};
 
 /// A record that ballot boxes were opened. It is immutable: further boxes and corrections are added
 /// as new records.
@@ -36,17 +35,17 @@ impl MemoContent for BoxOpening {
 }
 
 /// Records that boxes were opened. No envelopes can be entered afterwards, because the tellers can
-/// now see the votes.
+/// now see the votes. It is therefore refused until the boxes balance.
 pub fn record(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
     new: &BoxOpening,
 ) -> Result<()> {
-    check_teller(ctx, access, poll)?;
     if !(Phase::Closed..Phase::Filed).contains(&poll.phase()) {
         return Err(wrong_phase_error(poll));
     }
+    check_teller_or_chair(ctx, access, poll)?;
 
     let place = fields::line("place", &new.place, 100);
     let boxes = fields::line("boxes", &new.boxes, 200);
@@ -63,8 +62,9 @@ pub fn record(
     }
 
     if !offline::close_if_due(ctx, poll)? {
-        if !envelope::entries(ctx.conn, &poll.row.id)?.is_empty() {
-            return Err(Refusal::EntriesWaiting.into());
+        let balances = balance::list(ctx, poll)?;
+        if let Some(obstacle) = balance::find_obstacle(ctx, poll, &balances)? {
+            return Err(obstacle.into());
         }
         log::append(ctx, &poll.row.id, Entry::Close)?;
     }

@@ -12,8 +12,8 @@ use crate::voting::paper::{check_can_issue_papers, check_teller, decrypt_serial}
 use crate::voting::polls::{self, Poll};
 use crate::{CommunityAccess, Context, Refusal, Result};
 
-/// Returns the questions and each voter's latest paper (earlier ones are void), in the order of the
-/// roll. Fails if no papers were issued. Only the poll's tellers may call this.
+/// Returns the questions and each voter's latest paper, in the order of the roll. Fails if no
+/// papers were issued. Only the poll's tellers may call this.
 pub fn list_printable_papers(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,

@@ -113,7 +113,7 @@ pub enum Recipients {
     /// The voters who are listed in the request.
     Voters {
         list: Vec<PaperRequest>,
-        /// Whether voters who already have a paper get a new one, which voids the old one.
+        /// Whether voters who already have a paper get a new one. The old one stays valid.
         reissue: bool,
     },
     /// All voters of a building who have no paper yet, except flats whose owner is unknown.
@@ -186,11 +186,11 @@ pub fn issue(
             }
         };
 
-        if !paper::issue(ctx.conn, &paper.id, voter.number, &caller.account, ctx.now)? {
+        if !paper::issue(ctx.conn, &paper.id, voter.number, caller.account(), ctx.now)? {
             return Err(Refusal::PaperIssued.into());
         }
         if is_handed_over {
-            paper::mark_handed_over(ctx.conn, &paper.id, &caller.account, ctx.now)?;
+            paper::mark_handed_over(ctx.conn, &paper.id, caller.account(), ctx.now)?;
             requests::end(ctx, access, id, voter.number, RequestKind::Paper, Audience::Callers)?;
         }
         issued.push(IssuedPaper::new(voter, &decrypt_serial(ctx, paper)?));
@@ -320,7 +320,7 @@ pub fn record_handover(
         return Err(Refusal::PaperReturned.into());
     }
 
-    if paper::mark_handed_over(ctx.conn, &paper.id, &caller.account, ctx.now)? {
+    if paper::mark_handed_over(ctx.conn, &paper.id, caller.account(), ctx.now)? {
         requests::end(ctx, access, id, number, RequestKind::Paper, Audience::Callers)?;
         audit::record_in_community(
             ctx,

@@ -14,21 +14,29 @@
 //! If a voter votes on paper and electronically, the rule set decides which vote counts. The log
 //! applies this rule when the envelope is returned ([`yepiao_election::log::stage`]).
 
+pub mod balance;
 pub mod boxes;
 mod count;
+pub mod drafts;
+pub mod doubles;
 mod form;
 mod hand_out;
+pub mod hand_out_lists;
+mod incidents;
 pub mod offline;
 mod receive;
 pub mod recount;
+pub mod rejections;
 mod replacement;
 pub mod seals;
 mod sheet;
 mod state;
 
-pub use count::{CountRestart, Tally, list_areas, restart_count, submit_tally};
+pub use count::{CountRestart, CountStep, Tally, find_own_step, list_areas, restart_count, submit_tally};
 pub use form::list_printable_papers;
 pub use hand_out::{IssuedPaper, PaperRequest, Recipients, create_stock, issue, record_handover};
+pub use incidents::list_box_incidents;
+pub(crate) use incidents::list_incidents;
 pub use receive::{EnvelopeVerdict, ReceivedPaper, Verdict, receive};
 pub(crate) use recount::has_counted_papers;
 pub(crate) use replacement::list_replacements;
@@ -42,29 +50,18 @@ use yepiao_crypto::hash::Digest;
 use yepiao_election::channels::line::{Channel, Line, minute};
 use yepiao_election::rules::Identification;
 use yepiao_election::serial::Serial;
-use yepiao_store::accounts::account;
 use yepiao_store::voting::paper::{self, Paper};
+use yepiao_store::voting::voter::{self, Voter};
 
 use crate::accounts::roles::Role;
+use crate::accounts::two_people::Person;
 use crate::voting::polls::{Poll, check_no_conflict};
-use crate::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, StorageLocation};
+use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result, ResultExt as _, Right, StorageLocation};
 
 const SERIAL_COLUMN: &str = "papers.serial";
-
-/// A teller or canvasser who is appointed for a poll.
-pub(crate) struct Appointee {
-    account: String,
-    /// The name, as in the published list of tellers.
-    name: String,
-}
-
-impl Appointee {
-    /// Returns the teller's name. Adds a suffix if the other teller has the same name, because the
-    /// record must distinguish them.
-    fn distinct_name(&self, other: &str) -> String {
-        if self.name == other { format!("{other}（二）") } else { self.name.clone() }
-    }
-}
+/// Maximum number of memos about single boxes, stairwells or envelopes. The usual limit would stop
+/// the count in a large community.
+const MAX_ACTS: usize = 20_000;
 
 /// Checks that the caller was appointed to one of these roles for this poll. Also checks that no
 /// conflict of interest has arisen since the appointment.
@@ -73,12 +70,28 @@ pub(crate) fn check_appointed(
     access: &CommunityAccess,
     poll: &Poll,
     roles: &[Role],
-) -> Result<Appointee> {
-    let account = access.caller().account.clone();
+) -> Result<Person> {
     access.check_appointed(ctx, &poll.row.id, roles)?;
-    check_no_conflict(ctx, poll, &account)?;
-    let name = account::by_id(ctx.conn, &account)?.ok_or(Refusal::SessionEnded)?.name;
-    Ok(Appointee { account, name })
+    identify_caller(ctx, access, poll)
+}
+
+/// Checks that the caller is a teller of this poll or the chair, who stands in if a teller stalls.
+pub(crate) fn check_teller_or_chair(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<Person> {
+    if access.has_right(Right::Conduct) {
+        identify_caller(ctx, access, poll)
+    } else {
+        check_teller(ctx, access, poll)
+    }
+}
+
+fn identify_caller(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<Person> {
+    let account = &access.caller().account;
+    check_no_conflict(ctx, poll, account)?;
+    poll.identify(ctx, account)
 }
 
 /// Checks that the caller is a teller of this poll.
@@ -86,7 +99,7 @@ pub(crate) fn check_teller(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-) -> Result<Appointee> {
+) -> Result<Person> {
     check_appointed(ctx, access, poll, &[Role::Teller])
 }
 
@@ -115,6 +128,11 @@ fn find(ctx: &mut Context<'_>, poll: &Poll, serial: &str) -> Result<(Paper, Seri
     let digest = digest(ctx, &poll.row.id, &serial);
     let row = paper::by_digest(ctx.conn, &poll.row.id, &digest)?.ok_or(Refusal::PaperUnknown)?;
     Ok((row, serial))
+}
+
+fn load_voter(ctx: &mut Context<'_>, poll: &Poll, number: i64) -> Result<Voter> {
+    let voter = voter::by_number(ctx.conn, &poll.row.id, number)?;
+    Ok(voter.ok_or(Fault::Impossible("a paper of nobody"))?)
 }
 
 fn decrypt_serial(ctx: &Context<'_>, paper: &Paper) -> Result<Serial> {

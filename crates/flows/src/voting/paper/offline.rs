@@ -3,9 +3,9 @@
 //!
 //! The outage can last until after voting ends, but no paper can be logged after the log's `close`
 //! entry. So if the form was requested, or boxes could hold envelopes ([`seals`]), `close` is
-//! delayed until the opening of the boxes is recorded. The delay is at most [`GRACE_PERIOD_MS`].
-//! Electronic voting still ends on time. The log's entries stay hidden until `close`, because they
-//! show who has not voted.
+//! delayed until the opening of the boxes is recorded. Without boxes, the delay is at most
+//! [`GRACE_PERIOD_MS`]. Electronic voting still ends on time. The log's entries stay hidden until
+//! `close`, because they show who has not voted.
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::course::Phase;
@@ -18,18 +18,20 @@ use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::{envelope, log as logs, paper};
 
 use crate::accounts::audit::{self, Action};
+use crate::accounts::two_people::{Span, TwoPeople};
 use crate::base::fields;
 use crate::base::limits::ENVELOPE_GRACE_HOURS;
 use crate::voting::memos::{self, MemoContent};
 use crate::voting::paper::receive::{
-    DelayedRecord, EnvelopeVerdict, ReceivedPaper, find_outstanding_paper, record_return,
+    DelayedRecord, Envelope, EnvelopeVerdict, ReceivedPaper, record_return,
 };
-use crate::voting::paper::{check_can_issue_papers, check_teller, decrypt_serial, find, seals};
+use crate::voting::paper::{balance, check_can_issue_papers, check_teller, decrypt_serial, find, seals};
 use crate::voting::polls::Poll;
 use crate::voting::{documents, log};
 use crate::{CommunityAccess, Context, Fault, Refusal, Result};
 
-/// How long envelopes can be entered after voting ends, in milliseconds.
+/// How soon after voting envelopes should be entered, in milliseconds. A poll with boxes waits
+/// longer, and discloses the delay.
 pub(crate) const GRACE_PERIOD_MS: Millis = ENVELOPE_GRACE_HOURS * HOUR_MS;
 
 /// A memo which records that the tellers requested the offline form.
@@ -62,24 +64,42 @@ pub fn is_form_requested(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
 
 /// Whether the log's `close` entry must wait for envelopes after voting ends.
 pub(crate) fn must_delay_close(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    Ok(is_form_requested(ctx, poll)? || seals::may_hold_envelopes(ctx, poll)?)
+    Ok(is_form_requested(ctx, poll)? || balance::has_unfinished_papers(ctx, poll)?)
 }
 
-/// The deadline for entering envelopes, if the log's `close` entry is still waiting for them.
+/// When the envelopes are due, if the log's `close` entry is still waiting for them.
 pub fn envelope_deadline(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Millis>> {
     let is_waiting = poll.phase() == Phase::Closed
         && logs::by_poll(ctx.conn, &poll.row.id)?.is_some_and(|log| log.closed_at.is_none());
     Ok(poll.course.ends().filter(|_| is_waiting).map(|ends| ends.saturating_add(GRACE_PERIOD_MS)))
 }
 
-/// Logs the delayed `close` entry if its deadline has passed. Returns false if the log is still
+/// Whether voting has ended and envelopes can still be entered.
+pub(super) fn awaits_envelopes(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    let Some(due) = envelope_deadline(ctx, poll)? else { return Ok(false) };
+    Ok(ctx.now < due || seals::uses_ballot_boxes(ctx, poll)?)
+}
+
+/// Whether envelopes can be entered, during voting or after it.
+pub(super) fn accepts_envelopes(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
+    Ok(poll.phase() == Phase::Open || awaits_envelopes(ctx, poll)?)
+}
+
+pub(super) fn check_accepts_envelopes(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+    if accepts_envelopes(ctx, poll)? { Ok(()) } else { Err(Refusal::EntriesEnded.into()) }
+}
+
+/// Logs the delayed `close` entry if the wait has expired. Returns false if the log is still
 /// waiting for envelopes.
 pub(crate) fn close_if_due(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    match envelope_deadline(ctx, poll)? {
-        Some(until) if ctx.now < until => Ok(false),
-        Some(_) => log::append(ctx, &poll.row.id, Entry::Close).map(|_| true),
-        None => Ok(true),
+    if awaits_envelopes(ctx, poll)? {
+        return Ok(false);
     }
+
+    if envelope_deadline(ctx, poll)?.is_some() {
+        log::append(ctx, &poll.row.id, Entry::Close)?;
+    }
+    Ok(true)
 }
 
 /// The result of a teller's entry.
@@ -104,16 +124,12 @@ pub fn enter_form_line(
 ) -> Result<EntryOutcome> {
     let caller = check_teller(ctx, access, poll)?;
     let id = poll.row.id.as_str();
-    if poll.phase() != Phase::Open
-        && envelope_deadline(ctx, poll)?.is_none_or(|until| ctx.now >= until)
-    {
-        return Err(Refusal::EntriesEnded.into());
-    }
+    check_accepts_envelopes(ctx, poll)?;
     if documents::list(ctx, poll, documents::OFFLINE_FORMS_FOLDER)?.is_empty() {
         return Err(Refusal::OfflineFormMissing.into());
     }
 
-    let paper = find_outstanding_paper(ctx, poll, serial_text)?;
+    let paper = Envelope::find_outstanding(ctx, poll, serial_text)?;
     let earliest = minute(
         log::leaf(ctx, id, 0)?.time.max(paper.row.issued_at.unwrap_or_default().unsigned_abs()),
     );
@@ -129,7 +145,7 @@ pub fn enter_form_line(
 
     let mut other_entries = envelope::entries(ctx.conn, id)?;
     other_entries
-        .retain(|other| other.paper_id == paper.row.id && other.account_id != caller.account);
+        .retain(|other| other.paper_id == paper.row.id && other.account_id != caller.account());
     audit::record_in_community(
         ctx,
         access,
@@ -142,27 +158,21 @@ pub fn enter_form_line(
         .iter()
         .find(|other| other.envelope == condition && other.received_at == received_at)
     {
-        let entry = LaterEntry {
-            received: time,
-            tellers: vec![other.name.clone(), caller.distinct_name(&other.name)],
-        };
-        return record_return(
-            ctx,
-            access,
-            poll,
-            caller,
-            paper,
-            condition,
-            Some(DelayedRecord { entry, ballot_box: None }),
-        )
+        // An entry has no time of its own, but it was made after the envelope arrived.
+        let span = Span { from: received_at.min(ctx.now), until: ctx.now };
+        let first = poll.identify_during(ctx, &other.account_id, span)?;
+        let people = TwoPeople::new(first, caller, Refusal::SamePerson)?;
+        let entry = LaterEntry { received: time, tellers: people.names().to_vec() };
+        let record = DelayedRecord { entry, ballot_box: None };
+        return record_return(ctx, access, poll, &people, &paper, condition, Some(record))
         .map(EntryOutcome::Decided);
     }
 
     let entry = envelope::Entry {
         paper_id: paper.row.id,
-        account_id: caller.account,
+        account_id: caller.account().to_owned(),
         poll_id: id.to_owned(),
-        name: caller.name,
+        name: caller.name().to_owned(),
         envelope: condition,
         received_at,
     };

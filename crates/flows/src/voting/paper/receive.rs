@@ -1,22 +1,25 @@
-//! Receives returned envelopes and decides immediately whether each paper counts. The decision is
-//! final, unless the voter disowns the envelope ([`replacement`]).
+//! Receives returned envelopes and decides immediately whether each paper counts. A voter's first
+//! valid envelope counts, whichever of their papers it holds.
 
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::message::kind::Kind;
 use yepiao_crypto::hash::Digest;
+use yepiao_election::channels::line::minute;
 use yepiao_election::envelope::{LaterEntry, Note};
+use yepiao_election::language::Text;
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;
 use yepiao_store::Millis;
 pub use yepiao_store::voting::envelope::EnvelopeVerdict;
 use yepiao_store::voting::paper::{self, InvalidReason, PaperReturn, PaperStatus};
-use yepiao_store::voting::{envelope as envelopes, log as logs, voter};
+use yepiao_store::voting::{envelope as envelopes, log as logs};
 
 use crate::accounts::audit::{self, Action};
+use crate::accounts::two_people::{Person, TwoPeople};
 use crate::base::column;
 use crate::voting::paper::{
-    Appointee, check_teller, find, offline, replacement, wrong_phase_error,
+    check_teller, find, load_voter, offline, replacement, wrong_phase_error,
 };
 use crate::voting::polls::Poll;
 use crate::voting::{casting, log, mandates, opening};
@@ -34,17 +37,70 @@ const fn void_reason(verdict: EnvelopeVerdict) -> Option<InvalidReason> {
     }
 }
 
-/// A paper that was issued and has not come back.
-pub(super) struct OutstandingPaper {
+/// The envelope of a paper that was issued.
+pub(super) struct Envelope {
     pub(super) row: paper::Paper,
-    serial: Serial,
+    pub(super) serial: Serial,
     /// The voter's number.
     pub(super) number: i64,
 }
 
-impl OutstandingPaper {
-    pub(super) fn was_handed_out_by(&self, appointee: &Appointee) -> bool {
-        self.row.handed_by.as_ref().or(self.row.issued_by.as_ref()) == Some(&appointee.account)
+impl Envelope {
+    /// Finds an envelope by the serial that a teller entered.
+    pub(super) fn find(ctx: &mut Context<'_>, poll: &Poll, serial_text: &str) -> Result<Self> {
+        let (row, serial) = find(ctx, poll, serial_text)?;
+        let number = row.number.ok_or(Refusal::PaperNotIssued)?;
+        Ok(Self { row, serial, number })
+    }
+
+    /// Like [`Self::find`], but refuses an envelope that has already come back.
+    pub(super) fn find_outstanding(
+        ctx: &mut Context<'_>,
+        poll: &Poll,
+        serial_text: &str,
+    ) -> Result<Self> {
+        let envelope = Self::find(ctx, poll, serial_text)?;
+        if envelope.row.returned_at.is_some() {
+            return Err(Refusal::PaperReturned.into());
+        }
+        Ok(envelope)
+    }
+
+    /// Checks that somebody else handed out the paper, or issued it if no hand-out is recorded.
+    pub(super) fn check_receiver(
+        &self,
+        ctx: &mut Context<'_>,
+        poll: &Poll,
+        receiver: Person,
+    ) -> Result<TwoPeople> {
+        let hand_out = self.row.handed_by.as_deref().zip(self.row.handed_at);
+        let issue = self.row.issued_by.as_deref().zip(self.row.issued_at);
+        let (account, at) = hand_out.or(issue).ok_or(Refusal::PaperNotIssued)?;
+
+        let giver = poll.identify_at(ctx, account, at)?;
+        Ok(TwoPeople::new(giver, receiver, Refusal::PaperSameHand)?)
+    }
+
+    /// Returns the serial's digest as it appears in the record.
+    pub(super) fn digest_serial(&self, ctx: &mut Context<'_>) -> Result<String> {
+        Ok(casting::serial_digest(ctx, &self.row.poll_id, &self.serial.to_string())?.to_string())
+    }
+
+    pub(super) fn describe(
+        &self,
+        ctx: &mut Context<'_>,
+        poll: &Poll,
+        verdict: Verdict,
+    ) -> Result<ReceivedPaper> {
+        let voter = load_voter(ctx, poll, self.number)?;
+        Ok(ReceivedPaper {
+            number: self.number,
+            unit: opening::to_address(&voter),
+            verdict,
+            is_voting_open: poll.phase() == Phase::Open && !is_late(poll, ctx.now),
+            owner_note: casting::holders::describe_change(ctx, &poll.row.community_id, &voter)?,
+            scanned: None,
+        })
     }
 }
 
@@ -57,23 +113,8 @@ pub(super) struct DelayedRecord {
 
 impl DelayedRecord {
     /// The latest time at which the envelope could have arrived.
-    fn latest_arrival(&self) -> Millis {
+    pub(super) fn latest_arrival(&self) -> Millis {
         self.entry.received.cast_signed().saturating_sub(self.ballot_box.is_some().into())
-    }
-}
-
-/// Finds an issued, unreturned paper by the serial that a teller entered.
-pub(super) fn find_outstanding_paper(
-    ctx: &mut Context<'_>,
-    poll: &Poll,
-    serial_text: &str,
-) -> Result<OutstandingPaper> {
-    let (row, serial) = find(ctx, poll, serial_text)?;
-    let number = row.number.ok_or(Refusal::PaperNotIssued)?;
-    if row.returned_at.is_some() {
-        Err(Refusal::PaperReturned.into())
-    } else {
-        Ok(OutstandingPaper { row, serial, number })
     }
 }
 
@@ -87,6 +128,10 @@ pub struct ReceivedPaper {
     pub verdict: Verdict,
     /// Whether there is still time to vote with a replacement.
     pub is_voting_open: bool,
+    /// A warning that the flat's owner has changed.
+    pub owner_note: Option<Text<String>>,
+    /// How many envelopes have been scanned from this one's box, if it came from a box.
+    pub scanned: Option<u32>,
 }
 
 /// Whether a returned paper counts.
@@ -98,6 +143,8 @@ pub enum Verdict {
     Replacement,
     /// The paper is void or a duplicate.
     Invalid(InvalidReason),
+    /// The envelope was found in a box, and keeps the verdict that it got during voting.
+    RecordedBefore(Option<InvalidReason>),
 }
 
 impl Verdict {
@@ -106,6 +153,7 @@ impl Verdict {
         match self {
             Self::Valid { .. } | Self::Replacement => None,
             Self::Invalid(reason) => Some(reason),
+            Self::RecordedBefore(reason) => reason,
         }
     }
 }
@@ -113,9 +161,9 @@ impl Verdict {
 /// Receives an envelope. If it is valid, returned in time and allowed by the rule set, it is
 /// logged.
 ///
-/// The person who handed out the paper must not also receive it, and a paper that was never handed
-/// out does not count. Otherwise one person could vote for absent owners using envelopes that never
-/// left the office. The voter is notified by SMS that a paper ballot was accepted in their name.
+/// The person who handed out the paper must not also receive it. A paper whose hand-out nobody
+/// recorded still counts, and the result discloses this. The voter is notified by SMS that a paper
+/// ballot was accepted in their name.
 pub fn receive(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -131,7 +179,7 @@ pub fn receive(
         return Err(Refusal::PapersCounted.into());
     }
 
-    let paper = find_outstanding_paper(ctx, poll, serial_text)?;
+    let paper = Envelope::find_outstanding(ctx, poll, serial_text)?;
     // The envelope may have arrived in time and be scanned late because of a network outage, so it
     // must not be voided here.
     let is_closing = poll.phase() == Phase::Open
@@ -140,51 +188,45 @@ pub fn receive(
     if is_closing || offline::envelope_deadline(ctx, poll)?.is_some() {
         return Err(Refusal::EnterByTwo.into());
     }
-    if paper.was_handed_out_by(&caller) {
-        return Err(Refusal::PaperSameHand.into());
-    }
 
-    record_return(ctx, access, poll, caller, paper, envelope, None)
+    let people = paper.check_receiver(ctx, poll, caller)?;
+    record_return(ctx, access, poll, &people, &paper, envelope, None)
 }
 
-fn is_late(poll: &Poll, at: Millis) -> bool {
+pub(super) fn is_late(poll: &Poll, at: Millis) -> bool {
     poll.course.ends().is_none_or(|ends| at >= ends)
 }
 
 /// Decides and records whether an envelope counts. A `delayed_record` is a statement by two tellers
-/// about when it arrived. During voting, that statement also counts as proof that the paper was
-/// handed over. After voting it does not, because the tellers then know the turnout and could raise
-/// it with papers that never left the office.
+/// about when it arrived. The second of the `people` is the one who accepts or rejects it.
 pub(super) fn record_return(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-    caller: Appointee,
-    OutstandingPaper { row, serial, number }: OutstandingPaper,
+    people: &TwoPeople,
+    returned: &Envelope,
     envelope: EnvelopeVerdict,
     delayed_record: Option<DelayedRecord>,
 ) -> Result<ReceivedPaper> {
     let id = poll.row.id.as_str();
-    let voter =
-        voter::by_number(ctx.conn, id, number)?.ok_or(Fault::Impossible("a paper of nobody"))?;
+    let row = &returned.row;
+    let number = returned.number;
+    let voter = load_voter(ctx, poll, number)?;
 
     let arrived_at = delayed_record.as_ref().map_or(ctx.now, DelayedRecord::latest_arrival);
     let late = is_late(poll, arrived_at) || delayed_record.is_none() && poll.phase() != Phase::Open;
-    let is_newest =
-        paper::list_by_voter(ctx.conn, id, number)?.last().is_some_and(|last| last.id == row.id);
-    let fault = void_reason(envelope)
-        .or(late.then_some(InvalidReason::Late))
-        .or((!is_newest).then_some(InvalidReason::Replaced));
+    let fault = void_reason(envelope).or(late.then_some(InvalidReason::Late));
 
     let mut log_idx = None;
     let verdict = if let Some(reason) = fault {
         Verdict::Invalid(reason)
     } else {
-        if row.handed_at.is_none() && (delayed_record.is_none() || is_late(poll, ctx.now)) {
-            return Err(Refusal::PaperNotHandedOver.into());
+        // Compare whole minutes, because tellers record times without seconds.
+        let issued_at = minute(row.issued_at.unwrap_or_default().unsigned_abs());
+        if delayed_record.as_ref().is_some_and(|record| issued_at > record.entry.received) {
+            return Err(Refusal::PaperAfterSeal.into());
         }
-        // Earlier releases issued papers to flats whose owner is unknown.
-        casting::holders::check_owner_known(ctx, access.community(), &voter)?;
+        casting::holders::check_may_vote(ctx, access.community(), &voter)?;
 
         let mandate = mandates::find_for_envelope(ctx, poll, number, envelope, arrived_at)?;
         let credential_text = voter
@@ -223,7 +265,8 @@ pub(super) fn record_return(
             }
             Err(Error::Refused(Refusal::VotedOnPaper)) => {
                 // Only the voter can bring a replacement, so that a second teller sees who it is.
-                if delayed_record.is_none() && envelope != EnvelopeVerdict::ByAgent {
+                let is_in_person = delayed_record.is_none() && row.returned_at.is_none();
+                if is_in_person && row.handed_at.is_some() && envelope != EnvelopeVerdict::ByAgent {
                     log_idx = replacement::set_aside_disowned(ctx, access, poll, number)?;
                 }
                 if log_idx.is_some() {
@@ -237,21 +280,16 @@ pub(super) fn record_return(
     };
 
     let reason = verdict.reason();
-    let serial_digest = match log_idx {
-        Some(_) => Some(casting::serial_digest(ctx, id, &serial.to_string())?.to_string()),
-        None => None,
-    };
+    let serial_digest = log_idx.map(|_| returned.digest_serial(ctx)).transpose()?;
     let change = PaperReturn {
-        returned_by: caller.account,
+        returned_by: people.second().account().to_owned(),
         returned_at: arrived_at,
         because: reason,
-        attested_by: log_idx.is_some().then_some(caller.name),
+        attested_by: log_idx.map(|_| people.second().name().to_owned()),
         log_idx,
         serial_digest,
     };
-    if !paper::mark_returned(ctx.conn, &row.id, &change)? {
-        return Err(Refusal::PaperReturned.into());
-    }
+    paper::mark_returned(ctx.conn, &row.id, &change)?;
     envelopes::remove_entries(ctx.conn, &row.id)?;
 
     if reason.is_none() {
@@ -264,8 +302,7 @@ pub(super) fn record_return(
         [("voter", number.into()), ("fate", status.into()), ("because", reason_code.into())];
     audit::record_in_community(ctx, access, Action::PaperReturned, id, &details)?;
 
-    let is_voting_open = poll.phase() == Phase::Open && !is_late(poll, ctx.now);
-    Ok(ReceivedPaper { number, unit: opening::to_address(&voter), verdict, is_voting_open })
+    returned.describe(ctx, poll, verdict)
 }
 
 /// Stores a note that will be included in the poll's record. Returns the note's digest, which is

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use yepiao_store::Millis;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::objection::ObjectionTopic;
-use yepiao_store::voting::paper;
+use yepiao_store::voting::paper::{self, InvalidReason};
 
 use crate::accounts::audit::Action;
 use crate::voting::findings;
@@ -72,6 +72,6 @@ pub(super) fn set_aside_disowned(
         at: ctx.now,
     };
     memos::add(ctx, access, poll, &replacement)?;
-    paper::mark_disowned(ctx.conn, &logged.id)?;
+    paper::set_aside(ctx.conn, &logged.id, InvalidReason::NotTheVoter)?;
     Ok(logged.log_idx)
 }

@@ -1,164 +1,242 @@
 //! Ballot boxes that are sealed (封箱) before voting ends and are emptied afterwards.
 //!
-//! Two tellers confirm when a box was sealed and how many envelopes it held. One teller can then
-//! scan at most that many envelopes, so a single person cannot add any. The log's `close` entry is
-//! delayed during this time ([`super::offline`]).
+//! Two people confirm when a box was sealed and how many envelopes it held. One of them can then
+//! scan exactly that many envelopes. The log's `close` entry waits for this ([`super::boxes`]).
 
 use serde::{Deserialize, Serialize};
 use yepiao_assembly::pasted::clean_line;
-use yepiao_election::channels::line::minute;
-use yepiao_election::envelope::{LaterEntry, Note};
+use yepiao_election::channels::line::{MAX_NAME, minute};
+use yepiao_election::envelope::LaterEntry;
 use yepiao_store::Millis;
+use yepiao_store::voting::envelope::{self, BoxScan};
 use yepiao_store::voting::memo::MemoKind;
-use yepiao_store::voting::{envelope, paper};
 
-use crate::accounts::audit::Action;
-use crate::base::{column, fields};
+use crate::accounts::audit::{self, Action};
+use crate::accounts::two_people::TwoPeople;
+use crate::base::fields;
 use crate::voting::log;
 use crate::voting::memos::{self, MemoContent};
 use crate::voting::paper::receive::{
-    DelayedRecord, EnvelopeVerdict, ReceivedPaper, find_outstanding_paper, record_return,
+    DelayedRecord, Envelope, EnvelopeVerdict, ReceivedPaper, Verdict, record_return,
 };
-use crate::voting::paper::{Appointee, check_teller, offline};
+use crate::voting::paper::{MAX_ACTS, check_teller_or_chair, offline};
 use crate::voting::polls::Poll;
 use crate::{CommunityAccess, Context, FieldFault, Refusal, Result};
 
-/// Maximum length of a box's name, in characters. This is the limit of the record format.
-const MAX_NAME_LEN: usize = yepiao_election::channels::line::MAX_NAME;
+const MAX_BOXES: usize = 100;
+/// Maximum length of the reason for a correction, in characters.
+const MAX_REASON_LEN: usize = 100;
 
-/// A memo which records that the poll uses ballot boxes.
+/// A memo which records that the poll uses ballot boxes. Older clients do not name them.
 #[derive(Serialize, Deserialize)]
-struct BoxesInUse {}
+struct BoxesInUse {
+    #[serde(default)]
+    names: Vec<String>,
+}
 
 impl MemoContent for BoxesInUse {
     const KIND: MemoKind = MemoKind::BoxesInUse;
     const ACTION: Action = Action::BoxesInUse;
 }
 
-/// A teller's statement about a box.
+/// What somebody states about a box.
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct BoxSeal {
     /// The box's name. It is published.
     pub name: String,
     pub sealed_at: Millis,
     pub envelopes: u32,
+    /// The published reason for changing a box that was already confirmed.
+    #[serde(default)]
+    pub reason: Option<String>,
+}
+
+impl BoxSeal {
+    pub fn is_late(&self, poll: &Poll) -> bool {
+        poll.course.ends().is_none_or(|end| self.sealed_at > end)
+    }
 }
 
 #[derive(Serialize, Deserialize)]
-struct SealStatement {
+struct SealMemo {
     account: String,
     teller: String,
     seal: BoxSeal,
 }
 
-impl MemoContent for SealStatement {
+impl MemoContent for SealMemo {
     const KIND: MemoKind = MemoKind::BoxSeal;
     const ACTION: Action = Action::BoxSealConfirmed;
+    const LIMIT: usize = MAX_ACTS;
 }
 
-/// A sealed ballot box, with the tellers' latest statement about it.
-pub struct SealedBox {
+/// A box's details, with the one or two people who stated them.
+pub struct Statement {
     pub seal: BoxSeal,
-    /// The teller who recorded the box's details.
-    described_by: Appointee,
-    /// The name of the second teller, who confirmed the box's details.
-    confirmed_by: Option<String>,
-    /// Number of valid envelopes recorded from this box so far.
-    pub valid_count: usize,
+    pub tellers: Vec<String>,
+    /// The account that stated the details first.
+    pub account: String,
+    stated_at: Millis,
 }
 
-impl SealedBox {
-    /// The names of the tellers who recorded and confirmed the box. There is only one name until
-    /// the box is confirmed.
-    pub fn tellers(&self) -> Vec<String> {
-        std::iter::once(&self.described_by.name).chain(&self.confirmed_by).cloned().collect()
+impl Statement {
+    /// Returns the proof that the box's envelopes had arrived by the time it was sealed.
+    pub(super) fn to_record(&self) -> DelayedRecord {
+        let received = self.seal.sealed_at.unsigned_abs();
+        DelayedRecord {
+            entry: LaterEntry { received, tellers: self.tellers.clone() },
+            ballot_box: Some(self.seal.name.clone()),
+        }
+    }
+
+    fn is_seconded_by(&self, account: &str, seal: &BoxSeal) -> bool {
+        self.seal == *seal && self.account != account
     }
 }
 
-/// Records that ballot boxes are in use and may hold envelopes when voting ends. The caller must
-/// have locked the poll.
+pub struct BallotBox {
+    pub name: String,
+    /// What two people confirmed, followed by their corrections.
+    pub confirmed: Vec<Statement>,
+    /// A statement that is waiting for a second person.
+    pub proposal: Option<Statement>,
+}
+
+impl BallotBox {
+    const fn new(name: String) -> Self {
+        Self { name, confirmed: Vec::new(), proposal: None }
+    }
+
+    /// The confirmed details, or else the proposed ones.
+    pub fn latest(&self) -> Option<&Statement> {
+        self.confirmed.last().or(self.proposal.as_ref())
+    }
+
+    fn apply(&mut self, SealMemo { account, mut teller, seal }: SealMemo, stated_at: Millis) {
+        let Some(mut agreed) = self.proposal.take_if(|first| first.is_seconded_by(&account, &seal))
+        else {
+            self.proposal = Some(Statement { seal, tellers: vec![teller], account, stated_at });
+            return;
+        };
+
+        // Releases up to 0.5.0 stored namesakes without telling them apart.
+        if agreed.tellers.contains(&teller) {
+            teller.push_str("（二）");
+        }
+        agreed.tellers.push(teller);
+        self.confirmed.push(agreed);
+    }
+}
+
+/// Records that ballot boxes are in use, and adds any new names. The caller must have locked the
+/// poll.
 pub fn mark_boxes_in_use(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
+    stated_names: &[String],
 ) -> Result<()> {
-    if uses_ballot_boxes(ctx, poll)? {
-        Ok(())
-    } else {
-        memos::add(ctx, access, poll, &BoxesInUse {})
+    let known = list_names(ctx, poll)?;
+    let mut names = Vec::new();
+    for name in stated_names {
+        let name = fields::line("box_names", name, MAX_NAME)?;
+        if !known.contains(&name) && !names.contains(&name) {
+            names.push(name);
+        }
+        if known.len().saturating_add(names.len()) > MAX_BOXES {
+            return Err(Refusal::Field { field: "box_names", reason: FieldFault::Large }.into());
+        }
     }
+
+    if names.is_empty() && uses_ballot_boxes(ctx, poll)? {
+        return Ok(());
+    }
+    memos::add(ctx, access, poll, &BoxesInUse { names })
 }
 
 /// Whether the poll uses ballot boxes that must be emptied after voting.
 pub fn uses_ballot_boxes(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    Ok(!memos::list::<BoxesInUse>(ctx, poll)?.is_empty())
+    Ok(!memos::read::<BoxesInUse>(ctx, poll)?.is_empty()
+        || !memos::read::<SealMemo>(ctx, poll)?.is_empty())
 }
 
-/// Whether any box could still contain an envelope that has not been recorded. If not, the count
-/// can start without waiting.
-pub(super) fn may_hold_envelopes(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    let is_outstanding =
-        |paper: &paper::Paper| paper.handed_at.is_some() && paper.returned_at.is_none();
-    Ok(uses_ballot_boxes(ctx, poll)?
-        && paper::all(ctx.conn, &poll.row.id)?.iter().any(is_outstanding))
+/// Lists the boxes that were named when papers were issued.
+pub fn list_names(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
+    Ok(memos::read::<BoxesInUse>(ctx, poll)?.into_iter().flat_map(|memo| memo.names).collect())
 }
 
-/// Lists the sealed boxes in the order in which tellers first recorded them.
-pub fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<SealedBox>> {
-    let mut boxes: Vec<SealedBox> = Vec::new();
-    for memo in memos::list::<SealStatement>(ctx, poll)? {
-        let SealStatement { account, teller, seal } = memo.content;
-        let appointee = Appointee { account, name: teller };
-        match boxes.iter_mut().find(|ballot_box| ballot_box.seal.name == seal.name) {
-            Some(ballot_box)
-                if ballot_box.seal == seal
-                    && ballot_box.described_by.account != appointee.account =>
-            {
-                ballot_box.confirmed_by =
-                    Some(appointee.distinct_name(&ballot_box.described_by.name));
-            }
-            Some(ballot_box) => {
-                ballot_box.seal = seal;
-                ballot_box.described_by = appointee;
-            }
-            None => boxes.push(SealedBox {
-                seal,
-                described_by: appointee,
-                confirmed_by: None,
-                valid_count: 0,
-            }),
-        }
-    }
-
-    for text in envelope::notes(ctx.conn, &poll.row.id)? {
-        let note: Note = column::from_json("envelope_notes.document", &text)?;
-        if let Some(sealed_box) = boxes
-            .iter_mut()
-            .find(|ballot_box| note.ballot_box.as_ref() == Some(&ballot_box.seal.name))
-        {
-            sealed_box.valid_count = sealed_box.valid_count.saturating_add(1);
+/// Lists the boxes in the order in which they were first mentioned.
+pub(super) fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<BallotBox>> {
+    let mut boxes: Vec<BallotBox> = list_names(ctx, poll)?.into_iter().map(BallotBox::new).collect();
+    for memo in memos::list::<SealMemo>(ctx, poll)? {
+        let name = memo.content.seal.name.clone();
+        if let Some(known) = boxes.iter_mut().find(|known| known.name == name) {
+            known.apply(memo.content, memo.recorded_at);
+        } else {
+            let mut added = BallotBox::new(name);
+            added.apply(memo.content, memo.recorded_at);
+            boxes.push(added);
         }
     }
     Ok(boxes)
 }
 
-/// Records a teller's statement about a box. If it matches another teller's statement, the box is
-/// confirmed. If it differs, it replaces the earlier statement. The caller must have locked the
-/// poll.
+fn find_box(ctx: &mut Context<'_>, poll: &Poll, name: &str) -> Result<Option<BallotBox>> {
+    Ok(list(ctx, poll)?.into_iter().find(|ballot_box| ballot_box.name == name))
+}
+
+pub(super) fn count_scanned(ctx: &mut Context<'_>, poll: &Poll, name: &str) -> Result<u32> {
+    Ok(u32::try_from(envelope::count_scans(ctx.conn, &poll.row.id, name)?)?)
+}
+
+/// Records a statement about a box. If it matches somebody else's proposal, the box is confirmed or
+/// corrected. Otherwise it replaces the proposal. The caller must have locked the poll.
+///
+/// A late sealing voids the whole box, so it is taken for a typing mistake unless `admits_late`.
 pub fn confirm(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-    seal: &BoxSeal,
+    stated: &BoxSeal,
+    admits_late: bool,
 ) -> Result<()> {
-    let caller = check_teller(ctx, access, poll)?;
-    let end = check_accepts_envelopes(ctx, poll)?;
+    check_boxes_awaited(ctx, poll)?;
+    let caller = check_teller_or_chair(ctx, access, poll)?;
 
-    let name = fields::line("box", &seal.name, MAX_NAME_LEN)?;
-    if seal.envelopes == 0 {
-        return Err(Refusal::Field { field: "envelopes", reason: FieldFault::Empty }.into());
+    let name = fields::line("box", &stated.name, MAX_NAME)?;
+    check_sealing_time(ctx, poll, stated, admits_late)?;
+    let ballot_box = find_box(ctx, poll, &name)?.unwrap_or_else(|| BallotBox::new(name.clone()));
+    let current = ballot_box.confirmed.last();
+    let reason = current.map(|current| validate_correction(&current.seal, stated)).transpose()?;
+
+    if stated.envelopes < count_scanned(ctx, poll, &name)? {
+        let messages = [
+            "不能少于这个票箱已经扫过的个数",
+            "This cannot be less than the number already scanned from this box",
+        ];
+        return Err(fields::invalid_field("envelopes", "unknown", messages));
     }
-    if seal.sealed_at > end {
+
+    let seal = BoxSeal { name, reason, ..*stated };
+    let account = caller.account().to_owned();
+    let teller = match ballot_box.proposal.filter(|first| first.is_seconded_by(&account, &seal)) {
+        Some(first) => {
+            let proposer = poll.identify_at(ctx, &first.account, first.stated_at)?;
+            let [_, second] = TwoPeople::new(proposer, caller, Refusal::SamePerson)?.names();
+            second
+        }
+        None => caller.name().to_owned(),
+    };
+    memos::add(ctx, access, poll, &SealMemo { account, teller, seal })
+}
+
+fn check_sealing_time(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    seal: &BoxSeal,
+    admits_late: bool,
+) -> Result<()> {
+    if seal.is_late(poll) && !admits_late {
         let messages = [
             "封箱晚于投票截止，分不清哪些信封是按时投的，都不能计入。时间填错了，请照封条改正",
             "This box was sealed after voting ended, so none of its envelopes can be counted. If \
@@ -166,76 +244,72 @@ pub fn confirm(
         ];
         return Err(fields::invalid_field("sealed_at", "late", messages));
     }
-    if seal.sealed_at < minute(log::leaf(ctx, &poll.row.id, 0)?.time).cast_signed() {
-        let messages = ["封箱时间应在投票开始以后", "This must be after voting began"];
+
+    let opened_at = minute(log::leaf(ctx, &poll.row.id, 0)?.time).cast_signed();
+    if !(opened_at..=ctx.now).contains(&seal.sealed_at) {
+        let messages = [
+            "封箱时间应在投票开始以后，现在以前",
+            "This must be after voting began, and not in the future",
+        ];
         return Err(fields::invalid_field("sealed_at", "unknown", messages));
     }
-    if list(ctx, poll)?
-        .iter()
-        .any(|ballot_box| ballot_box.seal.name == name && ballot_box.confirmed_by.is_some())
-    {
-        return Err(Refusal::BoxConfirmed.into());
-    }
-
-    memos::add(
-        ctx,
-        access,
-        poll,
-        &SealStatement {
-            account: caller.account,
-            teller: caller.name,
-            seal: BoxSeal { name, ..*seal },
-        },
-    )
+    Ok(())
 }
 
-/// Records an envelope from a confirmed box. Its time of receipt is the time the box was sealed.
-/// The caller must lock the poll.
+/// Checks that a correction changes something, and returns its reason.
+fn validate_correction(current: &BoxSeal, stated: &BoxSeal) -> Result<String, Refusal> {
+    let is_changed = current.sealed_at != stated.sealed_at || current.envelopes != stated.envelopes;
+    let reason = stated.reason.as_deref().filter(|_| is_changed).ok_or(Refusal::BoxConfirmed)?;
+    fields::line("reason", reason, MAX_REASON_LEN)
+}
+
+/// Records an envelope from a confirmed box. Its time of receipt is the time the box was sealed. An
+/// envelope that was recorded during voting keeps its verdict. The caller must lock the poll.
 pub fn receive(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
     name: &str,
     serial_text: &str,
-    envelope: EnvelopeVerdict,
+    condition: EnvelopeVerdict,
 ) -> Result<ReceivedPaper> {
-    let caller = check_teller(ctx, access, poll)?;
-    check_accepts_envelopes(ctx, poll)?;
-    let is_match = |ballot_box: &SealedBox| {
-        ballot_box.seal.name == clean_line(name) && ballot_box.confirmed_by.is_some()
-    };
-    let sealed_box = list(ctx, poll)?.into_iter().find(is_match).ok_or(Refusal::BoxUnconfirmed)?;
+    let caller = check_teller_or_chair(ctx, access, poll)?;
+    check_boxes_awaited(ctx, poll)?;
+    let name = clean_line(name);
+    let statement = find_box(ctx, poll, &name)?
+        .and_then(|mut ballot_box| ballot_box.confirmed.pop())
+        .ok_or(Refusal::BoxUnconfirmed)?;
 
-    let paper = find_outstanding_paper(ctx, poll, serial_text)?;
-    if paper.was_handed_out_by(&caller) {
-        return Err(Refusal::PaperSameHand.into());
+    let paper = Envelope::find(ctx, poll, serial_text)?;
+    if envelope::find_scan(ctx.conn, &paper.row.id)?.is_some() {
+        return Err(Refusal::PaperReturned.into());
     }
-    let sealed_at = sealed_box.seal.sealed_at.unsigned_abs();
-    // Compare whole minutes, because tellers record times without seconds.
-    if minute(paper.row.issued_at.unwrap_or_default().unsigned_abs()) > sealed_at {
-        return Err(Refusal::PaperAfterSeal.into());
-    }
-    if envelope.is_valid()
-        && u32::try_from(sealed_box.valid_count).unwrap_or(u32::MAX) >= sealed_box.seal.envelopes
-    {
+    let scanned = count_scanned(ctx, poll, &name)?;
+    if scanned >= statement.seal.envelopes {
         return Err(Refusal::BoxEmpty.into());
     }
 
-    let entry = LaterEntry { received: sealed_at, tellers: sealed_box.tellers() };
-    record_return(
-        ctx,
-        access,
-        poll,
-        caller,
-        paper,
-        envelope,
-        Some(DelayedRecord { entry, ballot_box: Some(sealed_box.seal.name) }),
-    )
+    let scan = BoxScan {
+        paper_id: paper.row.id.clone(),
+        poll_id: poll.row.id.clone(),
+        box_name: name,
+        was_recorded: paper.row.returned_at.is_some(),
+        scanned_at: ctx.now,
+    };
+    let received = if scan.was_recorded {
+        let details = [("voter", paper.number.into())];
+        audit::record_in_community(ctx, access, Action::EnvelopeFound, &poll.row.id, &details)?;
+        paper.describe(ctx, poll, Verdict::RecordedBefore(paper.row.because))?
+    } else {
+        let people = paper.check_receiver(ctx, poll, caller)?;
+        record_return(ctx, access, poll, &people, &paper, condition, Some(statement.to_record()))?
+    };
+
+    envelope::add_scan(ctx.conn, &scan)?;
+    Ok(ReceivedPaper { scanned: Some(scanned.saturating_add(1)), ..received })
 }
 
-/// Checks that voting has ended and the log still waits for envelopes. Returns the time at which
-/// voting ended.
-fn check_accepts_envelopes(ctx: &mut Context<'_>, poll: &Poll) -> Result<Millis> {
-    let is_waiting = offline::envelope_deadline(ctx, poll)?.is_some_and(|until| ctx.now < until);
-    Ok(poll.course.ends().filter(|_| is_waiting).ok_or(Refusal::BoxesNotAwaited)?)
+/// Checks that voting has ended and the log still waits for envelopes.
+fn check_boxes_awaited(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+    if offline::awaits_envelopes(ctx, poll)? { Ok(()) } else { Err(Refusal::BoxesNotAwaited.into()) }
 }

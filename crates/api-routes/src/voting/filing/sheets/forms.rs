@@ -162,7 +162,7 @@ pub(super) fn build_offline_form(source: &SheetContext<'_>) -> Report {
     let mut sheet = Report::new_form("断网登记表");
     sheet.add_text(format!(
         "不能上网时，两名计票人一起收票，一个信封写一行。信封不拆，单独装袋。{} 以前收到的才算数（延期的，以公告为准）。\n\
-         能上网以后，在“断网补录”上传本表，两人各录一遍。要在开箱以前、截止后 48 小时以内录完。",
+         能上网以后，上传本表，两人各录一遍。要在开箱以前、截止后 48 小时以内录完。",
         format_end_time(source)
     ));
 

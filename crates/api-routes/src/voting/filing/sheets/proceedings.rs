@@ -117,13 +117,14 @@ pub(super) fn build_minutes_report(
         &["办理时间", "步骤"]
     };
     let rows = steps.into_iter().map(|step| {
-        // Show the scheduled end of voting, even if the service was down and recorded the closing
+        // Show when voting really began and ended, even if the service was down and recorded the
         // step later.
-        let at = poll
-            .course
-            .ends()
-            .filter(|_| matches!(step.action, StepAction::Close))
-            .unwrap_or(step.at);
+        let scheduled_at = match step.action {
+            StepAction::Open if poll.is_paper_only() => poll.course.begins(),
+            StepAction::Close => poll.course.ends(),
+            _ => None,
+        };
+        let at = scheduled_at.unwrap_or(step.at);
         let label = match step.action {
             StepAction::OpenNomination => Cell::text("开始审查报名"),
             StepAction::Extend => Cell::text("延长投票"),
@@ -237,17 +238,17 @@ fn add_paper_count(
             ));
     }
 
-    for sealed_box in paper::seals::list(ctx, source.poll)? {
-        let tellers = sealed_box.tellers();
-        let valid = sealed_box.valid_count;
-        let time = source.format_time(sealed_box.seal.sealed_at);
-        let paper::seals::BoxSeal { name, envelopes, .. } = sealed_box.seal;
+    for balance in paper::balance::list(ctx, source.poll)? {
+        let Some(statement) = balance.ballot_box.latest() else { continue };
+        let name = &statement.seal.name;
+        let envelopes = statement.seal.envelopes;
+        let tellers = &statement.tellers;
+        let valid = balance.valid;
+        let time = source.format_time(statement.seal.sealed_at);
         let status_text =
             if tellers.len() > 1 { "确认" } else { "登记，没有第二人确认" };
         let tellers = tellers.join("、");
-        // Envelopes that were recorded before going into a box are not recorded again, so they are
-        // not attributed to any box.
-        let counted_text = if u32::try_from(valid) == Ok(envelopes) {
+        let counted_text = if valid == envelopes {
             format!("计入 {valid} 个")
         } else {
             format!(
@@ -257,6 +258,11 @@ fn add_paper_count(
         report.add_text(format!(
             "票箱“{name}”于{time}封箱，内有信封 {envelopes} 个，{counted_text}。{tellers}{status_text}。"
         ));
+
+        for incident in paper::list_box_incidents(source.poll, &balance.ballot_box) {
+            let [sentence, _] = incident.describe();
+            report.add_text(sentence);
+        }
     }
 
     let Serials { printed, issued, unused, returned, outstanding, valid, void, duplicate } =

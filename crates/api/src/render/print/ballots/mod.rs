@@ -7,6 +7,7 @@
 //! area, and the ballot warns of this.
 
 mod sheets;
+mod signatures;
 mod sizes;
 
 use maud::{Markup, PreEscaped, Render as _, html};
@@ -21,6 +22,7 @@ use yepiao_flows::voting::paper::IssuedPaper;
 use yepiao_flows::voting::polls::{self, Poll};
 
 use self::sheets::{Block, Height, QuestionLayout, paginate};
+pub use self::signatures::html_with_lists;
 use self::sizes::{FRAME_HEIGHT, FontSizes, LARGE_FONTS, SMALL_FONTS, measure_letterhead};
 use crate::render::print::frame::{Frame, strip_rehearsal_mark};
 use crate::render::print::offers::summarize_offer;
@@ -31,8 +33,12 @@ pub struct Header<'h> {
     frame: &'h Frame,
     /// The poll's title.
     title: String,
+    /// The first day of voting.
+    from: String,
     /// When voting ends, in local time.
     until: String,
+    /// Where the ballot boxes are.
+    boxes: Vec<String>,
     /// The sentence that says where printed copies of the attachments are; empty if there are none.
     copies: String,
     meaning: PollMeaning,
@@ -44,11 +50,18 @@ impl<'h> Header<'h> {
         Self {
             frame,
             title: strip_rehearsal_mark(&poll.title_with_extent()),
+            from: polls::format_first_voting_day(poll).unwrap_or_default(),
             until: polls::format_voting_end(poll).unwrap_or_default(),
+            boxes: poll.contact.as_ref().map(|contact| contact.boxes.clone()).unwrap_or_default(),
             copies: annex_list::describe_copies(poll),
             meaning: poll.meaning.clone(),
             is_paper_only: poll.is_paper_only(),
         }
+    }
+
+    /// Uses the boxes that the tellers named, if any, instead of those in the contact details.
+    pub fn with_boxes(self, boxes: Vec<String>) -> Self {
+        if boxes.is_empty() { self } else { Self { boxes, ..self } }
     }
 }
 
@@ -98,7 +111,7 @@ fn render_ballots<'p>(
         @for paper in papers {
             @for (number, sheet) in (1_u32..).zip(&sheets) {
                 section class={ "paper brief " (class) } {
-                    @if number == 1 { (render_label(paper, &header.until)?) }
+                    @if number == 1 { (render_label(paper, header)?) }
                     (header.frame.letterhead.render())
                     // The area is printed on every sheet, because votes are weighted by area and
                     // the sheets can get separated.
@@ -119,14 +132,14 @@ fn render_ballots<'p>(
 }
 
 /// Renders the envelope label, which the voter cuts off. It has a fixed height.
-fn render_label(paper: Option<&IssuedPaper>, until: &str) -> Option<Markup> {
+fn render_label(paper: Option<&IssuedPaper>, header: &Header<'_>) -> Option<Markup> {
     let (room, name) = paper.map_or_else(
         || ("样张".to_owned(), "不能用于投票"),
         |paper| (label_unit(&paper.unit), paper.name.as_str()),
     );
     let class = match room.chars().count().saturating_add(name.chars().count()) {
-        0..=40 => "to",
-        41..=75 => "to long",
+        0..=22 => "to",
+        23..=66 => "to long",
         _ => "to longest",
     };
 
@@ -140,11 +153,28 @@ fn render_label(paper: Option<&IssuedPaper>, until: &str) -> Option<Markup> {
                 } @else {
                     p { "正式的选票在这里印有房号、编号和二维码。" }
                 }
-                p { "剪下这一条，贴在信封上。" (until) " 前投进投票箱。" }
+                p { "剪下贴在信封上，" (header.from) "至" (header.until) "投进票箱。" }
+                @if !header.boxes.is_empty() { (render_box_places(&header.boxes)) }
                 p.sign { "表决人签名：＿＿＿＿＿＿＿＿　日期：＿＿＿＿＿＿" }
             }
         }
     })
+}
+
+/// Lists as many boxes as fit on the label.
+fn render_box_places(boxes: &[String]) -> Markup {
+    const LARGE_LINE_CHARS: usize = 27;
+    const TWO_SMALL_LINES_CHARS: usize = 94;
+
+    let mut length = 0_usize;
+    let fitting = boxes.iter().map(String::as_str).take_while(|name| {
+        length = length.saturating_add(name.chars().count()).saturating_add(1);
+        length <= TWO_SMALL_LINES_CHARS
+    });
+    let names: Vec<&str> = fitting.collect();
+    let class = if length > LARGE_LINE_CHARS { "places long" } else { "places" };
+
+    html! { p class=(class) { "票箱：" (names.join("、")) @if names.len() < boxes.len() { "等" } } }
 }
 
 /// The poll's title, shortened to fit beside the voter's floor area.
@@ -502,7 +532,9 @@ mod tests {
         let header = Header {
             frame,
             title: "第一次业主大会".into(),
+            from: "3月17日".into(),
             until: "3月27日24:00".into(),
+            boxes: vec!["北门活动室".into()],
             copies: String::new(),
             meaning: PollMeaning::default(),
             is_paper_only: false,

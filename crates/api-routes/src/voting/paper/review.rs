@@ -1,0 +1,216 @@
+//! Reviewing rejected envelopes, and several envelopes from one voter.
+
+use serde::{Deserialize, Serialize};
+use utoipa::ToSchema;
+use yepiao_api::http::reply;
+use yepiao_api::state::clock::to_rfc3339;
+use yepiao_api::views::rolls::Address;
+use yepiao_api::{Body, Call, PathParams, PendingAnswer, PollPath, Router, add_routes};
+use yepiao_flows::accounts::access;
+use yepiao_flows::voting::paper::EnvelopeVerdict;
+use yepiao_flows::voting::paper::doubles::{self, Double};
+use yepiao_flows::voting::paper::rejections::{self, Rejection};
+use yepiao_flows::voting::polls::{self, Poll};
+use yepiao_flows::{Context, Error, Right};
+use yepiao_store::voting::paper::InvalidReason;
+
+use super::{PaperSerialBody, ReceivedPaperView};
+
+pub(super) fn routes(router: &mut Router) {
+    add_routes!(router, show_envelope_review, reverse_rejection, choose_envelope);
+}
+
+/// The envelopes that need a second look.
+#[derive(Serialize, ToSchema)]
+struct EnvelopeReview {
+    rejected: Vec<RejectedEnvelope>,
+    doubles: Vec<DoubleReturn>,
+}
+
+/// An envelope that was recorded as void.
+#[derive(Serialize, ToSchema)]
+struct RejectedEnvelope {
+    serial: String,
+    /// The voter's number on the roll.
+    number: i64,
+    room: String,
+    /// The same flat as `room`, as a structured address.
+    address: Address,
+    because: InvalidReason,
+    /// The name of the person who rejected the envelope.
+    by: String,
+    /// Whether the caller rejected it, and so cannot reverse the rejection.
+    mine: bool,
+    /// False if the envelope is late, or if its voter disowned and replaced it.
+    reversible: bool,
+}
+
+impl RejectedEnvelope {
+    fn new(rejection: Rejection, account: &str) -> Self {
+        Self {
+            serial: rejection.serial,
+            number: rejection.number,
+            room: rejection.unit.to_string(),
+            address: rejection.unit.into(),
+            because: rejection.reason,
+            by: rejection.name,
+            mine: rejection.account == account,
+            reversible: rejection.is_reversible,
+        }
+    }
+}
+
+/// A voter in whose name several valid envelopes came back.
+#[derive(Serialize, ToSchema)]
+struct DoubleReturn {
+    /// The voter's number on the roll.
+    number: i64,
+    room: String,
+    /// The same flat as `room`, as a structured address.
+    address: Address,
+    envelopes: Vec<DoubleEnvelope>,
+    /// The two people who decided which envelope counts. Empty until they have done so.
+    settled_by: Vec<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    proposal: Option<EnvelopeChoice>,
+}
+
+/// One of a voter's valid envelopes.
+#[derive(Serialize, ToSchema)]
+struct DoubleEnvelope {
+    serial: String,
+    /// The name of the teller who issued the ballot.
+    issued_by: String,
+    #[schema(format = DateTime)]
+    issued_at: String,
+    /// Whether it was issued after another of these envelopes.
+    replacement: bool,
+    /// Whether this is the envelope that currently counts.
+    counts: bool,
+}
+
+/// A choice of envelope that is waiting for a second person.
+#[derive(Serialize, ToSchema)]
+struct EnvelopeChoice {
+    serial: String,
+    /// The name of the person who chose it.
+    by: String,
+    /// Whether the caller chose it.
+    mine: bool,
+}
+
+impl DoubleReturn {
+    fn load(ctx: &mut Context<'_>, poll: &Poll, double: Double, account: &str) -> Result<Self, Error> {
+        let unit = double.load_address(ctx, poll)?;
+        let envelopes = double.list_contenders(ctx)?.into_iter().map(|contender| DoubleEnvelope {
+            serial: contender.serial,
+            issued_by: contender.issuer,
+            issued_at: to_rfc3339(contender.issued_at),
+            replacement: contender.is_replacement,
+            counts: contender.is_counted,
+        });
+        let proposal = double.proposal.map(|choice| EnvelopeChoice {
+            serial: choice.serial,
+            by: choice.by.name().to_owned(),
+            mine: choice.by.account() == account,
+        });
+
+        Ok(Self {
+            number: double.number,
+            room: unit.to_string(),
+            address: unit.into(),
+            envelopes: envelopes.collect(),
+            settled_by: double.settled_by.map(Vec::from).unwrap_or_default(),
+            proposal,
+        })
+    }
+}
+
+/// A rejected envelope with its new verdict, which must be `sound`, `by_voter` or `by_agent`.
+#[derive(Deserialize, ToSchema)]
+#[serde(deny_unknown_fields)]
+struct NewReversal {
+    #[schema(max_length = 64, example = "K7P4-92XD")]
+    serial: String,
+    envelope: EnvelopeVerdict,
+}
+
+/// Show the rejected envelopes, and the voters with several valid ones.
+///
+/// The poll's tellers and the chair may do this. Both lists are empty once the log is closed.
+#[utoipa::path(
+    get,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/review",
+    tag = "papers",
+    params(PollPath),
+    responses((status = 200, description = "The envelopes, by voter", body = EnvelopeReview))
+)]
+fn show_envelope_review(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
+    call.query_signed_in(move |ctx, caller| {
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::EmptyBoxes)?;
+        let poll = polls::load(ctx, &access, &path.poll)?;
+        let account = access.caller().account.as_str();
+
+        let mut review = EnvelopeReview { rejected: Vec::new(), doubles: Vec::new() };
+        for rejection in rejections::list(ctx, &access, &poll)? {
+            review.rejected.push(RejectedEnvelope::new(rejection, account));
+        }
+        for double in doubles::list(ctx, &access, &poll)? {
+            review.doubles.push(DoubleReturn::load(ctx, &poll, double, account)?);
+        }
+        reply::json(200, &review)
+    })
+}
+
+/// Accept an envelope that somebody else rejected.
+///
+/// The poll's tellers and the chair may do this until the log closes. The result names whoever
+/// reversed a rejection.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/reversals",
+    tag = "papers",
+    params(PollPath),
+    request_body = NewReversal,
+    responses((
+        status = 200,
+        description = "What to do with the envelope",
+        body = ReceivedPaperView
+    ))
+)]
+fn reverse_rejection(call: Call, path: PathParams<PollPath>, body: Body<NewReversal>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::EmptyBoxes)?;
+        let poll = polls::lock(ctx, &access, &path.poll)?;
+
+        let NewReversal { serial, envelope } = body.read()?;
+        let received = rejections::reverse(ctx, &access, &poll, &serial, envelope)?;
+        reply::json(200, &ReceivedPaperView::from(received))
+    })
+}
+
+/// Choose which of a voter's envelopes counts.
+///
+/// The choice takes effect when two people have sent the same serial. The poll's tellers and the
+/// chair may do this until the log closes, except for whoever issued the replacement.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/polls/{poll}/papers/settlements",
+    tag = "papers",
+    params(PollPath),
+    request_body = PaperSerialBody,
+    responses((status = 204, description = "Recorded"))
+)]
+fn choose_envelope(call: Call, path: PathParams<PollPath>, body: Body<PaperSerialBody>) -> PendingAnswer {
+    call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::EmptyBoxes)?;
+        let poll = polls::lock(ctx, &access, &path.poll)?;
+
+        doubles::choose(ctx, &access, &poll, &body.read()?.serial)?;
+        Ok(reply::no_content())
+    })
+}
