@@ -42,7 +42,7 @@ find_mount_rights() {
 
 require_tools() {
   local tool
-  for tool in git jq openssl; do
+  for tool in git jq oathtool openssl; do
     command -v "$tool" || { report_missing tools "there is no $tool"; return; }
   done
   [ -n "${BELENIOS_TOOL_30:-}" ] || report_missing belenios-tool "there is no belenios-tool 3.0 (tests/tools/get-belenios-tool)"
@@ -60,6 +60,7 @@ find_basic_conditions() {
   ! command -v git > /dev/null || meet "needs git"
   ! git ls-files --error-unmatch Cargo.toml > /dev/null 2>&1 || meet "needs a git checkout"
   ! command -v jq > /dev/null || meet "needs jq"
+  ! command -v oathtool > /dev/null || meet "needs oathtool"
   ! command -v openssl > /dev/null || meet "needs openssl"
   ! grep -qsw avx512ifma /proc/cpuinfo || meet "needs AVX-512 IFMA"
 
@@ -74,7 +75,7 @@ find_tools() {
   touch "$scratch/has-tools"
 
   step "PostgreSQL is installed" find_postgres
-  step "belenios-tool, git, jq and openssl are installed" require_tools
+  step "belenios-tool, git, jq, oathtool and openssl are installed" require_tools
   step "SMS providers' SDKs" install_sms_sdks
   find_mount_rights
 }

@@ -46,6 +46,7 @@ pub fn build_router() -> Router {
     accounts::sessions::routes(&mut router);
     accounts::me::routes(&mut router);
     accounts::second_factor::routes(&mut router);
+    accounts::authenticator::routes(&mut router);
     accounts::sign_ins::routes(&mut router);
     accounts::tokens::routes(&mut router);
     upkeep::clock::routes(&mut router);
@@ -83,6 +84,7 @@ pub fn build_router() -> Router {
     voting::opening::routes(&mut router);
     voting::doors::routes(&mut router);
     voting::identity_checks::routes(&mut router);
+    voting::owner_changes::routes(&mut router);
     voting::paper::routes(&mut router);
     voting::rulings::routes(&mut router);
     voting::mandates::routes(&mut router);

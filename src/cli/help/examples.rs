@@ -34,6 +34,7 @@ const EXAMPLES: &[&str] = &[
     "yepiao admin second-factor on",
     "yepiao admin sign-in-code wangli",
     "yepiao admin set-phone wangli",
+    "yepiao admin remove-authenticator wangli",
     "yepiao admin reseal",
     "yepiao admin sms-templates --sms-provider aliyun --sms-templates 4-no-link",
     "yepiao admin sms-test",

@@ -1,5 +1,5 @@
-//! `yepiao admin second-factor`, `sign-in-code` and `set-phone`: turn sign-in codes on or off, and
-//! help staff who cannot receive SMS.
+//! `yepiao admin second-factor`, `sign-in-code`, `set-phone` and `remove-authenticator`: turn
+//! sign-in codes on or off, and help staff who cannot get a code.
 
 use clap::{Arg, ArgMatches, Command};
 use yepiao_api::{Service, SmsFault};
@@ -12,7 +12,7 @@ use super::{describe_start_fault, options, sms};
 use crate::cli::terminal::{print, printable};
 use crate::cli::{Exit, Unusable};
 
-pub(super) fn commands(lang: Language) -> [Command; 3] {
+pub(super) fn commands(lang: Language) -> [Command; 4] {
     let command = |name: &'static str, zh, en| {
         options::with_service(Command::new(name), lang).about(lang.pick(zh, en))
     };
@@ -51,6 +51,12 @@ pub(super) fn commands(lang: Language) -> [Command; 3] {
             "change an account's phone number (read from standard input)",
         )
         .arg(login()),
+        command(
+            "remove-authenticator",
+            "给手机和备用码都丢了的工作人员停用验证器",
+            "remove an account's lost authenticator app",
+        )
+        .arg(login()),
     ]
 }
 
@@ -64,6 +70,7 @@ pub(super) fn run(
         "second-factor" => switch,
         "sign-in-code" => make_code,
         "set-phone" => set_phone,
+        "remove-authenticator" => remove_authenticator,
         _ => return None,
     };
 
@@ -204,5 +211,26 @@ fn set_phone(service: Service, matches: &ArgMatches, lang: Language) -> Result<S
         "手机号已更换。这个账号在所有电脑和手机上都已退出，请本人重新登录。",
         "The phone number has been changed. The account is signed out everywhere, and its owner \
          can sign in again.",
+    )))
+}
+
+fn remove_authenticator(
+    service: Service,
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<String, Unusable> {
+    let account = find_account(&service, matches, lang)?;
+    let was_removed = service
+        .remove_lost_authenticator(&account)
+        .map_err(|fault| describe_start_fault(&fault, lang))?;
+    if !was_removed {
+        let fault = lang.pick("这个账号没有启用验证器", "This account has no authenticator app");
+        return Err(Unusable(fault.into()));
+    }
+
+    Ok(String::from(lang.pick(
+        "验证器已停用，这个账号在所有电脑和手机上都已退出。请本人登录后，在“我的账号”里重新启用。",
+        "The authenticator app has been removed, and the account is signed out everywhere. Its \
+         owner can sign in and add a new app under My account.",
     )))
 }

@@ -1,5 +1,6 @@
 //! Tests of accounts, communities, staff and permissions.
 
+mod authenticator;
 pub(crate) mod holiday_years;
 pub(crate) mod names;
 pub(crate) mod offices;

@@ -1,6 +1,7 @@
 //! Routes for accounts, communities, their staff, and who may do what.
 
 pub(super) mod audit;
+pub(super) mod authenticator;
 pub(super) mod communities;
 pub(super) mod holidays;
 pub(super) mod invitations;

@@ -10,7 +10,7 @@ use yepiao_api::views::staff_codes::StaffCodeSent;
 use yepiao_api::{Answer, Body, Call, PendingAnswer, Result, Router, SmsFault, add_routes};
 use yepiao_assembly::message::set::StaffText;
 use yepiao_flows::accounts::idempotency::Reply;
-use yepiao_flows::accounts::{access, second_factor, session};
+use yepiao_flows::accounts::{access, authenticator, second_factor, session};
 use yepiao_flows::{Context, FieldFault, Refusal};
 use zeroize::Zeroizing;
 
@@ -25,6 +25,10 @@ struct AccountSecurity {
     needs_code: bool,
     /// How many other sessions the account has.
     other_sessions: i64,
+    /// The number of unused recovery codes. Present only if the account has an authenticator app.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    recovery_codes_left: Option<usize>,
 }
 
 /// A request for a verification code.
@@ -81,7 +85,8 @@ fn show_security(call: Call) -> PendingAnswer {
     call.query_signed_in(|ctx, caller| {
         let needs_code = second_factor::is_on(ctx)?;
         let other_sessions = session::count_others(ctx, caller)?;
-        reply::json(200, &AccountSecurity { needs_code, other_sessions })
+        let recovery_codes_left = authenticator::count_recovery_codes(ctx, caller)?;
+        reply::json(200, &AccountSecurity { needs_code, other_sessions, recovery_codes_left })
     })
 }
 

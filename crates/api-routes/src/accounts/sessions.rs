@@ -19,7 +19,7 @@ use yepiao_api::{Answer, Body, Call, Code, Router, add_routes};
 use yepiao_flows::Refusal;
 use yepiao_flows::accounts::password::Password;
 use yepiao_flows::accounts::sign_in::{self, SecondProof, SignInAttempt};
-use yepiao_flows::accounts::{program_tokens, second_factor, session};
+use yepiao_flows::accounts::{access, program_tokens, second_factor, session};
 use zeroize::Zeroizing;
 
 /// A login name and a password.
@@ -32,7 +32,8 @@ pub(crate) struct SignIn {
     /// The password, or an API token from `POST /api/v1/me/tokens`.
     #[schema(value_type = String, format = Password, max_length = 1024)]
     password: Zeroizing<String>,
-    /// The code from `POST /api/v1/sessions/codes`, or one issued by the operator.
+    /// The code from `POST /api/v1/sessions/codes`, or one issued by the operator. An account with
+    /// an authenticator app needs a code from the app or a recovery code instead.
     #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 40)]
     code: Option<Zeroizing<String>>,
@@ -65,8 +66,20 @@ pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, create_session, send_sign_in_code, refresh_session, end_session);
 }
 
+/// Applies the rate limit to a request that repeats the caller's password, and returns their login.
+pub(super) async fn begin_reauthentication(call: &Call) -> Result<Zeroizing<String>, Problem> {
+    let login = call
+        .query_signed_in_value(|ctx, caller| {
+            Ok(access::authenticate(ctx, &caller.session)?.1.login)
+        })
+        .await?;
+
+    call.check_attempt_limit()?;
+    Ok(Zeroizing::new(login))
+}
+
 /// Records a sign-in attempt. Returns the attempt and whether the password is correct.
-async fn try_password(
+pub(super) async fn try_password(
     call: &Call,
     login: Zeroizing<String>,
     password: Zeroizing<String>,
@@ -90,6 +103,9 @@ async fn try_password(
 /// returns 403 `sign_in_code_required`, or `phone_required` if the account has no phone number. In
 /// that case, request a code and repeat the request with it. API clients send their token as the
 /// password and do not need a code.
+///
+/// An account with an authenticator app gets 403 `authenticator_code_required` instead, whether or
+/// not SMS codes are enabled.
 #[utoipa::path(
     post,
     path = "/api/v1/sessions",

@@ -4,16 +4,16 @@ use actix_web::web::Bytes;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
-use yepiao_api::http::session::read_origin;
 use yepiao_api::{
     Answer, Body, Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result,
     Router, add_routes, to_rfc3339,
 };
 use yepiao_flows::accounts::idempotency::Reply;
-use yepiao_flows::accounts::password::Password;
-use yepiao_flows::accounts::program_tokens::{self, ListedToken, TokenRequest};
-use yepiao_flows::accounts::{access, sign_in};
+use yepiao_flows::accounts::program_tokens::{self, ListedToken};
+use yepiao_flows::accounts::second_factor::Credentials;
 use zeroize::Zeroizing;
+
+use crate::accounts::sessions::{begin_reauthentication, try_password};
 
 /// Path parameters of a token.
 #[derive(Deserialize, utoipa::IntoParams)]
@@ -32,7 +32,8 @@ struct NewProgramToken {
     /// The account's password.
     #[schema(value_type = String, format = Password, max_length = 1024)]
     password: Zeroizing<String>,
-    /// The code from `POST /api/v1/me/codes`. Required if two-factor authentication is enabled.
+    /// A code from the account's authenticator app, if it has one. Otherwise, if SMS codes are
+    /// enabled, the code from `POST /api/v1/me/codes`.
     #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 40)]
     code: Option<Zeroizing<String>>,
@@ -94,12 +95,7 @@ fn page_reply(tokens: Vec<ListedToken>, limit: i64) -> Result<Reply> {
     responses((status = 201, description = "The token", body = CreatedProgramToken))
 )]
 async fn create_token(call: Call, body: Body<NewProgramToken>) -> Answer {
-    let login = call
-        .query_signed_in_value(|ctx, caller| {
-            Ok(access::authenticate(ctx, &caller.session)?.1.login)
-        })
-        .await?;
-    call.check_attempt_limit()?;
+    let login = begin_reauthentication(&call).await?;
     let NewProgramToken { name, password, code } =
         body.read().map_err(|failure| call.problem(failure))?;
 
@@ -109,21 +105,12 @@ async fn create_token(call: Call, body: Body<NewProgramToken>) -> Answer {
         return Ok(reply::send(stored_reply));
     }
 
-    let origin = read_origin(&call);
-    let attempt = call
-        .write_anonymous_value(move |ctx| Ok(sign_in::begin(ctx, &login, origin.clone())?))
-        .await?;
-    let password_ok =
-        call.check_password(Password::new(password), attempt.password_hash.clone()).await?;
-
+    let (attempt, password_ok) = try_password(&call, login, password).await?;
     call.write_signed_in_or_refuse(request, move |ctx, caller| {
-        let request = TokenRequest {
-            name: &name,
-            attempt: &attempt,
-            password_ok,
-            code: code.as_deref().map(String::as_str),
-        };
-        match program_tokens::create(ctx, caller, &request)? {
+        let code = code.as_deref().map(String::as_str);
+        let credentials = Credentials { attempt: &attempt, password_ok, code };
+
+        match program_tokens::create(ctx, caller, &credentials, &name)? {
             Ok((id, token)) => {
                 reply::json(201, &CreatedProgramToken { id, token: token.to_string() }).map(Ok)
             }

@@ -9,9 +9,9 @@ use zeroize::Zeroizing;
 
 use crate::accounts::access::{self, Caller};
 use crate::accounts::audit::{self, Action};
-use crate::accounts::second_factor;
+use crate::accounts::second_factor::{self, Credentials};
 use crate::accounts::session::{self, SessionTokens};
-use crate::accounts::sign_in::{self, SignInAttempt};
+use crate::accounts::sign_in;
 use crate::accounts::sign_in_log::{self, Origin, SignInEvent};
 use crate::base::fields::{self, MAX_NAME_LEN};
 use crate::base::limits::MAX_PROGRAM_TOKENS;
@@ -28,29 +28,20 @@ pub struct ListedToken {
     pub login: String,
 }
 
-/// A request for a new token, with the caller's credentials.
-pub struct TokenRequest<'r> {
-    /// The name of the client that will use the token.
-    pub name: &'r str,
-    /// The sign-in attempt in which the caller's password was checked.
-    pub attempt: &'r SignInAttempt,
-    pub password_ok: bool,
-    pub code: Option<&'r str>,
-}
-
 /// Returns the new token's id and secret. A token outlives the session, so creating one requires
 /// the same credentials as signing in from a new browser.
 pub fn create(
     ctx: &mut Context<'_>,
     caller: &Caller,
-    request: &TokenRequest<'_>,
+    credentials: &Credentials<'_>,
+    name: &str,
 ) -> Result<Result<(String, Zeroizing<String>), Refusal>> {
-    if let Err(refusal) = sign_in::conclude(ctx, request.attempt, request.password_ok)? {
+    if let Err(refusal) = sign_in::conclude(ctx, credentials.attempt, credentials.password_ok)? {
         return Ok(Err(refusal));
     }
 
     // Return the refusal inside `Ok`, so that the correct password is not counted as a failure.
-    let name = match fields::line("name", request.name, MAX_NAME_LEN) {
+    let name = match fields::line("name", name, MAX_NAME_LEN) {
         Ok(name) => name,
         Err(refusal) => return Ok(Err(refusal)),
     };
@@ -60,9 +51,7 @@ pub fn create(
     if i64::try_from(existing_tokens.len())? >= MAX_PROGRAM_TOKENS {
         return Ok(Err(Refusal::TooManyTokens));
     }
-    if second_factor::is_on(ctx)?
-        && let Err(refusal) = second_factor::check_own_code(ctx, &caller.account, request.code)?
-    {
+    if let Err(refusal) = second_factor::check_if_required(ctx, &caller.account, credentials.code)? {
         return Ok(Err(refusal));
     }
 

@@ -22,7 +22,7 @@ use crate::base::token;
 use crate::{Context, Error, Refusal, Result};
 
 /// Number of failed attempts allowed before the login is locked.
-const ALLOWED_FAILURES: i64 = 4;
+pub(super) const ALLOWED_FAILURES: i64 = 4;
 /// Duration of the first lock, in milliseconds.
 const FIRST_LOCK_MS: i64 = 30_000;
 /// Maximum duration of a lock, in milliseconds.
@@ -40,7 +40,7 @@ pub struct SignInAttempt {
     pub password_hash: Option<String>,
 }
 
-/// The credentials sent along with the password. They are ignored unless the second factor is on.
+/// The credentials sent along with the password. They are ignored unless a code is required.
 pub struct SecondProof {
     /// The secret that the browser stored when a code was last entered in it.
     pub browser_secret: Option<Zeroizing<String>>,
@@ -60,7 +60,7 @@ pub fn begin(ctx: &mut Context<'_>, login: &str, origin: Origin) -> Result<SignI
         return Err(Refusal::Locked { until }.into());
     };
     if failures > ALLOWED_FAILURES {
-        attempt::lock(ctx.conn, &login_digest, ctx.now.saturating_add(lock_duration(failures)))?;
+        attempt::lock(ctx.conn, &login_digest, ctx.now.saturating_add(lock_duration(failures, MAX_LOCK_MS)))?;
     }
 
     let account = account::by_login(ctx.conn, &login)?;
@@ -68,11 +68,11 @@ pub fn begin(ctx: &mut Context<'_>, login: &str, origin: Origin) -> Result<SignI
     Ok(SignInAttempt { login_digest, failures, account, origin, password_hash: phc })
 }
 
-/// How long the login is locked after this many failures.
-fn lock_duration(failures: i64) -> i64 {
+/// How long a lock lasts after this many failures, in milliseconds.
+pub(super) fn lock_duration(failures: i64, max_ms: i64) -> i64 {
     let doublings = failures.saturating_sub(ALLOWED_FAILURES).saturating_sub(1).clamp(0, 16);
     let doublings = u32::try_from(doublings).unwrap_or(0);
-    FIRST_LOCK_MS.saturating_mul(1_i64.checked_shl(doublings).unwrap_or(1)).min(MAX_LOCK_MS)
+    FIRST_LOCK_MS.saturating_mul(1_i64.checked_shl(doublings).unwrap_or(1)).min(max_ms)
 }
 
 /// Opens a session if the password and any required second factor are correct. Also returns the
@@ -93,7 +93,7 @@ pub fn finish(
     let code = proof.code.as_deref().map(String::as_str);
     let phone = proof.phone.as_deref().map(String::as_str);
 
-    let (event, browser_id, new_browser) = if !second_factor::is_on(ctx)? {
+    let (event, browser_id, new_browser) = if !second_factor::is_required(ctx, account)? {
         (SignInEvent::Password, None, None)
     } else if let Some(id) = known_browsers::find(ctx, account, browser_secret)? {
         (SignInEvent::KnownBrowser, Some(id), None)
@@ -148,7 +148,7 @@ pub(super) fn conclude<'a>(
 fn record_failure(ctx: &mut Context<'_>, sign_in: &SignInAttempt) -> Result<()> {
     let is_locked = sign_in.failures > ALLOWED_FAILURES;
     if is_locked {
-        let until = ctx.now.saturating_add(lock_duration(sign_in.failures));
+        let until = ctx.now.saturating_add(lock_duration(sign_in.failures, MAX_LOCK_MS));
         attempt::lock(ctx.conn, &sign_in.login_digest, until)?;
         if let Some(account) = &sign_in.account {
             let details = [("failures", sign_in.failures.into())];
@@ -173,8 +173,8 @@ mod tests {
 
     #[test]
     fn the_lockout_doubles_with_each_failure_up_to_15_minutes() {
-        let seconds: Vec<i64> = (5..=11).map(|failures| lock_duration(failures) / 1000).collect();
+        let seconds: Vec<i64> = (5..=11).map(|failures| lock_duration(failures, MAX_LOCK_MS) / 1000).collect();
         assert_eq!(seconds, [30, 60, 120, 240, 480, 900, 900]);
-        assert_eq!(lock_duration(i64::MAX), MAX_LOCK_MS);
+        assert_eq!(lock_duration(i64::MAX, MAX_LOCK_MS), MAX_LOCK_MS);
     }
 }

@@ -3,8 +3,8 @@
 
 use crate::base::prelude::*;
 use crate::base::schema::{
-    accounts, check_requests, claims, door_photos, door_visits, erasure_holds, file_contents,
-    identity_checks, issues, list_lines, list_shares, list_tables, mandates, meetings, memos,
+    accounts, authenticators, check_requests, claims, door_photos, door_visits, erasure_holds, file_contents,
+    identity_checks, issues, late_owners, list_lines, list_shares, list_tables, mandates, meetings, memos,
     messages, nominations, objections, papers, petition_phones, petition_tallies, petitions,
     poll_keys, poll_voters, roll_contacts, roll_imports, roll_overlaps, roll_units, rolls,
     sign_ins, slips, sms_reports, take_downs, terms, voter_requests,
@@ -79,6 +79,7 @@ macro_rules! column {
 /// All encrypted columns. Nullable ones are marked with `is_not_null`.
 pub const COLUMNS: &[Column] = &[
     column!(accounts.phone, is_not_null),
+    column!(authenticators.sealed),
     column!(sign_ins.origin),
     column!(messages.phone, is_not_null),
     column!(messages.parameters, is_not_null),
@@ -110,6 +111,7 @@ pub const COLUMNS: &[Column] = &[
     column!(meetings.minutes, is_not_null),
     column!(2, file_contents.sealed),
     column!(claims.person, is_not_null),
+    column!(late_owners.content, is_not_null),
     column!(nominations.content, is_not_null),
     column!(check_requests.person),
     column!(identity_checks.person),

@@ -145,11 +145,12 @@ export async function signIn(
   passwordListener?.(password);
 }
 
-/** The step that remains after a correct password: entering an SMS code, or first registering a phone number. */
-export type MissingProof = 'code' | 'phone';
+/** The step that remains after a correct password: entering an SMS or app code, or first registering a phone number. */
+export type MissingProof = 'code' | 'phone' | 'app';
 
 export function findMissingProof({ code }: Refused): MissingProof | undefined {
   if (code === 'sign_in_code_required') return 'code';
+  if (code === 'authenticator_code_required') return 'app';
   return code === 'phone_required' ? 'phone' : undefined;
 }
 

@@ -67,6 +67,20 @@ pub(super) const TABLE: &[RouteCase] = &[
         body: |_| json!({ "name": "每周报表", "password": PASSWORD }),
         status: 201,
     },
+    RouteCase {
+        method: "POST",
+        path: "/api/v1/me/authenticator",
+        who: SignedIn,
+        body: |_| json!({ "key": "A".repeat(32), "app_code": "wrong", "password": PASSWORD }),
+        status: 422,
+    },
+    RouteCase {
+        method: "POST",
+        path: "/api/v1/me/authenticator/remove",
+        who: SignedIn,
+        body: |_| json!({ "password": PASSWORD, "code": "123456" }),
+        status: 409,
+    },
     RouteCase { method: "GET", path: "/api/v1/me/tokens", who: SignedIn, body: none, status: 200 },
     RouteCase {
         method: "DELETE",

@@ -51,6 +51,7 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
     ]),
     ("sessions_open", &[CHECK_CODE], &[
         "sign_in_failed", "locked", "sign_in_code_required", "phone_required", "token_revoked",
+        "authenticator_code_required", "authenticator_code_wrong",
     ]),
     ("communities_found", &[], &[]),
     ("communities_list", &[], &[]),
@@ -99,6 +100,7 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
     ("nominations_review", &[], &[
         "nomination_closed", "nomination_withdrawn", "no_consent", "not_identified", "not_in_group",
         "nominated_already", "nominee_mismatch", "candidate_in_group",
+        "accounts_linked", "staff_namesake",
         "reviewed_twice", "reviewer_partial", "review_decided", "reasons", "note", "sitting_member",
         "nominee_in_doubt",
     ]),
@@ -111,6 +113,7 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
     // Prepare the voting.
     ("polls_announce", &[STEP, PERIOD, ROLL], &[
         "ends_before_beginning", "too_late", "vote_window", "objections_unanswered", "newer_roll",
+        "overlaps_undecided",
         "not_nominated", "candidates_changed", "nothing_asked", "not_small", "too_few_offers",
         "package_unsound", "nominee_in_doubt",
     ]),
@@ -138,9 +141,11 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
     ]),
     ("voting_send_code", &[OPEN_POLL, CAST_SESSION, SEND_CODE], &[
         "voter_has_no_phone", "level_not_allowed", "witness_only", "owner_unknown",
+        "owner_deceased", "owner_change_pending",
     ]),
     ("voting_confirm", &[OPEN_POLL, CAST_SESSION, CHECK_CODE], &[
         "locked", "level_not_allowed", "witness_only", "another_person", "owner_unknown",
+        "owner_deceased", "owner_change_pending",
     ]),
     ("voting_cast_ballot", &[OPEN_POLL, CAST_SESSION], &[
         "ballot_false", "ballot_of_another", "cast_in_flight", "not_recognised", "voted_already",

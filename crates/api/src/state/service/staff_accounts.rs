@@ -2,6 +2,7 @@
 //! admin` commands.
 
 use yepiao_assembly::message::set::StaffText;
+use yepiao_flows::accounts::authenticator;
 use yepiao_flows::accounts::second_factor::{self, CodeRecipient, Readiness};
 use yepiao_flows::owners::codes::staff::{self, IssuedCode};
 use yepiao_flows::{Error, Refusal};
@@ -79,6 +80,12 @@ impl Service {
     /// Creates a sign-in code to use instead of an SMS code.
     pub fn make_sign_in_code(&self, account: &str) -> Result<Zeroizing<String>, StartFault> {
         self.run_flow(|ctx| staff::create_from_cli(ctx, account))
+    }
+
+    /// Removes an account's authenticator app. Returns false if it has none.
+    #[doc(hidden)]
+    pub fn remove_lost_authenticator(&self, account: &str) -> Result<bool, StartFault> {
+        self.run_flow(|ctx| authenticator::remove_lost(ctx, account))
     }
 
     /// Replaces an account's phone number. Returns false if the new number cannot receive codes.

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** My account (我的账号): the user's name, phone number, password, sign-in history and API tokens. */
+/** My account (我的账号): the user's name, phone number, password, authenticator, sign-in history and API tokens. */
 import { ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
@@ -7,6 +7,8 @@ import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import { api, read, readVersion } from '../client.ts';
+import AuthenticatorCard from './authenticator/AuthenticatorCard.vue';
+import { findSecondFactor } from './codes.ts';
 import PasswordForm from './PasswordForm.vue';
 import ProfileForm from './ProfileForm.vue';
 import SignInsCard from './SignInsCard.vue';
@@ -42,6 +44,7 @@ const T = {
         <ProfileForm :profile="profile" :needs-code="security.needs_code" :reload="account.again" />
         <PasswordForm :profile="profile.value" :reload="account.again" />
       </div>
+      <AuthenticatorCard :security="security" @changed="account.again()" />
     </SignInsCard>
     <FoldPart :title="say(T.tokens)" :hint="say(T.tokensHint)">
       <p>{{ say(T.tokensNote) }}</p>
@@ -50,7 +53,7 @@ const T = {
     </FoldPart>
     <TokenDialog
       v-if="isCreatingToken"
-      :needs-code="security.needs_code"
+      :factor="findSecondFactor(security)"
       @made="createdCount += 1"
       @close="isCreatingToken = false"
     />

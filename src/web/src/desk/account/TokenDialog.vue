@@ -1,20 +1,18 @@
 <script setup lang="ts">
 /** Creates an API token and shows it once. */
-import { computed, ref } from 'vue';
+import { ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
-import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { api, read } from '../client.ts';
-import CodeField from '../entry/CodeField.vue';
-import PasswordField from '../entry/PasswordField.vue';
 import CopyButton from '../parts/CopyButton.vue';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { W } from '../words.ts';
-import { CODE_LABEL, requestOwnCode } from './codes.ts';
+import type { SecondFactor } from './codes.ts';
+import CredentialFields from './CredentialFields.vue';
 
-const { needsCode } = defineProps<{ needsCode: boolean }>();
+const { factor } = defineProps<{ factor: SecondFactor }>();
 const emit = defineEmits<{ close: []; made: [] }>();
 const name = ref('');
 const password = ref('');
@@ -22,10 +20,9 @@ const code = ref('');
 const token = ref('');
 
 const { sending, problem, wrong, key, send } = useForm();
-const isPasswordWrong = computed(() => problem.value?.code === 'sign_in_failed');
 const create = (): Promise<void> =>
   send(async () => {
-    const body = { name: name.value, password: password.value, ...(needsCode && { code: code.value }) };
+    const body = { name: name.value, password: password.value, ...(factor !== 'none' && { code: code.value }) };
     token.value = (await read(api.POST('/api/v1/me/tokens', { params: { header: key(body.name) }, body }))).token;
     emit('made');
   });
@@ -34,11 +31,9 @@ const T = {
   heading: said('生成程序令牌', 'Create an API token'),
   warning: said(
     '拿到令牌的人不用验证码就能以您的名义办事。别人向您要令牌，请不要给。',
-    'Anyone with this token can act as you without an SMS code. Never give it to someone who asks for it.',
+    'Anyone with this token can act as you without a code. Never give it to someone who asks for it.',
   ),
   name: said('给哪个程序用', 'Application name'),
-  password: said('您的密码', 'Your password'),
-  passwordWrong: said('密码不对，请再输一次。', 'Incorrect password. Please try again.'),
   create: said('生成', 'Create'),
   once: said(
     '令牌只显示这一次。请把它填在程序里原来填密码的地方，登录名不变。',
@@ -63,20 +58,13 @@ const T = {
     </template>
     <form v-else @submit.prevent="create">
       <p class="panel warn">{{ say(T.warning) }}</p>
-      <FormProblem v-if="!isPasswordWrong && !wrong['code']" :problem="problem" />
       <TextField v-model="name" :label="say(T.name)" :most="40" :wrong="wrong['name']" />
-      <PasswordField
-        v-model="password"
-        :label="say(T.password)"
-        :wrong="isPasswordWrong ? say(T.passwordWrong) : undefined"
-        autocomplete="current-password"
-      />
-      <CodeField
-        v-if="needsCode"
-        v-model="code"
-        :label="say(CODE_LABEL)"
-        :request="() => requestOwnCode()"
-        :wrong="wrong['code']"
+      <CredentialFields
+        v-model:password="password"
+        v-model:code="code"
+        :factor="factor"
+        :problem="problem"
+        :code-error="wrong['code']"
       />
       <div class="actions">
         <button type="submit" class="button main" :disabled="sending">{{ say(T.create) }}</button>

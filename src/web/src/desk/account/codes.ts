@@ -1,4 +1,4 @@
-/** SMS codes for the signed-in user. */
+/** The signed-in user's second factor. */
 import { said } from '../../audit/said.ts';
 import type { Schema } from '../../base/asked.ts';
 import { api, read } from '../client.ts';
@@ -8,3 +8,10 @@ export const CODE_LABEL = said('短信验证码', 'SMS code');
 /** Sends a code to the account's phone, or to the new number if one is given. */
 export const requestOwnCode = (phone?: string): Promise<Schema<'StaffCodeSent'>> =>
   read(api.POST('/api/v1/me/codes', { body: phone === undefined ? {} : { phone } }));
+
+export type SecondFactor = 'none' | 'sms' | 'app';
+
+export function findSecondFactor(security: Schema<'AccountSecurity'>): SecondFactor {
+  if (security.recovery_codes_left !== undefined) return 'app';
+  return security.needs_code ? 'sms' : 'none';
+}

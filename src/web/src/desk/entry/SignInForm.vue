@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** The sign-in form. It asks for a login and password, and then for an SMS code if the server requires one. */
+/** The sign-in form. It asks for a login and password, and then for a code if the server requires one. */
 import { nextTick, onMounted, ref, useTemplateRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import { asRefused } from '../../base/asked.ts';
@@ -7,6 +7,7 @@ import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
 import { findMissingProof, requestSignInCode, signIn, type MissingProof } from '../session.ts';
+import AppCodeField from './AppCodeField.vue';
 import CodeField from './CodeField.vue';
 import PasswordField from './PasswordField.vue';
 
@@ -93,6 +94,10 @@ const T = {
     '您就是系统管理员：在服务器上运行 sudo yepiaoctl admin sign-in-code 登录名，把它显示的验证码填在这里。短信欠费时也能用。',
     'If you are the operator, run sudo yepiaoctl admin sign-in-code LOGIN on the server and enter the code here. This works even when SMS is unavailable.',
   ),
+  lostApp: said(
+    '手机和备用码都丢了：请系统管理员运行 yepiao admin remove-authenticator 登录名。重设密码没有用。',
+    'If you have lost both your phone and your recovery codes, ask the operator to run yepiao admin remove-authenticator LOGIN. A password reset will not help.',
+  ),
   back: said('返回，重新输入登录名和密码', 'Back to login and password'),
 };
 </script>
@@ -100,7 +105,7 @@ const T = {
 <template>
   <form ref="form" @submit.prevent="submit">
     <template v-if="missing">
-      <p><b>{{ say(missing === 'phone' ? T.needsPhone : T.needsCode) }}</b></p>
+      <p v-if="missing !== 'app'"><b>{{ say(missing === 'phone' ? T.needsPhone : T.needsCode) }}</b></p>
       <TextField
         v-if="missing === 'phone'"
         v-model="phone"
@@ -112,7 +117,9 @@ const T = {
         optional
         :wrong="wrong['phone']"
       />
+      <AppCodeField v-if="missing === 'app'" v-model="code" />
       <CodeField
+        v-else
         v-model="code"
         :label="say(T.code)"
         :request="requestCode"
@@ -144,8 +151,9 @@ const T = {
       ><span aria-hidden="true">✗ </span>{{ problem.message }}</p
     >
     <button type="submit" class="button main" :disabled="sending">{{ say(T.in) }}</button>
-    <p class="hint">{{ say(missing ? T.noCode : T.forgot) }}</p>
-    <p v-if="missing" class="hint">{{ say(T.operatorCode) }}</p>
+    <p v-if="missing === 'app'" class="hint">{{ say(T.lostApp) }}</p>
+    <p v-else class="hint">{{ say(missing ? T.noCode : T.forgot) }}</p>
+    <p v-if="missing && missing !== 'app'" class="hint">{{ say(T.operatorCode) }}</p>
     <button v-if="missing" type="button" class="quiet" @click="startOver">{{ say(T.back) }}</button>
   </form>
 </template>

@@ -1,0 +1,26 @@
+//! The encrypted state of each account's authenticator app.
+
+use crate::base::prelude::*;
+use crate::base::schema::authenticators::{self, dsl};
+use crate::{Connection, Result};
+
+pub fn add(conn: &mut Connection, account: &str, sealed: &str) -> Result<()> {
+    diesel::insert_into(authenticators::table)
+        .values((dsl::id.eq(account), dsl::sealed.eq(sealed)))
+        .execute(conn)?;
+    Ok(())
+}
+
+pub fn find(conn: &mut Connection, account: &str) -> Result<Option<String>> {
+    Ok(authenticators::table.find(account).select(dsl::sealed).first(conn).optional()?)
+}
+
+pub fn update(conn: &mut Connection, account: &str, sealed: &str) -> Result<()> {
+    diesel::update(authenticators::table.find(account)).set(dsl::sealed.eq(sealed)).execute(conn)?;
+    Ok(())
+}
+
+/// Returns whether the account had an authenticator.
+pub fn delete(conn: &mut Connection, account: &str) -> Result<bool> {
+    Ok(diesel::delete(authenticators::table.find(account)).execute(conn)? > 0)
+}

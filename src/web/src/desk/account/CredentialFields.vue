@@ -1,0 +1,41 @@
+<script setup lang="ts">
+/** Asks for the password and second factor that confirm a change to the account, and shows the form's error. */
+import { computed } from 'vue';
+import { said } from '../../audit/said.ts';
+import type { Refused } from '../../base/api.ts';
+import { say } from '../../base/lang.ts';
+import FormProblem from '../../base/parts/FormProblem.vue';
+import AppCodeField from '../entry/AppCodeField.vue';
+import CodeField from '../entry/CodeField.vue';
+import PasswordField from '../entry/PasswordField.vue';
+import { CODE_LABEL, requestOwnCode, type SecondFactor } from './codes.ts';
+
+const { problem } = defineProps<{ factor: SecondFactor; problem: Refused | undefined; codeError: string | undefined }>();
+const password = defineModel<string>('password', { required: true });
+const code = defineModel<string>('code', { required: true });
+
+const isPasswordWrong = computed<boolean>(() => problem?.code === 'sign_in_failed');
+
+const T = {
+  password: said('您的密码', 'Your password'),
+  passwordWrong: said('密码不对，请再输一次。', 'Incorrect password. Please try again.'),
+};
+</script>
+
+<template>
+  <PasswordField
+    v-model="password"
+    :label="say(T.password)"
+    :wrong="isPasswordWrong ? say(T.passwordWrong) : undefined"
+    autocomplete="current-password"
+  />
+  <AppCodeField v-if="factor === 'app'" v-model="code" />
+  <CodeField
+    v-else-if="factor === 'sms'"
+    v-model="code"
+    :label="say(CODE_LABEL)"
+    :request="() => requestOwnCode()"
+    :wrong="codeError"
+  />
+  <FormProblem v-if="!isPasswordWrong && !codeError" :problem="problem" />
+</template>

@@ -1,0 +1,74 @@
+<script setup lang="ts">
+/** Sets up an authenticator app, and then shows its recovery codes once. */
+import { ref } from 'vue';
+import { ask } from '../../../base/asked.ts';
+import { useForm } from '../../../base/form.ts';
+import { say } from '../../../base/lang.ts';
+import TextField from '../../../base/parts/TextField.vue';
+import QrCode from '../../../base/QrCode.vue';
+import { api, read } from '../../client.ts';
+import CopyButton from '../../parts/CopyButton.vue';
+import DialogFrame from '../../parts/DialogFrame.vue';
+import { W } from '../../words.ts';
+import type { SecondFactor } from '../codes.ts';
+import CredentialFields from '../CredentialFields.vue';
+import './authenticator.css';
+import { generateKey, toKeyUri } from './key.ts';
+import { T } from './words.ts';
+
+const { factor } = defineProps<{ factor: SecondFactor }>();
+defineEmits<{ close: [] }>();
+
+const account = ask(() => read(api.GET('/api/v1/me')));
+const appKey = generateKey();
+const groupedKey = appKey.replace(/.{4}(?=.)/g, '$& ');
+const appCode = ref('');
+const password = ref('');
+const code = ref('');
+const recoveryCodes = ref('');
+const { sending, problem, wrong, key, send } = useForm();
+
+const add = (): Promise<void> =>
+  send(async () => {
+    const body = {
+      key: appKey,
+      app_code: appCode.value,
+      password: password.value,
+      ...(factor === 'sms' && { code: code.value }),
+    };
+    const added = await read(api.POST('/api/v1/me/authenticator', { params: { header: key(appKey) }, body }));
+    recoveryCodes.value = added.recovery_codes.join('\n');
+  });
+</script>
+
+<template>
+  <DialogFrame :heading="say(T.add)" :stays="recoveryCodes !== ''" @close="$emit('close')">
+    <template v-if="recoveryCodes">
+      <div class="field">
+        <p class="panel warn" role="status">{{ say(T.keepCodes) }}</p>
+        <textarea :value="recoveryCodes" rows="8" readonly :aria-label="say(T.recoveryCodes)" />
+      </div>
+      <div class="actions">
+        <button type="button" class="button main" @click="$emit('close')">{{ say(T.kept) }}</button>
+        <CopyButton class="button" :text="recoveryCodes">{{ say(T.copy) }}</CopyButton>
+      </div>
+    </template>
+    <form v-else class="authenticator-setup" @submit.prevent="add">
+      <p>{{ say(T.scan) }}</p>
+      <QrCode v-if="account.value" :text="toKeyUri(appKey, account.value.login)" :label="say(T.qrCode)" />
+      <p>{{ say(T.typeKey) }}<br /><code>{{ groupedKey }}</code></p>
+      <TextField v-model="appCode" :label="say(T.appCode)" :most="40" inputmode="numeric" autocomplete="one-time-code" />
+      <CredentialFields
+        v-model:password="password"
+        v-model:code="code"
+        :factor="factor"
+        :problem="problem"
+        :code-error="wrong['code']"
+      />
+      <div class="actions">
+        <button type="submit" class="button main" :disabled="sending">{{ say(T.confirm) }}</button>
+        <button type="button" class="button" @click="$emit('close')">{{ say(W.cancel) }}</button>
+      </div>
+    </form>
+  </DialogFrame>
+</template>
