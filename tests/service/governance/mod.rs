@@ -31,3 +31,4 @@ mod take_downs;
 pub(crate) mod terms;
 pub(crate) mod time_stamps;
 mod upgraded_marks;
+mod without_sms;

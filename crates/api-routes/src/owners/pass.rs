@@ -16,6 +16,7 @@ use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
 use yepiao_flows::owners::identity_checks;
 use yepiao_flows::owners::pass::{self, IssuedPass, Owner, RequestedCode};
 use yepiao_flows::owners::remembered::{self, End};
+use yepiao_flows::voting::casting::ballot_access;
 use zeroize::Zeroizing;
 
 /// Flat and name of an owner who requests a code.
@@ -113,13 +114,16 @@ struct OwnerPass {
 impl OwnerPass {
     fn new(ctx: &mut Context<'_>, community: &str, issued: &IssuedPass) -> Result<Self> {
         let owner = issued.owner();
+        let mut check = identity_checks::find_for_sign_in(ctx, community, owner)?;
+        ballot_access::add_to_checks(ctx, community, check.as_mut_slice())?;
+
         Ok(Self {
             secret: issued.secret.clone(),
             expires_at: to_rfc3339(issued.until),
             id: remembered::derive_id(ctx, community, owner),
             name: owner.name.to_string(),
             unit: owner.unit.clone().into(),
-            check: identity_checks::find_for_sign_in(ctx, community, owner)?.map(Into::into),
+            check: check.map(Into::into),
         })
     }
 }
@@ -185,9 +189,9 @@ struct OwnerSignOut {
     /// The `id` of the owner to sign out of this browser. If omitted, all owners are signed out of
     /// it.
     id: Option<String>,
-    /// Whether to also revoke the authenticated owner's passes and cookies in every browser,
-    /// including access to petitions that were started with their number. This requires a pass
-    /// obtained with an SMS code.
+    /// Whether to also revoke the authenticated owner's passes and cookies in every browser. This
+    /// requires a pass from an SMS code or a fresh in-person check. A pass from a code also revokes
+    /// access to the petitions that were started with that number.
     everywhere: Option<bool>,
 }
 

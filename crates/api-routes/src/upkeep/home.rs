@@ -202,7 +202,8 @@ fn show_owner_home(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer
 
 /// Remove your mobile numbers from the roll, as an owner.
 ///
-/// This requires a pass obtained with an SMS code, and revokes all of the owner's passes. Polls and
+/// This requires a pass from an SMS code or a fresh in-person check, and ends every sign-in that
+/// was made with the number. Polls and
 /// petitions keep their frozen copies of the numbers, and importing a roll file that lists a number
 /// restores it. Nothing happens if the roll has no number for this owner.
 #[utoipa::path(

@@ -8,6 +8,7 @@ use yepiao_assembly::list::disclosure::{Disclosure, HeadCount, Remark};
 use yepiao_assembly::list::{Answer, Purpose, Question, QuestionTotals, State, Totals};
 use yepiao_assembly::relay::Enterer;
 use yepiao_election::outcome::{Majority, MatterVerdict, Subject};
+use yepiao_flows::accounts::communities;
 use yepiao_flows::governance::lists::{NamedList, ending, steps, trace};
 use yepiao_flows::{Context, Error, Result};
 
@@ -318,6 +319,10 @@ pub struct ListView {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     phone_note: Option<BilingualText>,
+    /// A warning for a recorded vote if Yepiao does not apply the community's local rules.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    place_warning: Option<BilingualText>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     published_at: Option<String>,
@@ -364,6 +369,16 @@ impl ListView {
         let (opens_at, closes_at) = steps::find_schedule(ctx, list)?;
         let phone_votes = steps::find_phone_votes(ctx, list)?;
         let NamedList { row, content, figures } = list;
+        let place = if row.purpose == Purpose::SignedVote {
+            communities::find_unsupported_place(ctx, &row.community_id)?
+        } else {
+            None
+        };
+
+        let mut disclosure = figures.disclosure.map(ListDisclosure::from);
+        if let Some((disclosure, words)) = disclosure.as_mut().zip(figures.checked.describe()) {
+            disclosure.remarks.push(ListDisclosureRemark { words: words.into(), warns: false });
+        }
 
         Ok(Self {
             id: row.id.clone(),
@@ -392,12 +407,13 @@ impl ListView {
             takes_lines: list.accepts_responses(ctx.now),
             takes_phone: phone_votes.are_taken(),
             phone_note: phone_votes.explain().map(BilingualText::from),
+            place_warning: place.map(|place| place.qualify_result().into()),
             published_at: row.published_at.map(to_rfc3339),
             ended_at: row.ended_at.map(to_rfc3339),
             cancel_reason: row.cancel_reason.clone(),
             entitled: figures.entitled.map(PeopleAndArea::from),
             totals: figures.totals.clone().map(|totals| TotalsView::new(list, totals)),
-            disclosure: figures.disclosure.map(ListDisclosure::from),
+            disclosure,
             head_count: figures.head_count.as_ref().map(ListHeadCount::from),
             digest: figures.digest.map(|digest| digest.to_string()),
             signed_end: figures.end.map(ListSignedEnd::from),

@@ -21,7 +21,7 @@ pub enum PhoneVotes {
     Refused {
         source: String,
     },
-    /// The rules allow them, but the service lacks SMS or a public address. This is never stored.
+    /// The rules allow them, but the service lacks a public address. This is never stored.
     Unavailable,
 }
 

@@ -13,7 +13,7 @@ use crate::weight::Weight;
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Way {
-    /// The owner entered a code that was sent to the phone on the roll.
+    /// The owner used their own phone, after entering an SMS code or being checked in person.
     Phone,
     /// The owner signed on a canvasser's screen.
     Door,

@@ -24,7 +24,7 @@ pub enum LineMark {
     EnteredLate,
     /// A petition's initiator entered it again, after a changed number had withdrawn it.
     EnteredAgain,
-    /// It came from a browser that remembers the owner, without a new code.
+    /// No code was entered, because the owner was remembered or had been checked in person.
     Remembered,
 }
 

@@ -35,8 +35,12 @@ pub enum Right {
     DeliverSlips,
     /// Confirm a voter's identity.
     Attest,
+    /// Check owners in person between polls.
+    CheckOwners,
     /// Print, issue, receive and count paper ballots, in polls for which the person was appointed.
     HandlePapers,
+    /// Confirm and empty ballot boxes, and review envelopes. The chair can stand in for a teller.
+    EmptyBoxes,
     /// Hand over paper ballots, in polls for which the person was appointed.
     HandOverPapers,
     /// See how many paper ballots are at each stage, and the progress of their count.
@@ -148,6 +152,9 @@ pub const fn has_right(role: Role, right: Right) -> bool {
         Right::DeliverSlips => !matches!(role, Role::Supervisor | Role::Auditor),
         Right::SeeTurnout => !matches!(role, Role::Auditor),
         Right::Attest | Right::HandOverPapers => handles_votes(role),
+        // Owners who oppose the chair need a witness whom the chair did not choose.
+        Right::CheckOwners => handles_votes(role) || matches!(role, Role::Supervisor),
+        Right::EmptyBoxes => matches!(role, Role::Teller | Role::Chair),
         Right::HandlePapers => matches!(role, Role::Teller),
         Right::SeeLines | Right::SeePetitions => {
             matches!(role, Role::Chair | Role::Member | Role::Supervisor)

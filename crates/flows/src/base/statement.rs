@@ -49,6 +49,9 @@ pub struct SignIn {
     pub(crate) holder: String,
     /// The lookup key of the right holder whose phone received the code.
     pub(crate) phone_holder: String,
+    /// The browser in which the owner was checked in person, if they did not use a code.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) device: Option<String>,
 }
 
 impl Objector {

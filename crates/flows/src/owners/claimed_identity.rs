@@ -75,6 +75,7 @@ impl ClaimedIdentity {
             name: Zeroizing::new(owner.name.clone()),
             phone_lender: None,
             check: None,
+            device: None,
             is_remembered: false,
         };
 

@@ -4,6 +4,9 @@
 //! reveals whether someone is on the roll until the code is entered. Changing the owner's number
 //! invalidates the token. A browser that remembers the owner ([`super::remembered`]) gets tokens
 //! with fewer permissions.
+//!
+//! For an hour, an [in-person check](super::identity_checks) counts as much as a code. A witness
+//! could confirm their own phone, so a check never undoes what was done on another device.
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -40,6 +43,9 @@ pub struct Owner {
     /// The id of the in-person check that identified the owner instead of a code.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) check: Option<String>,
+    /// The id of the owner's first check in this browser, if `check` is a later one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) device: Option<String>,
     /// Whether the token was issued from the cookie. This is derived from the token's scope, so
     /// that older releases cannot mistake it for a token issued for a code.
     #[serde(skip)]
@@ -50,6 +56,17 @@ impl Owner {
     /// The key of the right holder whose number got the code.
     pub(crate) fn phone_holder(&self) -> &str {
         self.phone_lender.as_deref().unwrap_or(&self.holder)
+    }
+
+    /// Identifies the browser in which the owner was checked. It stays the same when they are
+    /// checked again there. Returns `None` if they signed in with a code.
+    pub(crate) fn checked_device(&self) -> Option<&str> {
+        self.device.as_deref().or(self.check.as_deref())
+    }
+
+    /// Whether this sign-in may undo an act. `device` is the [`Self::checked_device`] of that act.
+    pub(crate) fn may_undo(&self, device: Option<&str>) -> bool {
+        self.check.is_none() || self.checked_device() == device
     }
 
     /// Identifies the owner and the flat, regardless of how the visitor spelled them.
@@ -67,12 +84,40 @@ impl Owner {
     /// Whether the newest roll lists this owner for the flat, along with any co-owner whose phone
     /// they used.
     pub fn is_on_roll(&self, ctx: &mut Context<'_>, community: &str) -> Result<bool> {
-        let Some(unit) = rolls::version::find_typed_unit(ctx, community, &self.unit)? else {
-            return Ok(false);
-        };
+        Ok(self.find_current_key(ctx, community)?.is_some())
+    }
+
+    /// The key that this owner has, or had, without an ID number.
+    pub(super) fn derive_name_key(&self, ctx: &Context<'_>, community: &str) -> String {
+        let UnitAddress { building, stair, room } = &self.unit;
+        ctx.vault.holder_key_by_name(community, [building, stair, room], &self.name)
+    }
+
+    /// Returns the owner's key on the newest roll, if it lists them for the flat.
+    fn find_current_key(&self, ctx: &mut Context<'_>, community: &str) -> Result<Option<String>> {
+        let unit = rolls::version::find_typed_unit(ctx, community, &self.unit)?;
+        Ok(unit.and_then(|unit| self.find_key_in(ctx, community, &unit)))
+    }
+
+    /// Returns the key under which this version of their flat lists the owner.
+    pub(super) fn find_key_in(
+        &self,
+        ctx: &Context<'_>,
+        community: &str,
+        unit: &rolls::Unit,
+    ) -> Option<String> {
         let holders = unit.list_holder_keys(ctx.vault, community);
-        Ok(holders.contains(&self.holder)
-            && self.phone_lender.iter().all(|lender| holders.contains(lender)))
+        if holders.contains(&self.holder) {
+            let has_lender = self.phone_lender.iter().all(|lender| holders.contains(lender));
+            return has_lender.then(|| self.holder.clone());
+        }
+
+        // Adding an ID number changes the key, but not the flat and name that a witness checked.
+        if self.check.is_none() || self.holder != self.derive_name_key(ctx, community) {
+            return None;
+        }
+        let listed = unit.content.owners.iter().find(|owner| owner.name == *self.name);
+        listed.map(|owner| owner.key(ctx.vault, community, &unit.address))
     }
 }
 
@@ -193,13 +238,18 @@ pub fn issue_pass(
     Ok(Ok(Claims { owner, number_version }.into_pass(ctx, community)?))
 }
 
-/// Returns a pass for an owner who was checked in person. It never counts as a fresh code.
+/// Returns a fresh pass for an owner who was checked in person. Its hour begins with the check, so
+/// collecting it again does not extend it.
 pub(super) fn issue_checked_pass(
     ctx: &Context<'_>,
     community: &str,
     owner: Owner,
+    checked_at: Millis,
 ) -> Result<IssuedPass> {
-    Claims { owner, number_version: 0 }.into_pass(ctx, &remembered_scope(community))
+    let claims = Claims { owner, number_version: 0 };
+    let until = checked_at.saturating_add(PASS_TTL_MS);
+
+    Ok(IssuedPass { secret: write_pass(ctx, community, &claims, until)?, until, claims })
 }
 
 /// Returns a pass without a code. Only the demo may call this.
@@ -216,10 +266,21 @@ pub fn issue_demo_pass(
     Claims { owner, number_version }.into_pass(ctx, community)
 }
 
-/// Returns the owner who has entered a code within the hour, unless their number was changed since.
+/// Returns the owner who has entered a code or been checked in person within the hour.
 pub fn authenticate(ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<Owner> {
     let owner = authenticate_remembered(ctx, community, pass)?;
     if owner.is_remembered { Err(Refusal::OwnerCodeNeeded.into()) } else { Ok(owner) }
+}
+
+/// Like [`authenticate`], for acts whose alternative to a code is a signed paper. Nominations use
+/// this, because a teller must not be able to enter or withdraw a candidate alone.
+pub(crate) fn authenticate_by_code(
+    ctx: &mut Context<'_>,
+    community: &str,
+    pass: &str,
+) -> Result<Owner> {
+    let owner = authenticate(ctx, community, pass)?;
+    if owner.check.is_some() { Err(Refusal::OwnerCodeNeeded.into()) } else { Ok(owner) }
 }
 
 /// Like [`authenticate`], but also accepts a remembered owner's token. A token issued for a code
@@ -239,7 +300,12 @@ pub fn authenticate_remembered(
     {
         return Err(Refusal::OwnerPassEnded.into());
     }
-    Ok(Owner { is_remembered, ..claims.owner })
+
+    let mut owner = Owner { is_remembered, ..claims.owner };
+    if owner.check.is_some() {
+        owner.holder = owner.find_current_key(ctx, community)?.ok_or(Refusal::OwnerPassEnded)?;
+    }
+    Ok(owner)
 }
 
 /// Rejects former owners, who may only view their earlier responses to consultations.

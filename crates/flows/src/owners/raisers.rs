@@ -34,7 +34,7 @@ pub struct Addition {
 }
 
 impl Addition {
-    /// Authenticates the author. A withdrawal cannot be undone, so it requires a fresh code.
+    /// Authenticates the author. A withdrawal cannot be undone, so it requires a fresh pass.
     pub fn authenticate(
         &self,
         ctx: &mut Context<'_>,
@@ -57,11 +57,7 @@ impl Addition {
         owner: &Owner,
         statement: &mut Statement,
     ) -> Result<()> {
-        // Require the original number, because the chair could change it and receive the code.
-        if self.withdraws
-            && find_number(ctx, community, owner)?
-                != find_mobile(&statement.person.contact).map(Zeroizing::new)
-        {
+        if self.withdraws && !uses_same_phone(ctx, community, owner, &statement.person)? {
             return Err(Refusal::ObjectionStands.into());
         }
         if self.withdraws && fields::is_blank(&self.text) {
@@ -85,6 +81,22 @@ impl Addition {
             Ok(())
         }
     }
+}
+
+/// Whether the owner uses the number or the checked browser that the statement came from. Staff
+/// could otherwise withdraw it by changing the number, or by confirming a check on their own phone.
+fn uses_same_phone(
+    ctx: &mut Context<'_>,
+    community: &str,
+    owner: &Owner,
+    sender: &Objector,
+) -> Result<bool> {
+    if owner.check.is_some() {
+        let device = sender.sign_in.as_ref().and_then(|sign_in| sign_in.device.as_deref());
+        return Ok(owner.may_undo(device));
+    }
+
+    Ok(find_number(ctx, community, owner)? == find_mobile(&sender.contact).map(Zeroizing::new))
 }
 
 fn find_number(
@@ -123,6 +135,7 @@ pub fn sign_statement(
     person.sign_in = Some(SignIn {
         holder: owner.holder.clone(),
         phone_holder: owner.phone_holder().to_owned(),
+        device: owner.checked_device().map(str::to_owned),
     });
     Ok(())
 }
@@ -157,10 +170,15 @@ pub(crate) fn link_statement(
 fn list_digests(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Vec<String>> {
     let typed = find_number(ctx, community, owner)?
         .map(|number| digest_name_and_number(ctx, community, &owner.name, &number));
-    Ok(typed
-        .into_iter()
-        .chain([digest_holder(ctx, community, &owner.holder, owner.phone_holder())])
-        .collect())
+    let mut digests = Vec::from_iter(typed);
+    digests.push(digest_holder(ctx, community, &owner.holder, owner.phone_holder()));
+
+    // A check survives when an ID number is added to the roll, so its statements must too.
+    let name_key = owner.derive_name_key(ctx, community);
+    if owner.check.is_some() && name_key != owner.holder {
+        digests.push(digest_holder(ctx, community, &name_key, &name_key));
+    }
+    Ok(digests)
 }
 
 /// The ids of the owner's newest statements of this kind.

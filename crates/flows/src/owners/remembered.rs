@@ -197,6 +197,24 @@ pub(super) fn find_phone(
     Ok(None)
 }
 
+/// Returns the device id from this owner's earlier check in the browser, even if it has ended.
+pub(super) fn find_checked_device(
+    ctx: &Context<'_>,
+    community: &str,
+    cookie: &str,
+    owner: &Owner,
+) -> Option<String> {
+    read_cookie(ctx, community, cookie)
+        .iter()
+        .map(|sign_in| &sign_in.claims.owner)
+        // Adding an ID number to the roll changes the holder's key.
+        .filter(|known| {
+            known.holder == owner.holder || (known.unit == owner.unit && known.name == owner.name)
+        })
+        .find_map(Owner::checked_device)
+        .map(str::to_owned)
+}
+
 /// Removes the owner with this id from a cookie, or all owners if `id` is `None`.
 pub fn forget(
     ctx: &mut Context<'_>,
@@ -213,7 +231,7 @@ pub fn forget(
 }
 
 /// Ends the owner's in-person check and all sign-ins made with their number. This requires a fresh
-/// code, so that someone who finds a signed-in phone cannot lock the owner out.
+/// pass, so that someone who finds a signed-in phone cannot lock the owner out.
 pub fn sign_out_everywhere(ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<()> {
     let owner = pass::authenticate(ctx, community, pass)?;
     // Without the lock, a concurrent roll change could overwrite the incremented version.
@@ -221,10 +239,13 @@ pub fn sign_out_everywhere(ctx: &mut Context<'_>, community: &str, pass: &str) -
     // Staff may have replaced the number with an initiator's before the lock was taken.
     pass::authenticate(ctx, community, pass)?;
 
-    if let Some(phone) = rolls::find_sms_number(ctx, community, owner.phone_holder())? {
+    // A witness must not be able to lock an initiator out of a petition.
+    if owner.check.is_none()
+        && let Some(phone) = rolls::find_sms_number(ctx, community, owner.phone_holder())?
+    {
         reactions::after_signed_out_everywhere(ctx, community, &phone)?;
     }
 
-    identity_checks::end_current(ctx, community, &owner.holder, CheckEnd::SignedOut, None)?;
+    identity_checks::end_current(ctx, community, &owner, CheckEnd::SignedOut, None)?;
     Ok(roll_contact::increment_number_version(ctx.conn, community, owner.phone_holder())?)
 }

@@ -140,3 +140,6 @@ export function describeRollCheck(
     `According to the current roll, ${peopleText.en} owning ${areaText.en} have signed${en}.`,
   );
 }
+
+export const describeChannel = ({ way, checked_in_person }: PetitionDetails['signatures'][number]): Said =>
+  checked_in_person ? said('当面核验', 'after an ID check') : CHANNEL_LABELS[way];

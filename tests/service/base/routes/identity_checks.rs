@@ -69,4 +69,25 @@ pub(super) const TABLE: &[RouteCase] = &[
         body: |_| json!({ "check": "unknown" }),
         status: 404,
     },
+    RouteCase {
+        method: "POST",
+        path: "/api/v1/communities/{community}/check-requests/look",
+        who: Roles(&["teller", "canvasser", "supervisor"]),
+        body: |_| json!({ "serial": "582047193366" }),
+        status: 410,
+    },
+    RouteCase {
+        method: "POST",
+        path: "/api/v1/communities/{community}/check-requests/confirm",
+        who: Roles(&["teller", "canvasser", "supervisor"]),
+        body: |_| json!({ "serial": "582047193366" }),
+        status: 410,
+    },
+    RouteCase {
+        method: "POST",
+        path: "/api/v1/communities/{community}/check-requests/decline",
+        who: Roles(&["teller", "canvasser", "supervisor"]),
+        body: |_| json!({ "serial": "582047193366" }),
+        status: 410,
+    },
 ];

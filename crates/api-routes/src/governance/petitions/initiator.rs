@@ -180,19 +180,38 @@ async fn create_initiator_pass(
 /// Exchange the cookies `yepiao_initiator_…` for an initiator's pass.
 ///
 /// The pass is valid for twelve hours, and only for the petitions that this browser has opened.
+/// An initiator who was checked in person and has signed out can send the pass from a new check
+/// in the same browser instead.
 #[utoipa::path(
     get,
     path = "/api/v1/public/communities/{community}/initiator/resume",
     tag = "petitions",
     security(()),
-    params(CommunityPath),
+    params(
+        CommunityPath,
+        (
+            "Yepiao-Secret" = Option<String>,
+            Header,
+            nullable = false,
+            description = "The owner's pass from a fresh in-person check"
+        )
+    ),
     responses((status = 200, description = "The pass, if there is one", body = RememberedInitiator))
 )]
 fn resume_initiator(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let cookie = VisitorCookie::of_initiator(&call);
+    let owner_pass = call.secret();
+
     call.query_anonymous(move |ctx| {
-        let pass = remembered::resume(ctx, &path.community, &cookie.value)?
-            .map(|(secret, until)| PetitionPass::new(secret, until));
+        let issued = match initiator::Initiator::from_check(ctx, &path.community, &owner_pass) {
+            Ok((proven, _)) => Some(proven.write_pass(ctx, &path.community)?),
+            Err(yepiao_flows::Error::Refused(_)) => {
+                remembered::resume(ctx, &path.community, &cookie.value)?
+            }
+            Err(error) => return Err(error.into()),
+        };
+
+        let pass = issued.map(|(secret, until)| PetitionPass::new(secret, until));
         reply::json(200, &RememberedInitiator { pass })
     })
 }

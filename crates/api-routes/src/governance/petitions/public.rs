@@ -18,7 +18,7 @@ use yepiao_election::weight::Weight;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::base::{fields, law};
 use yepiao_flows::governance::lists::receipts;
-use yepiao_flows::governance::petitions::opening::{self, NewPetition};
+use yepiao_flows::governance::petitions::opening::{self, NewPetition, OpeningProof};
 use yepiao_flows::governance::petitions::proof::Claimant;
 use yepiao_flows::governance::petitions::signing::{self, Signer};
 use yepiao_flows::governance::petitions::{self, Petition, remembered, signatures};
@@ -93,9 +93,12 @@ struct PetitionRequest {
     text: String,
     entitled: Option<DeclaredOwnerTotals>,
     owner: Petitioner,
+    /// Omit this and `code` if you send the pass from a fresh in-person check.
+    #[serde(default)]
     #[schema(value_type = String, max_length = 100)]
     challenge: Zeroizing<String>,
     /// The six-digit code from the SMS.
+    #[serde(default)]
     #[schema(value_type = String, max_length = 20)]
     code: Zeroizing<String>,
 }
@@ -280,7 +283,15 @@ async fn request_opening_code(
     path = "/api/v1/public/communities/{community}/petitions",
     tag = "petitions",
     security(()),
-    params(CommunityPath),
+    params(
+        CommunityPath,
+        (
+            "Yepiao-Secret" = Option<String>,
+            Header,
+            nullable = false,
+            description = "The owner's pass from a fresh in-person check"
+        )
+    ),
     request_body = PetitionRequest,
     responses((
         status = 201,
@@ -296,8 +307,11 @@ async fn open_petition(
     call.check_attempt_limit()?;
     let submitter = call.count_submission(Submission::Petition);
     let cookie = VisitorCookie::of_initiator(&call);
+    let owner_pass = call.secret();
 
-    call.write_anonymous(body.raw_bytes(), move |ctx| {
+    // The reply contains a pass, so only the same owner may replay it with an `Idempotency-Key`.
+    let request = [body.raw_bytes().as_ref(), owner_pass.as_bytes()].concat();
+    call.write_anonymous(request.into(), move |ctx| {
         let PetitionRequest { kind, text, entitled: entitled_totals, owner, challenge, code } =
             body.read()?;
         let entitled_totals =
@@ -308,13 +322,18 @@ async fn open_petition(
             entitled: entitled_totals,
         };
 
+        let proof = if challenge.is_empty() && !owner_pass.is_empty() {
+            OpeningProof::Check { pass: &owner_pass }
+        } else {
+            OpeningProof::Code { challenge: &challenge, code: &code }
+        };
+
         match opening::open_petition(
             ctx,
             &path.community,
             &owner.into(),
             submitter,
-            &challenge,
-            &code,
+            proof,
             &new_petition,
         )? {
             Ok((petition, initiator)) => {

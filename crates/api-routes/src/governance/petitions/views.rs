@@ -281,6 +281,10 @@ struct PetitionSignature {
     /// Whether the initiator re-entered the signature after it was withdrawn from a recently
     /// changed phone number.
     entered_again: bool,
+    /// True if the signer was checked in person instead of entering an SMS code.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    checked_in_person: Option<bool>,
 }
 
 /// A withdrawal from a phone number that staff changed in the 90 days before the petition. It may
@@ -361,6 +365,7 @@ impl PetitionDetails {
             may_strike: initiator::may_remove_signature(petition, &line),
             from_changed_number: signatures::is_from_changed_number(&line),
             entered_again: signatures::is_entered_again(&line),
+            checked_in_person: signatures::is_checked(&line).then_some(true),
             id: line.row.id,
             units: convert_all(line.content.units),
             name: line.content.names.join("、"),

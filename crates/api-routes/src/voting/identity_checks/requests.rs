@@ -22,7 +22,8 @@ pub(super) fn routes(router: &mut Router) {
 /// Where owners can be checked in person.
 #[derive(Default, Serialize, ToSchema)]
 struct CheckOffer {
-    /// False until the community has published the roll of a poll.
+    /// False if the community has no roll, or has neither a running poll nor anybody who can check
+    /// owners.
     is_available: bool,
     /// Whether a check lets the owner vote in the current poll, as well as sign in.
     opens_ballot: bool,
@@ -70,6 +71,11 @@ struct CheckProgress {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     owner: Option<String>,
+    /// A pass that counts as fresh for an hour after the check, like one obtained with an SMS code.
+    /// Send it in the header `Yepiao-Secret`.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(value_type = Option<String>, nullable = false)]
+    pass: Option<Zeroizing<String>>,
 }
 
 /// Find out who can check an owner in person.
@@ -148,12 +154,13 @@ fn collect_check(
     let cookie = VisitorCookie::of_owner(&call);
     call.query_anonymous(move |ctx| {
         let CheckRequestSecret { secret } = body.read()?;
-        let Some(issued) = requests::collect(ctx, &path.community, &secret)? else {
-            return reply::json(200, &CheckProgress { owner: None });
+        let Some(issued) = requests::collect(ctx, &path.community, &secret, &cookie.value)? else {
+            return reply::json(200, &CheckProgress { owner: None, pass: None });
         };
 
         let owner = remembered::derive_id(ctx, &path.community, issued.owner());
-        let response = reply::json(200, &CheckProgress { owner: Some(owner) })?;
+        let progress = CheckProgress { owner: Some(owner), pass: Some(issued.secret.clone()) };
+        let response = reply::json(200, &progress)?;
         let new_cookie = remembered::remember(ctx, &path.community, &cookie.value, &issued)?;
         Ok(cookie.set(response, &path.community, &new_cookie, ctx.now))
     })

@@ -1,16 +1,20 @@
-//! The routes through which a teller or canvasser checks an owner in advance.
+//! The routes through which a witness checks an owner in advance.
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
+use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rolls::Address;
-use yepiao_api::{Body, Call, PathParams, PendingAnswer, PollPath, Router, add_routes};
-use yepiao_flows::Right;
+use yepiao_api::{Body, Call, CommunityPath, PathParams, PendingAnswer, PollPath, Router, add_routes};
+use yepiao_flows::{Refusal, Right};
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::casting::advance_check::{self, Step};
+use yepiao_flows::voting::casting::ballot_access;
+use yepiao_flows::voting::polls::check_offer;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, look_up_check, confirm_check, decline_check);
+    add_routes!(router, look_up_owner, confirm_owner, decline_owner);
 }
 
 /// Identifies an owner's request to be checked.
@@ -27,24 +31,49 @@ struct CheckSerial {
 struct OwnerToCheck {
     unit: Address,
     name: String,
+    /// Why the owner cannot vote in a running poll yet, even after this check.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    owner_note: Option<BilingualText>,
 }
 
+/// Without a `poll`, this applies the rules of a running poll that accepts checks, if there is one.
 fn run_step(
     call: Call,
-    path: PathParams<PollPath>,
+    community: String,
+    poll: Option<String>,
     body: Body<CheckSerial>,
     step: Step,
 ) -> PendingAnswer {
     call.write_signed_in_or_refuse(body.raw_bytes(), move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::Attest)?;
+        let mut access = match &poll {
+            Some(poll) => access::authorize_poll(ctx, caller, &community, poll, Right::Attest)?,
+            None => access::authorize(ctx, caller, &community, Right::CheckOwners)?,
+        };
         let CheckSerial { serial } = body.read()?;
-        let owner = match advance_check::handle_request(ctx, &access, &path.poll, &serial, step)? {
+
+        let mut poll = poll.clone();
+        if poll.is_none()
+            && let Some(running) = check_offer::find_governing_poll(ctx, &access)?
+        {
+            if !access.has_right(Right::Attest) {
+                return Err(Refusal::NotServing.into());
+            }
+            access = access::authorize_poll(ctx, caller, &community, &running, Right::Attest)?;
+            poll = Some(running);
+        }
+
+        let owner = match advance_check::handle_request(ctx, &access, poll.as_deref(), &serial, step)? {
             Ok(owner) => owner,
             Err(refusal) => return Ok(Err(refusal)),
         };
 
-        let view = OwnerToCheck { name: owner.name.to_string(), unit: owner.unit.into() };
+        let hindrance = ballot_access::find_owners_hindrance(ctx, access.community(), &owner)?;
+        let view = OwnerToCheck {
+            name: owner.name.to_string(),
+            unit: owner.unit.into(),
+            owner_note: hindrance.map(|refusal| refusal.describe().text.into()),
+        };
         Ok(Ok(reply::json(200, &view)?))
     })
 }
@@ -62,7 +91,7 @@ fn run_step(
     responses((status = 200, description = "The owner on the roll", body = OwnerToCheck))
 )]
 fn look_up_check(call: Call, path: PathParams<PollPath>, body: Body<CheckSerial>) -> PendingAnswer {
-    run_step(call, path, body, Step::LookUp)
+    run_step(call, path.community.clone(), Some(path.poll.clone()), body, Step::LookUp)
 }
 
 /// Confirm an owner's identity in advance.
@@ -78,7 +107,7 @@ fn look_up_check(call: Call, path: PathParams<PollPath>, body: Body<CheckSerial>
     responses((status = 200, description = "The owner on the roll", body = OwnerToCheck))
 )]
 fn confirm_check(call: Call, path: PathParams<PollPath>, body: Body<CheckSerial>) -> PendingAnswer {
-    run_step(call, path, body, Step::Confirm)
+    run_step(call, path.community.clone(), Some(path.poll.clone()), body, Step::Confirm)
 }
 
 /// Decline a request because the person is not the owner.
@@ -91,5 +120,59 @@ fn confirm_check(call: Call, path: PathParams<PollPath>, body: Body<CheckSerial>
     responses((status = 200, description = "The owner on the roll", body = OwnerToCheck))
 )]
 fn decline_check(call: Call, path: PathParams<PollPath>, body: Body<CheckSerial>) -> PendingAnswer {
-    run_step(call, path, body, Step::Decline)
+    run_step(call, path.community.clone(), Some(path.poll.clone()), body, Step::Decline)
+}
+
+/// See which owner is asking to be checked, without naming a poll.
+///
+/// Between polls, any teller, canvasser or supervisor may check owners. While a poll accepts checks,
+/// this route applies that poll's rules.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/check-requests/look",
+    tag = "voting",
+    params(CommunityPath),
+    request_body = CheckSerial,
+    responses((status = 200, description = "The owner on the roll", body = OwnerToCheck))
+)]
+fn look_up_owner(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<CheckSerial>,
+) -> PendingAnswer {
+    run_step(call, path.community.clone(), None, body, Step::LookUp)
+}
+
+/// Confirm an owner's identity, without naming a poll.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/check-requests/confirm",
+    tag = "voting",
+    params(CommunityPath),
+    request_body = CheckSerial,
+    responses((status = 200, description = "The owner on the roll", body = OwnerToCheck))
+)]
+fn confirm_owner(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<CheckSerial>,
+) -> PendingAnswer {
+    run_step(call, path.community.clone(), None, body, Step::Confirm)
+}
+
+/// Decline a request to be checked, without naming a poll.
+#[utoipa::path(
+    post,
+    path = "/api/v1/communities/{community}/check-requests/decline",
+    tag = "voting",
+    params(CommunityPath),
+    request_body = CheckSerial,
+    responses((status = 200, description = "The owner on the roll", body = OwnerToCheck))
+)]
+fn decline_owner(
+    call: Call,
+    path: PathParams<CommunityPath>,
+    body: Body<CheckSerial>,
+) -> PendingAnswer {
+    run_step(call, path.community.clone(), None, body, Step::Decline)
 }

@@ -201,7 +201,10 @@ pub fn render_table(
                         td.n { @if line.content.area > 0 { (SquareMetres(line.content.area)) } }
                         td { (communities::local_date(&community, line.row.signed_at)?) }
                         td {
-                            (line.content.way.name()) @for mark in &line.marks {
+                            @if signatures::is_checked(line) { "当面核验" } @else {
+                                (line.content.way.name())
+                            }
+                            @for mark in &line.marks {
                                 "（" (mark.name()) "）"
                             }
                         }
@@ -219,6 +222,9 @@ pub fn render_table(
         }
         p.note {
             "“手机”是签名人用短信验证码签的；“上门”和“纸质”是发起人登记的，请核对签名和纸质原件。本表有业主的姓名，请交给街道，不要张贴。"
+        }
+        @if counted.iter().any(signatures::is_checked) {
+            p.note { "“当面核验”是工作人员看过证件后，签名人用自己的手机签的。" }
         }
         @if counted.iter().any(|line| !line.marks.is_empty()) {
             p.note {

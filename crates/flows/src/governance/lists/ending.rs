@@ -15,6 +15,7 @@ use crate::accounts::audit::{self, Action};
 use crate::base::limits::ENVELOPE_GRACE_HOURS;
 use crate::base::{clock, fields};
 use crate::governance::board::{self, NewEntry};
+use crate::governance::lists::checked::CheckedResponses;
 use crate::governance::lists::disclosure::Tally;
 use crate::governance::lists::{self, NamedList, lines, signed_end, steps, trace};
 use crate::governance::take_downs;
@@ -134,6 +135,7 @@ fn finish(
     ending: Ending,
 ) -> Result<()> {
     list.figures.disclosure = Some(tally.disclose(ctx, list, ending)?);
+    list.figures.checked = CheckedResponses::count(&tally.at_end.lines);
     steps::store_counted_result(ctx, list, &tally.at_end.electorate, &tally.at_end.lines)?;
     post_entry(ctx, account, list)?;
 
@@ -216,6 +218,7 @@ pub fn cancel_list(
         let tally = Tally::load(ctx, list)?;
         list.figures.head_count = Some(HeadCount::new(tally.totals_with_most_responses()));
         list.figures.disclosure = Some(tally.disclose(ctx, list, Ending::Cancelled)?);
+        list.figures.checked = CheckedResponses::count(&tally.at_end.lines);
         post_entry(ctx, Some(&access.caller().account), list)?;
     }
 

@@ -137,7 +137,7 @@ fn to_leaf(
         entered_by: row.entered_by.clone(),
         corrects,
         sender: sender.map(
-            |Sender { holder, name, phone, is_number_changed, is_remembered: _ }| LineSender {
+            |Sender { holder, name, phone, is_number_changed, .. }| LineSender {
                 holder,
                 name,
                 phone,
@@ -150,7 +150,7 @@ fn to_leaf(
             .and_then(|evidence| evidence.signature.as_ref())
             .map(|path| Digest::of(path.as_bytes())),
         petition: petition_note.map(
-            |PetitionNote { unit, name, is_from_changed_number, is_entered_again }| LinePetition {
+            |PetitionNote { unit, name, is_from_changed_number, is_entered_again, .. }| LinePetition {
                 unit,
                 name,
                 is_from_changed_number,

@@ -69,6 +69,9 @@ pub struct Sender {
     /// Whether the owner responded from a remembered browser, without entering a code.
     #[serde(default)]
     pub(super) is_remembered: bool,
+    /// The browser in which the owner was checked in person, if they did not sign in with a code.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) device: Option<String>,
 }
 
 /// The details entered for a petition signature, with flags that indicate how reliable it is.
@@ -82,6 +85,9 @@ pub struct PetitionNote {
     pub is_from_changed_number: bool,
     /// Whether the initiator re-entered the signature after a recently changed number withdrew it.
     pub is_entered_again: bool,
+    /// Whether the signer was checked in person instead of entering a code.
+    #[serde(default)]
+    pub is_checked: bool,
 }
 
 /// The input for a new line (one response of one voter).
@@ -516,7 +522,8 @@ pub(super) fn rank_responses(
             marks.retain(|mark| matches!(mark, LineMark::ChangedNumber | LineMark::EnteredLate));
         }
         marks.extend(line.content.list_petition_marks());
-        if line.content.sender.as_ref().is_some_and(|sender| sender.is_remembered) {
+        let had_no_code = |sender: &Sender| sender.is_remembered || sender.device.is_some();
+        if line.content.sender.as_ref().is_some_and(had_no_code) {
             marks.push(LineMark::Remembered);
         }
         line.status = status;

@@ -6,6 +6,7 @@
 //! [`load_for_staff`], [`lock_for_staff`] and the functions for the public treat petitions as not
 //! found, and [`trace`] writes no audit entry or message for them.
 
+pub mod checked;
 pub mod comments;
 mod disclosure;
 pub mod draft;
@@ -66,6 +67,9 @@ pub struct PublishedTotals {
     /// cancelled.
     #[serde(default)]
     pub disclosure: Option<Disclosure>,
+    /// Set together with `disclosure`.
+    #[serde(default)]
+    pub checked: checked::CheckedResponses,
     /// Set when a recorded vote is cancelled after owners had voted.
     #[serde(default)]
     pub head_count: Option<HeadCount>,

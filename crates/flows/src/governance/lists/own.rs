@@ -10,7 +10,7 @@ use crate::governance::lists::comments::{self, Comment};
 use crate::governance::lists::lines::{self, Evidence, NewLine, RankedLine, Response, Sender};
 use crate::governance::lists::receipts::{self, IssuedReceipt};
 use crate::governance::lists::voters::{Electorate, ListVoter};
-use crate::governance::lists::{self, NamedList, shares};
+use crate::governance::lists::{self, NamedList, checked, shares};
 use crate::owners::pass::{self, Owner};
 use crate::owners::rolls::lookup::VoterCriteria;
 use crate::owners::{phone_changes, rolls};
@@ -33,7 +33,7 @@ pub struct Participation {
     pub share: Option<u64>,
 }
 
-/// Casting or reading a recorded vote requires a fresh code. For other lists, a remembered browser
+/// Casting or reading a recorded vote requires a fresh pass. For other lists, a remembered browser
 /// is enough.
 pub fn authenticate(ctx: &mut Context<'_>, list: &NamedList, secret: &str) -> Result<Owner> {
     let community = &list.row.community_id;
@@ -95,10 +95,15 @@ pub fn submit_response(
     }
 
     let electorate = Electorate::look_up(ctx, list, VoterCriteria::Holder(&owner.holder))?;
-    let (_, voter) = electorate.find_owner(owner).ok_or(Refusal::NotOnList)?;
+    let (position, voter) = electorate.find_owner(owner).ok_or(Refusal::NotOnList)?;
     let sender = Some(identify_sender(ctx, list, &electorate, voter, owner)?);
 
     let list = &lists::lock_unchecked(ctx, &list.row.community_id, &list.row.id)?;
+    if list.row.purpose == Purpose::SignedVote && owner.check.is_some() {
+        let earlier = lines::load_responses_by_voter(ctx, list, &electorate, position)?;
+        checked::check_may_replace(owner, &earlier)?;
+    }
+
     let new_line = NewLine {
         id,
         way: Way::Phone,
@@ -130,19 +135,25 @@ fn identify_sender(
 
     let is_same_roll = list.published_roll_id() == electorate.roll_id.as_deref();
     // Removing an owner's number sends their codes to a co-owner's.
-    let is_number_changed = has_new_phone_number(ctx, list, &owner.holder)?
-        || owner
-            .phone_lender
-            .as_deref()
-            .map_or(Ok(false), |lender| has_new_phone_number(ctx, list, lender))?
+    let used_new_number = owner.check.is_none()
+        && (has_new_phone_number(ctx, list, &owner.holder)?
+            || owner
+                .phone_lender
+                .as_deref()
+                .map_or(Ok(false), |lender| has_new_phone_number(ctx, list, lender))?);
+    let is_number_changed = used_new_number
         || !(is_same_roll || held_at_publication(ctx, list, voter, owner, &number)?);
 
     // Owners who were checked in person may have no number, and must not appear to share a phone.
-    let device = owner.check.as_deref().unwrap_or(number.as_str());
-    let phone = ctx.vault.keyed_digest("list_phone", &[list.row.id.as_str(), device]);
-    let holder = owner.holder.clone();
-    let name = owner.name.as_str().to_owned();
-    Ok(Sender { holder, name, phone, is_number_changed, is_remembered: owner.is_remembered })
+    let source = owner.checked_device().unwrap_or(number.as_str());
+    Ok(Sender {
+        holder: owner.holder.clone(),
+        name: owner.name.as_str().to_owned(),
+        phone: ctx.vault.keyed_digest("list_phone", &[list.row.id.as_str(), source]),
+        is_number_changed,
+        is_remembered: owner.is_remembered,
+        device: owner.checked_device().map(str::to_owned),
+    })
 }
 
 /// Whether the owner's phone number was added after the consultation was published.

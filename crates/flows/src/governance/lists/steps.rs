@@ -30,9 +30,7 @@ pub fn find_schedule(ctx: &mut Context<'_>, list: &NamedList) -> Result<(Millis,
 /// Whether owners can respond by phone, given the rules and the service's configuration.
 pub fn find_phone_votes(ctx: &mut Context<'_>, list: &NamedList) -> Result<PhoneVotes> {
     let allowed = find_allowed_phone_votes(ctx, list)?;
-    let is_sms_missing = list.row.purpose == Purpose::SignedVote && !ctx.sms.is_available();
-
-    if allowed.are_taken() && (is_sms_missing || !ctx.has_public_address) {
+    if allowed.are_taken() && !ctx.has_public_address {
         return Ok(PhoneVotes::Unavailable);
     }
     Ok(allowed)

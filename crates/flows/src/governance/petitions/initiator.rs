@@ -1,9 +1,9 @@
 //! Lets a petition's initiator sign in again, enter signatures collected on paper or at the door,
 //! and hand the petition in.
 //!
-//! The initiator is identified by the phone number that opened the petition. So there is no secret
-//! link to lose or to forward by mistake, and no change to the roll can make somebody else the
-//! initiator.
+//! The initiator is identified by the phone number or the checked browser that opened the petition.
+//! So there is no secret link to lose or to forward by mistake, and staff cannot make somebody else
+//! the initiator.
 
 use std::collections::HashMap;
 
@@ -40,12 +40,25 @@ pub(super) const PASS_TTL_MS: Millis = 12 * HOUR_MS;
 /// plus a month to print its table.
 pub(super) const OPENING_PASS_DAYS: u16 = OPEN_DAYS + 30;
 
-/// An initiator's identity: the keyed digest of their phone number.
+/// An initiator's identity: the keyed digest of their phone number or checked browser.
 pub struct Initiator(String);
 
 impl Initiator {
     pub(crate) fn from_phone(ctx: &Context<'_>, community: &str, phone: &str) -> Self {
         Self(ctx.vault.keyed_digest("petition_initiator", &[community, phone]))
+    }
+
+    /// Identifies the holder of a pass from a fresh in-person check.
+    pub fn from_check(
+        ctx: &mut Context<'_>,
+        community: &str,
+        secret: &str,
+    ) -> Result<(Self, pass::Owner)> {
+        let owner = pass::authenticate(ctx, community, secret)?;
+        let device = owner.checked_device().ok_or(Refusal::OwnerCodeNeeded)?;
+        let digest = ctx.vault.keyed_digest("checked_initiator", &[community, device]);
+
+        Ok((Self(digest), owner))
     }
 
     pub(super) fn digest(&self) -> &str {

@@ -14,7 +14,7 @@ use crate::accounts::communities;
 use crate::base::submission_limits::Submitter;
 use crate::base::{column, fields, law};
 use crate::governance::lists;
-use crate::governance::lists::lines::Evidence;
+use crate::governance::lists::lines::{Evidence, PetitionNote};
 use crate::governance::lists::steps;
 use crate::governance::lists::voters::Electorate;
 use crate::governance::petitions::directory::PhoneDirectory;
@@ -51,6 +51,14 @@ pub struct NewPetition {
     pub entitled: Option<Weight>,
 }
 
+/// How the initiator proves who they are.
+#[derive(Clone, Copy)]
+pub enum OpeningProof<'p> {
+    Code { challenge: &'p str, code: &'p str },
+    /// The pass from a fresh in-person check. It overrides the claimed identity.
+    Check { pass: &'p str },
+}
+
 /// A person who wants to open a petition, with their data from the newest roll if there is one.
 struct Applicant {
     identity: ClaimedIdentity,
@@ -74,6 +82,31 @@ impl Applicant {
         let (owner, phone) =
             identity.find_on_roll(ctx, community, codes::Purpose::Petition)?.unzip();
         Ok(Self { identity, roll_id: Some(version.id), owner, phone: phone.flatten() })
+    }
+
+    /// Checks the proof. A wrong code is refused inside `Ok`, so that the attempt is counted.
+    fn prove(
+        &mut self,
+        ctx: &mut Context<'_>,
+        community: &str,
+        given: OpeningProof<'_>,
+    ) -> Result<Result<Initiator, Refusal>> {
+        match given {
+            OpeningProof::Code { challenge, code } => {
+                let verdict =
+                    proof::check_code(ctx, community, &self.code_subject(), challenge, code)?;
+                // No code is sent without a phone number, so a matching code must be a guess.
+                let phone = verdict.and(self.phone().ok_or(Refusal::PetitionCodeWrong));
+                Ok(phone.map(|phone| Initiator::from_phone(ctx, community, phone)))
+            }
+            OpeningProof::Check { pass } => {
+                let (initiator, owner) = Initiator::from_check(ctx, community, pass)?;
+                self.identity =
+                    ClaimedIdentity { unit: owner.unit.clone(), name: owner.name.clone() };
+                self.owner = Some(owner);
+                Ok(Ok(initiator))
+            }
+        }
     }
 
     fn phone(&self) -> Option<&str> {
@@ -112,13 +145,12 @@ pub fn open_petition(
     community: &str,
     claimant: &Claimant,
     submitter: Submitter,
-    challenge: &str,
-    code: &str,
+    given: OpeningProof<'_>,
     new_petition: &NewPetition,
 ) -> Result<Result<(Petition, Initiator), Refusal>> {
     let estate = communities::load_public(ctx, community)?;
     let rules = PetitionRules::new(new_petition.kind, law::of_community(&estate)?);
-    let applicant = Applicant::find(ctx, community, claimant)?;
+    let mut applicant = Applicant::find(ctx, community, claimant)?;
     let content = build_content(new_petition, applicant.roll_id.is_some())?;
     let declared_totals = if applicant.roll_id.is_some() {
         Weight::ZERO
@@ -131,15 +163,10 @@ pub fn open_petition(
         claimant.validate_declared_area(Some(declared_totals.area))?
     };
 
-    if let Err(refusal) =
-        proof::check_code(ctx, community, &applicant.code_subject(), challenge, code)?
-    {
-        return Ok(Err(refusal));
-    }
-    // No code is sent without a phone number, so a matching code must be a guess.
-    let Some(phone) = applicant.phone() else { return Ok(Err(Refusal::PetitionCodeWrong)) };
-
-    let initiator = Initiator::from_phone(ctx, community, phone);
+    let initiator = match applicant.prove(ctx, community, given)? {
+        Ok(initiator) => initiator,
+        Err(refusal) => return Ok(Err(refusal)),
+    };
     check_initiator_limit(ctx, community, &initiator)?;
     if applicant.roll_id.is_none() {
         check_community_limit(ctx, community, submitter)?;
@@ -186,7 +213,7 @@ pub fn open_petition(
         declared_voter = proof::build_declared_voter(
             ctx,
             &petition.row.id,
-            phone,
+            applicant.phone().ok_or(Refusal::PetitionCodeWrong)?,
             &applicant.identity,
             declared_area,
         );
@@ -194,6 +221,10 @@ pub fn open_petition(
     };
 
     let note = match directory.zip(applicant.owner.as_ref()) {
+        Some((_, owner)) if owner.check.is_some() => Some(PetitionNote {
+            is_checked: true,
+            ..signatures::build_note(&applicant.identity, false)
+        }),
         Some((directory, owner)) => Some(signatures::build_note(
             &applicant.identity,
             directory.has_changed_phone_number(ctx, owner)?,

@@ -37,11 +37,15 @@ const MAX_LINES_FOR_CHANGED_NUMBER: usize = MAX_LINES_PER_VOTER - 4;
 pub(super) fn build_note(identity: &ClaimedIdentity, is_from_changed_number: bool) -> PetitionNote {
     let unit = flat::read_declared(&identity.unit);
     let name = typed::name(&identity.name);
-    PetitionNote { unit, name, is_from_changed_number, is_entered_again: false }
+    PetitionNote { unit, name, is_from_changed_number, is_entered_again: false, is_checked: false }
 }
 
 pub fn is_from_changed_number(line: &RankedLine) -> bool {
     line.content.petition_note.as_ref().is_some_and(|note| note.is_from_changed_number)
+}
+
+pub fn is_checked(line: &RankedLine) -> bool {
+    line.content.petition_note.as_ref().is_some_and(|note| note.is_checked)
 }
 
 pub fn is_entered_again(line: &RankedLine) -> bool {

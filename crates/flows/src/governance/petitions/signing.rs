@@ -54,7 +54,8 @@ impl Signer {
 }
 
 /// A petition has its own passes. The community's general pass is not accepted, because its code
-/// goes to a phone number that staff can change.
+/// goes to a phone number that staff can change. An in-person check would likewise let a witness
+/// find out who has signed, so owners without SMS sign on paper or on the initiator's screen.
 fn pass_scope(petition: &Petition) -> String {
     format!("petition|{}", petition.row.id)
 }

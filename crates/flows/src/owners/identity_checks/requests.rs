@@ -14,7 +14,8 @@ use zeroize::Zeroizing;
 use crate::base::vault::StorageLocation;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::identity_checks::Check;
-use crate::owners::pass::{self, IssuedPass};
+use crate::owners::pass::{self, IssuedPass, Owner};
+use crate::owners::remembered;
 use crate::{Context, Refusal, Result};
 
 const REQUEST_TTL_MS: Millis = 10 * 60_000;
@@ -98,7 +99,13 @@ pub(crate) fn load_by_serial(
 }
 
 /// Returns the owner's pass, or `None` while the request is waiting for a witness.
-pub fn collect(ctx: &mut Context<'_>, community: &str, secret: &str) -> Result<Option<IssuedPass>> {
+/// `cookie` lists the owners whom the browser remembers.
+pub fn collect(
+    ctx: &mut Context<'_>,
+    community: &str,
+    secret: &str,
+    cookie: &str,
+) -> Result<Option<IssuedPass>> {
     pass::check_community_exists(ctx, community)?;
     let Ok(id) = pass::read_pass::<String>(ctx, &secret_scope(community), secret) else {
         return Err(Refusal::CheckRequestEnded.into());
@@ -109,5 +116,8 @@ pub fn collect(ctx: &mut Context<'_>, community: &str, secret: &str) -> Result<O
 
     let check = super::find(ctx, community, &id)?;
     let check = check.filter(Check::is_valid).ok_or(Refusal::CheckRequestEnded)?;
-    pass::issue_checked_pass(ctx, community, check.owner).map(Some)
+
+    let device = remembered::find_checked_device(ctx, community, cookie, &check.owner);
+    let owner = Owner { device, ..check.owner };
+    pass::issue_checked_pass(ctx, community, owner, check.row.checked_at).map(Some)
 }

@@ -4,7 +4,7 @@ use yepiao_store::owners::roll_unit;
 
 use crate::accounts::audit::{self, Action};
 use crate::owners::pass::Owner;
-use crate::owners::phone_changes::PhoneUpdate;
+use crate::owners::phone_changes::{Cause, PhoneUpdate, notices};
 use crate::owners::phone_changes::batch::{Batch, Outcome};
 use crate::owners::rolls;
 use crate::owners::rolls::contact::GivenNumbers;
@@ -13,7 +13,7 @@ use crate::{Context, Refusal, Result};
 /// Removes an owner's number at their own request. The roll must be locked.
 ///
 /// This is recorded like a change by staff, because codes then go to a co-owner, and because staff
-/// could trigger it using a number that they control. The old number is not notified, since it has
+/// could trigger it using a number that they control. The old number is notified, unless it has
 /// just received the code.
 pub fn remove_own_number(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<()> {
     let update = PhoneUpdate {
@@ -33,12 +33,13 @@ pub fn remove_own_number(ctx: &mut Context<'_>, community: &str, owner: &Owner) 
     let version = rolls::latest(ctx, community)?.ok_or(Refusal::NoRoll)?;
     let unit =
         roll_unit::find_in_version(ctx.conn, community, version.number, &owner.unit.sort_key())?;
-    audit::record(
-        ctx,
-        community,
-        None,
-        Action::OwnPhoneRemoved,
-        unit.as_ref().map_or(community, |unit| unit.id.as_str()),
-        &[],
-    )
+    let subject = unit.as_ref().map_or(community, |unit| unit.id.as_str());
+
+    let mut details = Vec::new();
+    if let Some(check) = &owner.check {
+        let cause = Cause::Correction(subject);
+        notices::notify_old_numbers(ctx, community, cause, &outcome.old_numbers)?;
+        details.push(("check", serde_json::Value::from(check.as_str())));
+    }
+    audit::record(ctx, community, None, Action::OwnPhoneRemoved, subject, &details)
 }

@@ -81,7 +81,7 @@ pub fn submit_own(
 ) -> Result<(StoredNomination, Poll)> {
     let poll = lock_public_poll(ctx, poll)?;
     let community = poll.row.community_id.as_str();
-    let owner = pass::authenticate(ctx, community, secret)?;
+    let owner = pass::authenticate_by_code(ctx, community, secret)?;
     poll.election().ok_or(Refusal::NothingToElect)?;
 
     let phone = rolls::find_sms_number(ctx, community, &owner.holder)?;
@@ -128,7 +128,7 @@ pub(super) fn find_by_pass(
 
     // Only the nominee is told that a fresh code is required. This is checked last, because the
     // phone number may have changed in the meantime.
-    pass::authenticate(ctx, community, secret)?;
+    pass::authenticate_by_code(ctx, community, secret)?;
     let is_new = changed_at.is_some_and(|at| ctx.now < expiry::add_days(at, NEW_NUMBER_WAIT_DAYS));
     if is_new && stored.content.as_ref().is_some_and(|content| content.phone != phone) {
         return Err(Refusal::NomineeNumberNew.into());

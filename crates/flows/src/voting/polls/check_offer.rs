@@ -4,15 +4,17 @@ use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice::{Kind, Notice, Part};
 use yepiao_election::rules::Identification;
 use yepiao_store::Millis;
-use yepiao_store::accounts::community;
+use yepiao_store::accounts::{community, membership};
 use yepiao_store::base::cursor::{StaffCursor, TimeCursor};
 use yepiao_store::owners::identity_check;
 use yepiao_store::voting::{poll_staff, slip};
 
-use crate::accounts::roles::Role;
+use crate::accounts::offices;
+use crate::accounts::roles::{self, Right, Role};
 use crate::owners::identity_checks::VALID_FOR_MS;
+use crate::owners::rolls;
 use crate::voting::polls::{self, Contact, Poll, contact};
-use crate::{Context, Error, Result};
+use crate::{CommunityAccess, Context, Error, Result};
 
 const MAX_NAMED_WITNESSES: usize = 4;
 const NOTICE_SENTENCE: &str = "带身份证和手机，请工作人员事先当面核验一次，就能自己扫码投票。";
@@ -21,7 +23,7 @@ const NOTICE_SENTENCE: &str = "带身份证和手机，请工作人员事先当�
 pub struct CheckOffer {
     /// Whether a check will let the owner vote in the poll, as well as open My Home.
     pub opens_ballot: bool,
-    /// The names of some of the poll's tellers.
+    /// The names of some of the tellers.
     pub witnesses: Vec<String>,
     pub contact: Option<Contact>,
 }
@@ -60,31 +62,70 @@ pub fn count_checks(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<i64>> {
     Ok(Some(identity_check::count_between(ctx.conn, &poll.row.community_id, from, until)?))
 }
 
-/// Describes the poll that is closest to voting, or else the newest one.
+/// Lists the public polls whose voting has not ended, with the one closest to voting last.
+fn list_running_polls(ctx: &mut Context<'_>, community: &str) -> Result<Vec<Poll>> {
+    let mut running = polls::public_page(ctx, community, TimeCursor::START, i64::MAX)?;
+    running.retain(|poll| staff_may_check(poll) && poll.phase() <= Phase::Open);
+    running.sort_by_key(Poll::phase);
+    Ok(running)
+}
+
+/// Returns the id of the poll whose rules apply to a check by the caller. While a check can open a
+/// ballot, only a poll's own witnesses may make one.
+pub fn find_governing_poll(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+) -> Result<Option<String>> {
+    let mut governing = None;
+    for poll in list_running_polls(ctx, access.community())? {
+        if accepts_checks(ctx, &poll)?
+            && (governing.is_none()
+                || access.is_appointed(ctx, &poll.row.id, &[Role::Teller, Role::Canvasser])?)
+        {
+            governing = Some(poll.row.id);
+        }
+    }
+    Ok(governing)
+}
+
+/// Describes the poll that is closest to voting, or else the community's own witnesses.
 pub fn find(ctx: &mut Context<'_>, community: &str) -> Result<Option<CheckOffer>> {
-    let public_polls = polls::public_page(ctx, community, TimeCursor::START, i64::MAX)?;
-    let progress = |poll: &Poll| (poll.phase() <= Phase::Open).then(|| poll.phase());
-    let Some(poll) = public_polls.into_iter().filter(staff_may_check).max_by_key(progress) else {
-        return Ok(None);
+    let Some(poll) = list_running_polls(ctx, community)?.pop() else {
+        return find_between_polls(ctx, community);
     };
 
-    let opens_ballot = poll.phase() <= Phase::Open && accepts_checks(ctx, &poll)?;
-    let contact = if poll.has_ended() { None } else { contact::find(ctx, &poll.row.id)? };
-    Ok(Some(CheckOffer { opens_ballot, witnesses: list_witnesses(ctx, &poll)?, contact }))
+    Ok(Some(CheckOffer {
+        opens_ballot: accepts_checks(ctx, &poll)?,
+        witnesses: list_witnesses(ctx, &poll)?,
+        contact: contact::find(ctx, &poll.row.id)?,
+    }))
+}
+
+fn find_between_polls(ctx: &mut Context<'_>, community: &str) -> Result<Option<CheckOffer>> {
+    let mut staff = membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)?;
+    staff.retain(|row| roles::has_right(row.membership.role, Right::CheckOwners));
+    let has_witness = !staff.is_empty() || offices::has_supervising_staff(ctx, community)?;
+    if !has_witness || rolls::latest(ctx, community)?.is_none() {
+        return Ok(None);
+    }
+
+    let tellers = staff.into_iter().filter(|row| row.membership.role == Role::Teller);
+    let witnesses = tellers.map(|row| row.name).take(MAX_NAMED_WITNESSES).collect();
+    Ok(Some(CheckOffer { opens_ballot: false, witnesses, contact: None }))
 }
 
 /// Lists the tellers who can check owners. Canvassers are omitted, because they can only work in
 /// their own buildings.
 fn list_witnesses(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
     let mut names = Vec::new();
-    for (appointment, name) in
+    for (appointment, _) in
         poll_staff::page(ctx.conn, &poll.row.id, StaffCursor::START, i64::MAX)?
     {
         if names.len() < MAX_NAMED_WITNESSES
             && appointment.role == Role::Teller
             && !slip::has_exported_credentials(ctx.conn, &poll.row.id, &appointment.account_id)?
         {
-            names.push(name);
+            names.push(poll.identify(ctx, &appointment.account_id)?.name().to_owned());
         }
     }
     Ok(names)

@@ -14,15 +14,15 @@ import { describeEndedCheck } from './check/state.ts';
 import { toAddress, type Address, type ClaimedIdentity, type IdentityProof, type FallbackOption } from './identity.ts';
 import IdentityForm from './IdentityForm.vue';
 import OwnerChoice from './OwnerChoice.vue';
-import { useSession, type Session } from './session.ts';
+import { useSession, type Session, type SignedInOwner } from './session.ts';
 
 /** `expired` means that the server rejected the owner token, and `other_owner` that someone else wants to sign in. */
 type Reason = 'expired' | 'other_owner';
 
 const { community, needs, label, ways, advice } = defineProps<{
   community: string;
-  /** The required level of sign-in. `code` requires an SMS code from the past hour, even on a remembered phone. */
-  needs: 'remembered' | 'code_or_check' | 'code';
+  /** The required level of sign-in. `fresh` requires a code or a check from the past hour, even on a remembered phone. */
+  needs: 'remembered' | 'code_or_check' | 'fresh' | 'fresh_check' | 'code';
   /** Overrides the label of the button below the code. */
   label?: string | undefined;
   /** Overrides the fallback options offered when no code arrives. */
@@ -64,22 +64,38 @@ const options = reactive({ shouldRemember: false, isAdding: false });
 keepDraft('owner.options', options);
 const hasExpired = ref(false);
 const isRenewing = ref(false);
-const owner = computed(() => {
-  const isEnough =
-    needs === 'remembered' || session.owner?.hasCode || (needs === 'code_or_check' && session.owner?.check);
-  return isEnough ? session.owner : undefined;
-});
+
+function isEnough({ hasCode, isFresh, check }: SignedInOwner): boolean {
+  return {
+    remembered: true,
+    code_or_check: hasCode || check !== undefined,
+    fresh: isFresh,
+    fresh_check: isFresh && check !== undefined,
+    code: hasCode,
+  }[needs];
+}
+
+const owner = computed(() => (session.owner && isEnough(session.owner) ? session.owner : undefined));
 const mustChoose = computed(() => !session.owner && session.remembered.length > 0 && !options.isAdding);
 
 /** A check signs in the owner's own phone, so staff cannot offer one if phones cannot reach the service. */
 const offersCheck = computed(() => needs !== 'code' && hasPublicAddress());
+const offersCode = computed(() => needs !== 'fresh_check' && hasSms());
 
 /** Stays true after the owner is signed in, until they have read the result of the check. */
 const isChecking = ref(false);
 watchEffect(() => {
   const mustSignIn = !session.isLoading && !isRenewing.value && !owner.value && !mustChoose.value;
-  if (mustSignIn && offersCheck.value && !hasSms()) isChecking.value = true;
+  if (mustSignIn && offersCheck.value && !offersCode.value) isChecking.value = true;
 });
+
+// What one owner has typed must not be sent in the name of another who is checked instead.
+watch(
+  () => session.owner?.id,
+  (id, previous) => {
+    if (isChecking.value && id && previous) emit('otherOwner');
+  },
+);
 
 function closeCheck(): void {
   isChecking.value = false;
@@ -169,7 +185,8 @@ watch(
   <CheckFlow
     v-else-if="isChecking"
     :community="community"
-    :back="hasSms() || options.isAdding ? closeCheck : undefined"
+    :is-for-action="needs === 'fresh' || needs === 'fresh_check'"
+    :back="offersCode || options.isAdding ? closeCheck : undefined"
     @done="closeCheck"
   >
     <p v-for="ended in session.ended" :key="ended.id" class="panel warn small" role="status">{{

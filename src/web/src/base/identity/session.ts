@@ -1,5 +1,5 @@
 /**
- * Tracks which owner is signed in to a community. The token issued for an SMS code is held in session storage.
+ * Tracks which owner is signed in to a community. The token from an SMS code or a check is held in session storage.
  * Remembered owners are stored in an HttpOnly cookie, which the server exchanges for tokens with fewer permissions.
  */
 import { computed, reactive, ref, shallowRef } from 'vue';
@@ -16,6 +16,8 @@ export interface SignedInOwner extends ClaimedIdentity {
   readonly pass: string;
   /** Whether the token was issued for an SMS code in the past hour, rather than for the cookie. */
   readonly hasCode: boolean;
+  /** Whether the token was issued for an SMS code or an in-person check in the past hour. */
+  readonly isFresh: boolean;
   /** The in-person check with which the owner signed in. */
   readonly check?: Schema<'AdvanceCheck'> | undefined;
 }
@@ -36,12 +38,14 @@ export interface Session {
     request: (options: { fresh: true; headers: Record<string, string> }) => Promise<T>,
   ): Promise<T>;
   signIn(this: void, proof: IdentityProof, shouldRemember: boolean, key: Form['key']): Promise<void>;
+  /** Selects an owner who has just been identified, and keeps their token for this tab. */
+  keepFresh(this: void, owner: SignedInOwner): void;
   /** Selects a remembered owner. Omit the ID to clear the selection, so that `OwnerGate` asks again. */
   choose(this: void, id?: string): void;
   /** Discards an expired token and reads the cookie again. */
   renew(this: void): Promise<void>;
   /**
-   * Makes this browser forget the owner. `everywhere` ends their sign-ins in all browsers, and needs `owner.hasCode`.
+   * Makes this browser forget the owner. `everywhere` ends their sign-ins in all browsers, and needs `owner.isFresh`.
    */
   signOut(this: void, everywhere?: boolean): Promise<void>;
 }
@@ -50,13 +54,13 @@ const NOBODY = 'nobody';
 /**
  * Slightly less than the server's one-hour limit, so that nobody starts a form with a token that is about to expire.
  */
-const CODE_PASS_MS = 55 * 60_000;
+const FRESH_PASS_MS = 55 * 60_000;
 
 function toOwner({ id, name, unit, secret, check }: Schema<'OwnerPass'>, hasCode: boolean): SignedInOwner {
-  return { id, name, unit: toAddress(unit), pass: secret, hasCode, check };
+  return { id, name, unit: toAddress(unit), pass: secret, hasCode, isFresh: hasCode, check };
 }
 
-function loadOwnerWithCode(key: string): SignedInOwner | undefined {
+function loadFreshOwner(key: string): SignedInOwner | undefined {
   try {
     const { owner, until = 0 } = JSON.parse(remembered(key) ?? '{}') as { owner?: SignedInOwner; until?: number };
     return Date.now() < until ? owner : undefined;
@@ -69,7 +73,7 @@ function createSession(community: string): Session {
   const route = `communities/${encodeURIComponent(community)}/owner` as const;
   const passKey = `yepiao.owner.${community}.pass`;
   const choiceKey = `yepiao.owner.${community}.choice`;
-  const ownerWithCode = shallowRef(loadOwnerWithCode(passKey));
+  const freshOwner = shallowRef(loadFreshOwner(passKey));
   const rememberedOwners = shallowRef<readonly SignedInOwner[]>([]);
   const ended = shallowRef<Session['ended']>([]);
   const chosenId = ref(remembered(choiceKey));
@@ -77,7 +81,7 @@ function createSession(community: string): Session {
   const owner = computed(() => {
     const all = rememberedOwners.value;
     return (
-      ownerWithCode.value ??
+      freshOwner.value ??
       (chosenId.value === undefined && all.length === 1 ? all[0] : all.find(({ id }) => id === chosenId.value))
     );
   });
@@ -87,22 +91,30 @@ function createSession(community: string): Session {
     const answer = await fetchJson(`${route}/resume`, { withCookies: true, fresh: true }).catch(() => undefined);
     rememberedOwners.value = answer?.owners.map((pass) => toOwner(pass, false)) ?? [];
     ended.value = answer?.ended ?? [];
+    if (ended.value.some(({ check }) => check && check.id === freshOwner.value?.check?.id)) dropFreshPass();
     if (owner.value) saveIdentity(community, owner.value);
     isLoading.value = false;
   }
   let resuming = resume();
 
-  function dropCodePass(): void {
-    ownerWithCode.value = undefined;
+  function dropFreshPass(): void {
+    freshOwner.value = undefined;
     forget(passKey);
   }
 
   function choose(id = NOBODY): void {
-    dropCodePass();
+    dropFreshPass();
     chosenId.value = id;
     remember(choiceKey, id);
     if (owner.value) saveIdentity(community, owner.value);
     else clearIdentity(community);
+  }
+
+  function keepFresh(signedIn: SignedInOwner): void {
+    choose(signedIn.id);
+    freshOwner.value = signedIn;
+    remember(passKey, JSON.stringify({ owner: signedIn, until: Date.now() + FRESH_PASS_MS }));
+    saveIdentity(community, signedIn);
   }
 
   async function findOwner(): Promise<SignedInOwner | undefined> {
@@ -115,7 +127,7 @@ function createSession(community: string): Session {
     chosenId.value = owner.value?.id ?? chosenId.value;
     resuming = resume();
     await resuming;
-    dropCodePass();
+    dropFreshPass();
   }
 
   const leave = (body: { id: string; everywhere?: boolean }, pass = '') =>
@@ -128,6 +140,7 @@ function createSession(community: string): Session {
     isLoading,
     findOwner,
     choose,
+    keepFresh,
     renew,
     async withPass<T>(request: (options: { fresh: true; headers: Record<string, string> }) => Promise<T>): Promise<T> {
       const attempt = async (): Promise<T> =>
@@ -151,10 +164,7 @@ function createSession(community: string): Session {
         await leave({ id: signedIn.id }).catch(() => undefined);
       if (shouldRemember || ended.value.length > 0) await resume();
 
-      choose(signedIn.id);
-      ownerWithCode.value = signedIn;
-      remember(passKey, JSON.stringify({ owner: signedIn, until: Date.now() + CODE_PASS_MS }));
-      saveIdentity(community, signedIn);
+      keepFresh(signedIn);
     },
     async signOut(everywhere = false): Promise<void> {
       if (!owner.value) return;

@@ -14,15 +14,17 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import QrCode from '../../base/QrCode.vue';
 import { api, read } from '../client.ts';
+import OwnerChangeHelp from '../owner-changes/OwnerChangeHelp.vue';
 import { quiet, tell } from '../told.ts';
 import './checks.css';
 import { T } from './words.ts';
 
-const { community, poll } = defineProps<{ community: string; poll: string }>();
+const { community } = defineProps<{ community: string }>();
 defineSlots<{ default?(): unknown }>();
 
 const SERIAL = /^\d{12}$/;
-const ROUTE = '/api/v1/communities/{community}/polls/{poll}/check-requests';
+const NOT_ON_ROLL: readonly string[] = ['check_not_on_roll', 'owner_deceased', 'owner_unknown'];
+const ROUTE = '/api/v1/communities/{community}/check-requests';
 
 const ownersLink = `${location.origin}/e/${community}#/check`;
 const loadDecoder = (): Promise<typeof import('../../doors/decoder.ts')> => import('../../doors/decoder.ts');
@@ -39,7 +41,7 @@ let lastScanned = '';
 async function lookUp(serial: string): Promise<void> {
   quiet();
   cameraProblem.value = undefined;
-  const owner = await read(api.POST(`${ROUTE}/look`, { params: { path: { community, poll } }, body: { serial } }));
+  const owner = await read(api.POST(`${ROUTE}/look`, { params: { path: { community } }, body: { serial } }));
   pendingOwner.value = { ...owner, serial };
 
   await nextTick();
@@ -85,7 +87,7 @@ function startOver(): void {
 
 const decide = (decision: 'confirm' | 'decline', serial: string): Promise<void> =>
   send(async () => {
-    const params = { path: { community, poll }, header: key([decision, serial]) };
+    const params = { path: { community }, header: key([decision, serial]) };
     const { name } = await read(api.POST(`${ROUTE}/${decision}`, { params, body: { serial } }));
     startOver();
     tell(decision === 'confirm' ? T.confirmed(name) : T.declined);
@@ -101,6 +103,7 @@ const decide = (decision: 'confirm' | 'decline', serial: string): Promise<void> 
       <strong lang="zh-CN">{{ pendingOwner.name }}</strong>
       <span>{{ groupSerial(pendingOwner.serial) }}</span>
     </p>
+    <p v-if="pendingOwner.owner_note" class="panel warn" role="alert">{{ say(pendingOwner.owner_note) }}</p>
     <p class="row"><AppIcon :icon="IdCard" />{{ say(T.sameName) }}</p>
     <p class="row"><AppIcon :icon="UserRound" />{{ say(T.sameFace) }}</p>
     <p class="row"><AppIcon :icon="Smartphone" />{{ say(T.ownPhone) }}</p>
@@ -132,6 +135,7 @@ const decide = (decision: 'confirm' | 'decline', serial: string): Promise<void> 
         <summary>{{ say(T.ownersEntry) }}</summary>
         <QrCode :text="ownersLink" :label="ownersLink" />
       </details>
+      <OwnerChangeHelp :open="NOT_ON_ROLL.includes(problem?.code ?? '') || undefined" />
     </section>
     <slot />
   </template>

@@ -88,7 +88,6 @@ export const T = {
     '业主有疑问找谁。会写在说明的末尾，对外公开。',
     'The contact details are published at the end of the text.',
   ),
-  subject: said('属于哪类事项', 'Kind of matter'),
   question: (number: number): Said => said(`第 ${number} 题`, `Question ${number}`),
   options: (number: number): Said => said(`第 ${number} 题的选项`, `Options for question ${number}`),
   optionsHint: said('一行一个，2 到 9 个。', 'Enter 2 to 9 options, one per line.'),
@@ -413,5 +412,5 @@ export const MARK_LABELS: Readonly<Record<RecordedResponse['marks'][number], Sai
   replaces_entered_line: said('改过登记', 'replaces an earlier entry'),
   entered_late: said('截止后补录', 'entered after the deadline'),
   entered_again: said('撤回后重新登记', 'entered again after a withdrawal'),
-  remembered: said('未另收验证码', 'sent from a trusted device without a new SMS code'),
+  remembered: said('未另收验证码', 'sent from a checked or remembered phone without a new SMS code'),
 };

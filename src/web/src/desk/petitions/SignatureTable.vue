@@ -11,7 +11,7 @@ import {
   EVIDENCE,
   TABLE_TITLE,
   UNCHECKED,
-  CHANNEL_LABELS,
+  describeChannel,
   type PetitionDetails,
 } from '../../base/petition.ts';
 import { saveBytes } from '../../base/save.ts';
@@ -101,7 +101,7 @@ const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/c
             <td lang="zh-CN">{{ signature.name }}</td>
             <td>{{ say(area(signature.area)) }}</td>
             <td>
-              {{ say(CHANNEL_LABELS[signature.way]) }}
+              {{ say(describeChannel(signature)) }}
               <span v-if="signature.from_changed_number" class="tag warn">{{ say(T.changedNumber) }}</span>
               <span v-else-if="signature.entered_again" class="tag warn">{{ say(ENTERED_AGAIN) }}</span>
             </td>

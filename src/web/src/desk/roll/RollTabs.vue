@@ -2,6 +2,7 @@
 /** Tabs for the roll screens that the user's roles give access to. */
 import { computed } from 'vue';
 import { say } from '../../base/lang.ts';
+import { hasPublicAddress } from '../../base/service.ts';
 import { linkTo } from '../link.ts';
 import type { Role } from '../screen.ts';
 import { rolesIn, usePlace } from '../work.ts';
@@ -18,11 +19,13 @@ const TABS = [
   { path: '/namesakes', name: T.namesakes, hiddenFrom: ['canvasser', 'auditor', 'teller'] },
   { path: '/overlaps', name: T.overlaps, hiddenFrom: ['canvasser', 'auditor', 'teller'] },
   { path: '/checks', name: T.checks, hiddenFrom: ['canvasser', 'auditor', 'teller'] },
+  { path: '/check-owner', name: T.checkOwner, hiddenFrom: ['chair', 'member', 'auditor'] },
 ] as const;
 
 const tabs = computed(() => {
   const roles = rolesIn(context.community.value);
-  return TABS.filter(({ hiddenFrom }) =>
+  const available = TABS.filter(({ path }) => path !== '/check-owner' || hasPublicAddress());
+  return available.filter(({ hiddenFrom }) =>
     roles.some((role) => role !== 'operator' && !(hiddenFrom as readonly Role[]).includes(role)),
   );
 });

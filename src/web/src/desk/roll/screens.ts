@@ -25,6 +25,13 @@ export const SCREENS: readonly Screen[] = [
     load: () => import('../checks/ChecksScreen.vue'),
   },
   {
+    path: 'roll/check-owner',
+    of: 'community',
+    name: said('名册：核验业主', 'Roll: check an owner'),
+    roles: ['supervisor', 'teller', 'canvasser'],
+    load: () => import('../checks/ScanScreen.vue'),
+  },
+  {
     path: 'roll/versions',
     of: 'community',
     name: said('名册的版本', 'Roll versions'),

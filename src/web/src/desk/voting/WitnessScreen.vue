@@ -9,6 +9,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import OwnerScanner from '../checks/OwnerScanner.vue';
 import { api, read } from '../client.ts';
+import OwnerChangeHelp from '../owner-changes/OwnerChangeHelp.vue';
 import { quiet, tell } from '../told.ts';
 import { labelled } from '../words.ts';
 import { usePlace } from '../work.ts';
@@ -64,14 +65,16 @@ const confirm = (body: Schema<'Attestation'>): Promise<void> =>
     <p class="expected-name" lang="zh-CN">{{ found.voter.names.join('、') }}</p>
     <p v-if="found.voter.is_developer">{{ say(T.developerVotes) }}</p>
     <p v-if="found.voter.representative">{{ say(labelled(T.representative, found.voter.representative)) }}</p>
+    <p v-if="found.voter.owner_note" class="panel warn" role="alert">{{ say(found.voter.owner_note) }}</p>
     <p>{{ say(T.compareName) }}</p>
     <FormProblem :problem="problem" />
     <button type="button" class="button main" :disabled="sending" @click="confirm(found.body)">{{
       say(T.confirm)
     }}</button>
     <button type="button" class="button" :disabled="sending" @click="startOver">{{ say(T.notTheOwner) }}</button>
+    <OwnerChangeHelp />
   </section>
-  <OwnerScanner v-else :community="community" :poll="poll">
+  <OwnerScanner v-else :community="community">
     <form
       v-if="['announced', 'open'].includes(context.poll.value?.state ?? '')"
       class="card owner-scanner"

@@ -28,7 +28,7 @@ const [, poll, number = '', act] = /^(?:poll\/([\w-]+)\/)?(\d+)(?:\/(add|withdra
     v-else-if="act || poll"
     v-slot="{ name }"
     :community="estate.id"
-    :needs="act === 'withdraw' ? 'code' : 'remembered'"
+    :needs="act === 'withdraw' ? 'fresh' : 'remembered'"
     :ways="act === 'withdraw' ? ['call'] : PHONE_FALLBACKS"
     :advice="OWN.noCode"
   >

@@ -11,7 +11,7 @@ import { PURPOSES } from './headline.ts';
 import type { NamedList, Shares } from './list.ts';
 import ListOverview from './ListOverview.vue';
 import MyResponse from './MyResponse.vue';
-import { needsCode } from './own.ts';
+import { needsFreshPass } from './own.ts';
 
 const { list, isOwn } = defineProps<{ list: NamedList; shares: Shares | null; estate: Estate; isOwn: boolean }>();
 defineEmits<{
@@ -34,7 +34,7 @@ function clearInput(): void {
     v-if="isOwn"
     v-slot="{ name, leave }"
     :community="estateId"
-    :needs="needsCode(list) ? 'code' : 'remembered'"
+    :needs="needsFreshPass(list) ? 'fresh' : 'remembered'"
     @other-owner="clearInput"
   >
     <MyResponse

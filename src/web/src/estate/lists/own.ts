@@ -4,13 +4,13 @@ import { useSession, type SignedInOwner } from '../../base/identity/session.ts';
 import { estateId, path } from '../estate.ts';
 import type { MyResponse, NamedList } from './list.ts';
 
-/** Casting or viewing a recorded vote requires a recent SMS code. */
-export const needsCode = ({ purpose }: NamedList): boolean => purpose === 'signed_vote';
+/** Casting or viewing a recorded vote requires a recent SMS code or in-person check. */
+export const needsFreshPass = ({ purpose }: NamedList): boolean => purpose === 'signed_vote';
 
 /** Returns the signed-in owner if their level of sign-in is sufficient for this consultation. */
 export async function findRespondent(list: NamedList): Promise<SignedInOwner | undefined> {
   const owner = await useSession(estateId).findOwner();
-  return owner && (owner.hasCode || !needsCode(list)) ? owner : undefined;
+  return owner && (owner.isFresh || !needsFreshPass(list)) ? owner : undefined;
 }
 
 /** Submits a response, or loads the current one if `body` is omitted. */

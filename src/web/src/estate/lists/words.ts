@@ -85,8 +85,8 @@ export const T = {
     'Your household has already responded. This will replace that response.',
   ),
   fromRemembered: said(
-    '这一条来自记住的手机，没有另收验证码。',
-    'This response was sent from a phone that was already signed in, without a new SMS code.',
+    '这一条来自记住的手机或当面核验过的手机，没有另收验证码。',
+    'This response was sent from a phone that was checked in person or already signed in, without a new SMS code.',
   ),
   addComment: said('再提一条', 'Add another'),
   noResponse: said('没有您家的记录。', 'There is no entry for your flat.'),

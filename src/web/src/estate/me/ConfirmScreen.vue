@@ -1,5 +1,5 @@
 <script setup lang="ts">
-/** Confirms an action that signs the owner out everywhere. It explains the effects and requires a new SMS code. */
+/** Confirms signing out everywhere or removing a phone number. Both require a fresh code or check. */
 import { nextTick, ref, useTemplateRef } from 'vue';
 import { fetchJson } from '../../base/api.ts';
 import { useForm } from '../../base/form.ts';
@@ -24,7 +24,9 @@ useHead(() => ({ title: words.title, isEnd: isDone.value }));
 async function removePhone(): Promise<void> {
   await session.withPass((options) => fetchJson(path('owner/phone'), { ...options, method: 'DELETE' }));
   isDone.value = true;
-  // The session has already ended. Signing out only prevents a warning about a changed number on the next visit.
+  if (session.owner?.check) return;
+
+  // A sign-in by code has already ended. Signing out only prevents a warning about a changed number on the next visit.
   await session.signOut().catch(() => session.choose());
 }
 
@@ -43,9 +45,9 @@ const confirm = (): Promise<void> =>
     <p class="card">{{ say(words.next) }}</p>
     <div class="foot"><a class="button main" href="#/">{{ say(W.backToEstate) }}</a></div>
   </template>
-  <OwnerGate v-else v-slot="{ name }" :community="estateId" needs="code" :ways="PHONE_FALLBACKS">
+  <OwnerGate v-else v-slot="{ name }" :community="estateId" needs="fresh" :ways="PHONE_FALLBACKS">
     <h1 tabindex="-1">{{ say(words.question(name)) }}</h1>
-    <p v-for="effect in words.effects" :key="effect.zh">{{ say(effect) }}</p>
+    <p v-for="effect in session.owner?.check ? words.effectsAfterCheck : words.effects" :key="effect.zh">{{ say(effect) }}</p>
     <FormProblem :problem="problem" />
     <div class="foot"
       ><button type="button" class="button danger" :disabled="sending" @click="confirm">{{

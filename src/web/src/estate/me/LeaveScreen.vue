@@ -8,7 +8,6 @@ import { useSession } from '../../base/identity/session.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import { hasSms } from '../../base/service.ts';
 import { linkTo } from '../../public/place.ts';
 import { estateId } from '../estate.ts';
 import { T } from './words.ts';
@@ -47,7 +46,7 @@ function changeOwner(): void {
       >
       <AppIcon :icon="ChevronRight" />
     </button>
-    <a v-if="hasSms()" class="go" :href="linkTo('me', 'leave-all')">
+    <a class="go" :href="linkTo('me', 'leave-all')">
       <AppIcon :icon="ShieldOff" />
       <span class="grow">{{ say(T.signOutAll) }} <span class="soft below">{{ say(T.signOutAllHint) }}</span></span>
       <AppIcon :icon="ChevronRight" />

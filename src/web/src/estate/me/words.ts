@@ -59,10 +59,17 @@ export const ACTS = {
         'This also signs you out of any petition started with this phone number. The petition stays open. If you used another number, tick “I lost my phone” when you sign in to your petitions.',
       ),
     ],
+    effectsAfterCheck: [
+      said(
+        '办过的事都还在。这部手机也会退出，下次要重新核验。',
+        'Your activity is kept. This phone is signed out too, so you will need another ID check.',
+      ),
+      said('发起过联名的手机，仍能打开那份联名。', 'A phone on which you started a petition can still open that petition.'),
+    ],
     done: said('已在所有手机上退出', 'Signed out everywhere'),
     next: said(
-      '手机卡也丢了的，请挂失，或者在小区主页点“换手机号”。',
-      'If the SIM card was lost too, have it blocked, or change your phone number on the community page.',
+      '手机卡也丢了的，请挂失，或者申请换手机号。',
+      'If the SIM card was lost too, have it blocked, or ask to change your phone number.',
     ),
   },
   'remove-phone': {
@@ -79,10 +86,16 @@ export const ACTS = {
         'You remain an owner and can vote on paper. Polls and petitions already under way will still use this number.',
       ),
     ],
+    effectsAfterCheck: [
+      said(
+        '您仍是业主，这部手机照样能用。已开始的投票和联名，仍留着这个号码。',
+        'You remain an owner and stay signed in on this phone. Polls and petitions already under way keep the number.',
+      ),
+    ],
     done: said('手机号已删除', 'Phone number removed'),
     next: said(
-      '想再登记，在小区主页点“换手机号”。原来的名册文件里如果还有这个号码，下次导入会带回来，请让提供名册的人也删掉。',
-      'To add a number later, use “New number” on the community page. Ask whoever maintains the roll’s spreadsheet to remove your number too, or the next import will restore it.',
+      '想再登记，请找工作人员，或在小区主页申请。原来的名册文件里如果还有这个号码，下次导入会带回来，请让提供名册的人也删掉。',
+      'To add a number later, ask staff or apply on the community page. Ask whoever maintains the roll’s spreadsheet to remove your number too, or the next import will restore it.',
     ),
   },
 };

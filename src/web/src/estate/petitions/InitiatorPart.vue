@@ -10,7 +10,7 @@ import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
-import { canHandIn, ENTERED_AGAIN, UNCHECKED, CHANNEL_LABELS, type PetitionDetails } from '../../base/petition.ts';
+import { canHandIn, ENTERED_AGAIN, UNCHECKED, describeChannel, type PetitionDetails } from '../../base/petition.ts';
 import QrCode from '../../base/QrCode.vue';
 import { hasPublicAddress } from '../../base/service.ts';
 import CopyButton from '../../desk/parts/CopyButton.vue';
@@ -54,7 +54,7 @@ const toRemoveAction = ({ id: signature, name }: PetitionDetails['signatures'][n
 function describeSignature(signature: PetitionDetails['signatures'][number]): string {
   const parts = [
     signature.area > 0 ? area(signature.area) : undefined,
-    CHANNEL_LABELS[signature.way],
+    describeChannel(signature),
     signature.entered_again ? ENTERED_AGAIN : undefined,
     details.petition.has_roll ? undefined : UNCHECKED,
   ];

@@ -1,17 +1,20 @@
 <script setup lang="ts">
-/** Lists an initiator's petitions. A browser that did not open them asks for an SMS code first. */
-import { computed, reactive } from 'vue';
+/** Lists an initiator's petitions. A browser that did not open them asks for an SMS code or a check first. */
+import { computed, reactive, ref } from 'vue';
 import { fetchJson } from '../../base/api.ts';
 import { ask } from '../../base/asked.ts';
 import { keepDraft } from '../../base/draft.ts';
 import { useForm, type Form } from '../../base/form.ts';
 import type { IdentityProof } from '../../base/identity/identity.ts';
 import IdentityForm from '../../base/identity/IdentityForm.vue';
+import { useSession } from '../../base/identity/session.ts';
 import { say } from '../../base/lang.ts';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { hasPublicAddress, hasSms } from '../../base/service.ts';
 import { estateId, path } from '../estate.ts';
+import CheckedInitiator from './CheckedInitiator.vue';
 import { askAsInitiator, initiatorPass, signInitiatorOut } from './passes.ts';
 import PetitionLink from './PetitionLink.vue';
 import { T } from './words.ts';
@@ -22,6 +25,7 @@ const myPetitions = ask(async () => ({
 const fields = reactive({ phone: '', signsOutOthers: false });
 keepDraft('initiator.phone', fields);
 const phone = computed(() => fields.phone.trim());
+const prefersCheck = ref(false);
 const { problem, send } = useForm();
 
 function sendCode(_: unknown, key: Form['key']) {
@@ -35,6 +39,15 @@ async function submitCode({ challenge, code }: IdentityProof, key: Form['key']):
   await myPetitions.again();
   fields.phone = '';
   fields.signsOutOthers = false;
+}
+
+async function submitCheck(headers: Record<string, string>): Promise<void> {
+  const { pass } = await fetchJson(path('initiator/resume'), { headers, fresh: true });
+  // Without a pass, the check has expired, so the owner is asked for another.
+  if (!pass) return useSession(estateId).renew();
+
+  initiatorPass.value = pass.secret;
+  await myPetitions.again();
 }
 
 async function signOut(): Promise<void> {
@@ -53,6 +66,14 @@ async function signOut(): Promise<void> {
       >
       <FormProblem :problem="problem" />
       <button type="button" class="quiet" @click="send(signOut)">{{ say(T.signOut) }}</button>
+    </template>
+    <CheckedInitiator v-else-if="prefersCheck" :heading="T.myPetitions" :label="T.goToNextStep" :submit="submitCheck" />
+    <template v-else-if="!hasSms()">
+      <h1 tabindex="-1">{{ say(T.myPetitions) }}</h1>
+      <p class="card">{{ say(T.onlyThisPhone) }}</p>
+      <button v-if="hasPublicAddress()" type="button" class="button" @click="prefersCheck = true">{{
+        say(T.startedHere)
+      }}</button>
     </template>
     <IdentityForm
       v-else
@@ -79,6 +100,9 @@ async function signOut(): Promise<void> {
         <label class="choice"
           ><input v-model="fields.signsOutOthers" type="checkbox" /><span>{{ say(T.signOutOthers) }}</span></label
         >
+      </template>
+      <template v-if="hasPublicAddress()" #alternative>
+        <button type="button" class="quiet" @click="prefersCheck = true">{{ say(T.startedHere) }}</button>
       </template>
       <template #outage>{{ say(T.outage) }}</template>
       <template #no-code><p class="small">{{ say(T.noCodeForInitiator) }}</p></template>

@@ -10,8 +10,11 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { describeThreshold, TITLES, type Petition } from '../../base/petition.ts';
+import { hasPublicAddress, hasSms } from '../../base/service.ts';
 import { linkTo } from '../../public/place.ts';
 import { path } from '../estate.ts';
+import CheckedInitiator from './CheckedInitiator.vue';
+import DraftCard from './DraftCard.vue';
 import { initiatorPass } from './passes.ts';
 import PetitionerForm from './PetitionerForm.vue';
 import ReadersNote from './ReadersNote.vue';
@@ -36,6 +39,9 @@ const estateTotals = computed(() =>
   petitionsQuery.value?.has_roll ? undefined : { people: parseCount(fields.people), area: parseArea(fields.area) },
 );
 
+const prefersCheck = ref(false);
+const offersCheck = computed(() => petitionsQuery.value?.has_roll === true && hasPublicAddress());
+
 function goToIdentityStep(): void {
   wrong.value = {};
   if (estateTotals.value && estateTotals.value.people === undefined)
@@ -45,10 +51,11 @@ function goToIdentityStep(): void {
   if (fields.isWritten) scrollTo(0, 0);
 }
 
-async function openPetition(proof: object, key: Form['key']): Promise<void> {
+async function openPetition(proof: object, key: Form['key'], passHeader: Record<string, string> = {}): Promise<void> {
   const body = { ...proof, kind: fields.kind, text: fields.text, entitled: estateTotals.value };
+  const headers = { ...passHeader, ...key(body) };
   try {
-    const { id, pass } = await fetchJson(path('petitions'), { body, withCookies: true, headers: key(body) });
+    const { id, pass } = await fetchJson(path('petitions'), { body, withCookies: true, headers });
     initiatorPass.value = pass.secret;
     clearDraft();
     location.replace(linkTo('petitions', id));
@@ -65,8 +72,18 @@ async function openPetition(proof: object, key: Form['key']): Promise<void> {
 <template>
   <h1 v-if="!(fields.isWritten && kindRules)" tabindex="-1">{{ say(T.startPetition) }}</h1>
   <AskedPart v-slot="{ value: { kinds, has_roll } }" :asked="petitionsQuery">
+    <p v-if="!hasSms() && !offersCheck" class="card">{{ say(T.onPaperOnly) }}</p>
+    <CheckedInitiator
+      v-else-if="fields.isWritten && kindRules && (prefersCheck || !hasSms())"
+      :heading="T.startPetition"
+      :label="T.signAndOpen"
+      :submit="(headers, owner, key) => openPetition({ owner }, key, headers)"
+    >
+      <ReadersNote is-brief />
+      <DraftCard :kind="kindRules.kind" :text="fields.text" @edit="fields.isWritten = false" />
+    </CheckedInitiator>
     <PetitionerForm
-      v-if="fields.isWritten && kindRules"
+      v-else-if="fields.isWritten && kindRules"
       :has-roll="has_roll"
       code-path="petition-code"
       :label="say(T.signAndOpen)"
@@ -75,14 +92,10 @@ async function openPetition(proof: object, key: Form['key']): Promise<void> {
     >
       <ReadersNote is-brief />
       <template #after>
-        <div class="card">
-          <p><b>{{ say(TITLES[kindRules.kind]) }}</b></p>
-          <p v-if="fields.text" class="text" lang="zh-CN">{{ fields.text }}</p>
-          <p class="small"
-            >{{ say(T.firstSigner) }}
-            <button type="button" class="quiet" @click="fields.isWritten = false">{{ say(T.changeText) }}</button></p
-          >
-        </div>
+        <DraftCard :kind="kindRules.kind" :text="fields.text" @edit="fields.isWritten = false" />
+      </template>
+      <template v-if="offersCheck" #alternative>
+        <button type="button" class="quiet" @click="prefersCheck = true">{{ say(T.byCheck) }}</button>
       </template>
     </PetitionerForm>
     <form v-else class="task" @submit.prevent="goToIdentityStep">

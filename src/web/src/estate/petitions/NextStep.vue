@@ -15,6 +15,7 @@ import { describeRollCheck, DIGEST_LABEL, EVIDENCE, TABLE_TITLE, type PetitionDe
 import { saveBytes } from '../../base/save.ts';
 import CopyButton from '../../desk/parts/CopyButton.vue';
 import SheetView from '../../desk/parts/SheetView.vue';
+import { hasSms } from '../../base/service.ts';
 import { path } from '../estate.ts';
 import { petitionUrl } from './link.ts';
 import { withPass, initiatorPass } from './passes.ts';
@@ -51,7 +52,7 @@ const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/c
 <template>
   <section v-if="details.petition.state === 'open' && details.signatures.length === 1" class="card petition-actions">
     <h2 class="is-good"><AppIcon :icon="Check" /> {{ say(T.petitionOpened) }}</h2>
-    <p>{{ say(T.openedHint) }}</p>
+    <p>{{ say(hasSms() ? T.openedHint : T.openedHintWithoutSms) }}</p>
     <CopyButton class="button main" :text="link">{{ say(T.copyLink) }}</CopyButton>
   </section>
   <template v-else-if="details.petition.state === 'handed_in'">

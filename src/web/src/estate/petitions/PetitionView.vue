@@ -9,6 +9,7 @@ import PetitionProgress from '../../base/parts/PetitionProgress.vue';
 import TakenDownNote from '../../base/parts/TakenDownNote.vue';
 import { STATES, TITLES, type PetitionDetails } from '../../base/petition.ts';
 import { W } from '../../base/words.ts';
+import { hasSms } from '../../base/service.ts';
 import { linkTo } from '../../public/place.ts';
 import { path, type Estate } from '../estate.ts';
 import RestoreNote from '../parts/RestoreNote.vue';
@@ -68,7 +69,7 @@ if (part === 'enter' && cachedDetails)
       <RestoreNote :estate="estate" about="gone" />
     </template>
     <MySignature
-      v-else-if="part === 'sign' || part === 'own'"
+      v-else-if="hasSms() && (part === 'sign' || part === 'own')"
       :petition="petition"
       :estate-name="estate.name"
       :signs-at-once="part === 'sign' && petition.state === 'open'"
@@ -112,11 +113,12 @@ if (part === 'enter' && cachedDetails)
               >{{ say(T.mayWithdraw) }} {{ say(T.trustInitiator) }}</template
             ></p
           >
-          <a class="button" :href="`${link}/own`">{{
+          <p v-if="!hasSms()" class="card">{{ say(petition.state === 'open' ? T.askInitiator : T.askSupervisor) }}</p>
+          <a v-else class="button" :href="`${link}/own`">{{
             say(petition.state === 'open' ? T.viewOrWithdraw : T.viewMySignature)
           }}</a>
           <p><a class="quiet" :href="linkTo('petitions', 'mine')">{{ say(T.amInitiator) }}</a></p>
-          <div v-if="petition.state === 'open'" class="foot">
+          <div v-if="hasSms() && petition.state === 'open'" class="foot">
             <a v-if="mySignature.value?.signed" class="button" :href="`${link}/own`">{{ say(T.seeSigned) }}</a>
             <a v-else class="button main" :href="`${link}/sign`">{{ say(T.signPetition) }}</a>
           </div>

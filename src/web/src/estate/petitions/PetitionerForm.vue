@@ -25,7 +25,7 @@ const { hasRoll, codePath, submit } = defineProps<{
   submit: (proof: object, key: Form['key']) => Promise<void>;
 }>();
 
-// The session only prefills the flat and name. The owner token is never sent to a petition's routes.
+// The session only prefills the flat and name. This form never sends the owner token.
 const session = useSession(estateId);
 const fields = reactive({ phone: '', area: '' });
 const clearDraft = keepDraft(`${codePath}.stated`, fields);
@@ -90,6 +90,7 @@ async function submitCode(proof: IdentityProof, key: Form['key']): Promise<void>
       </template>
     </template>
     <template #after><slot name="after" /></template>
+    <template #alternative><slot name="alternative" /></template>
     <template #outage>{{ say(T.outage) }}</template>
     <template #no-code><p class="small">{{ hasRoll ? advice : say(T.codeLimits) }}</p></template>
   </IdentityForm>

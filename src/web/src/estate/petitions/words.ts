@@ -122,10 +122,23 @@ export const T = {
   backToPetition: said('回到联名', 'Back to the petition'),
   answeringPoll: said('已按这份联名安排表决：去看看', 'See the poll on this petition'),
   otherOwner: said('换一位业主', 'Another owner'),
-  onPaperHeading: said('联名请在纸上签', 'Petitions are signed on paper'),
+  byCheck: said('不用短信，改用当面核验', 'Show staff your ID instead'),
+  startedHere: said('我是在这部手机上当面核验后发起的', 'I started it on this phone after an ID check'),
+  onlyThisPhone: said(
+    '当面核验后发起的联名，只能用发起时的手机和浏览器管理。请不要退出，也不要清除浏览记录；签名的纸要留好。',
+    'A petition started after an ID check can be managed only in the same browser on the same phone. Do not sign out or clear its data, and keep the signed papers.',
+  ),
+  askInitiator: said(
+    '要签名或撤回，请找发起人。担心有人冒签，可以带身份证请街道、社区的监督人员查。',
+    'To sign or withdraw, ask the initiator. To find out whether somebody signed for you, take your ID to a supervisor at the subdistrict office.',
+  ),
+  askSupervisor: said(
+    '想知道有没有您的签名，请带身份证找街道、社区的监督人员查。',
+    'To find out whether your signature is on it, take your ID to a supervisor at the subdistrict office.',
+  ),
   onPaperOnly: said(
-    '这里没有开通短信，不能在网上发起联名。请在纸上写明提议，请业主写上房号、面积并签名，再交给业委会或街道。要多少人签，请问街道。',
-    'This service has no SMS, so you cannot start a petition online. Write your proposal on paper, have owners sign it with their flat and area, and give it to the committee or the subdistrict office, which can tell you how many signatures you need.',
+    '这里没有开通短信，也还不能当面核验，所以不能在网上发起联名。请在纸上写明提议，请业主写上房号、面积并签名，再交给业委会或街道。要多少人签，请问街道。',
+    'This service offers neither SMS nor ID checks, so you cannot start a petition online. Write your proposal on paper, have owners sign it with their flat and area, and give it to the committee or the subdistrict office, which can tell you how many signatures you need.',
   ),
   passExpired: said('时间有点久了，请再收一次验证码。', 'Your session has expired. Please get a new code.'),
 
@@ -139,10 +152,14 @@ export const T = {
   signOut: said('退出发起人页面', 'Sign out as initiator'),
 
   initiatorNote: said(
-    '您是发起人，以后在小区页面点“我发起的联名”就能回来。发起时用的手机或电脑会记住您，不是自己的才需要退出；退出以后或者在别处打开，要再收验证码。',
-    'You are the initiator. To return, choose “My petitions” on the community page. The device that you started it on remembers you, so sign out if it is not yours. You need a code after signing out or on another device.',
+    '您是发起人，以后在小区页面点“我发起的联名”就能回来。发起时用的手机或电脑会记住您，不是自己的才需要退出；退出以后要重新验证。',
+    'You are the initiator. To return, choose “My petitions” on the community page. The device that you started it on remembers you, so sign out if it is not yours. You must then confirm your identity again.',
   ),
   petitionOpened: said('发起成功', 'Your petition is open'),
+  openedHintWithoutSms: said(
+    '下一步：上门或用纸请邻居签名，再在下面登记。链接只能看内容和进度，不能签名。',
+    'Next, collect signatures at the door or on paper, and enter them below. The link shows only the text and progress.',
+  ),
   openedHint: said(
     '下一步：把链接发给邻居，请他们签名。',
     'Next, send the link to your neighbours and ask them to sign.',
@@ -244,10 +261,10 @@ export const T = {
     'Signatures upload automatically while this page is open and online. To keep working offline, do not reload or close it.',
   ),
   sentAfterCode: said(
-    '请发起人再收一次验证码，然后打开这份联名，就会上传。',
-    'Signatures will upload once the initiator signs in with a new code and opens this petition.',
+    '请发起人重新验证，然后打开这份联名，就会上传。',
+    'Signatures will upload once the initiator signs in again and opens this petition.',
   ),
-  getCode: said('发起人收验证码', 'Get the initiator’s code'),
+  getCode: said('发起人重新验证', 'Sign in as the initiator'),
   refusedPrefix: said('没有登记上：', 'Not entered: '),
   correctHere: said(
     '填错了的，在这里改，不用请邻居重新签。',

@@ -89,14 +89,15 @@ pub(super) const READS_EVERYTHING: &[Reading] = &[
             polls_change polls_publish_roll polls_announce polls_begin_next_vote polls_begin_again polls_begin_revote
             polls_create_run_off nominations_record lists_create_list lists_update_list lists_publish_list lists_save_list_shares
             notices_begin notices_freeze terms_create_term terms_update_term terms_add_member terms_update_member
-            terms_confirm_term_proposal terms_begin_poll rolls_answer_namesakes claims_review_late_owner",
+            terms_confirm_term_proposal terms_begin_poll rolls_answer_namesakes claims_review_late_owner
+            claims_review_owner_change",
         without_data: "",
     },
     // Makes or checks something for every voter or paper.
     Reading {
-        measured: "slips_print slips_sheet papers_show_offline",
+        measured: "slips_print slips_sheet papers_show_offline papers_show_hand_outs papers_show_envelope_review",
         once: "voters_freeze voters_import opening_prepare polls_open_voting papers_print papers_forms papers_prepare_offline
-            papers_begin_anew papers_seal papers_tally voting_remind_stair slips_draft_delivery_notice",
+            papers_record_hand_out papers_choose_envelope papers_begin_anew papers_seal papers_tally voting_remind_stair slips_draft_delivery_notice",
         // Needs a credential authority.
         without_data: "voters_export",
     },
@@ -148,6 +149,7 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
         "reads accounts, roles and invitations, of which an estate or an office has a few dozen",
         "sessions_open sessions_close sessions_refresh me_show me_change_password me_show_profile me_update_profile
          sessions_send_sign_in_code me_send_own_code me_end_other_sessions me_show_security me_list_own_sign_ins
+         me_add_authenticator me_remove_authenticator
          me_list_own_tokens me_create_token me_revoke_token system_list_tokens
          invitations_accept invitations_join_in invitations_look_at_link invitations_reset
          staff_list staff_contact staff_reset staff_remove staff_assign staff_invitations staff_invite_somebody staff_withdraw
@@ -161,11 +163,12 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
         "reads the settings or the steps of one estate or poll",
         "communities_found communities_create_in_office communities_change communities_place_hold communities_lift_hold
          polls_show_estate_rules polls_save_estate_rules polls_rules_shown polls_choose_rules public_rules_text polls_set
-         polls_history polls_cancel polls_go_back polls_open_nomination polls_announce_lot polls_enter_seed public_public_lot
+         polls_history polls_cancel claims_list_owner_changes polls_go_back polls_open_nomination polls_announce_lot polls_enter_seed public_public_lot
          opening_show opening_extend slips_set_photo_rule voting_list_reminders notices_print_stair_poster
+         polls_show_staff_questions polls_confirm_staff_question
          polls_name_team polls_show_team polls_renew_team_invitation trustees_create_own_link
          trustees_show trustees_name trustees_relink trustees_hand_in trustees_look
-         rulings_show_rulings rulings_propose_ruling rulings_withdraw_ruling
+         rulings_show_rulings rulings_propose_ruling rulings_withdraw_ruling papers_create_draft_key
          filing_record_dealing filing_remove_dealing filing_write_minutes papers_record_box_opening papers_confirm_box",
     ),
     (
@@ -197,9 +200,10 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
          voting_send_code voting_confirm voting_refer voting_report voting_request_reminder voting_request_with_slip
          voting_request_by_address voting_finish_request voting_ask_for_code voting_release voting_take_out
          voting_show_callbacks voting_look_up_voter voting_decline_check
+         voting_look_up_owner voting_confirm_owner voting_decline_owner
          voting_find_receipt voting_find_trackers voting_hand_in_receipt
          slips_reissue slips_code slips_send slips_void slips_deliver slips_take_back slips_record_visit slips_withdraw_visit
-         papers_issue papers_hand_over papers_receive papers_enter_envelope papers_discard_entries
+         papers_issue papers_hand_over papers_receive papers_reverse_rejection papers_enter_envelope papers_discard_entries
          papers_record_mandate papers_withdraw_mandate counting_download_extract objections_look_at_ballots",
     ),
     (

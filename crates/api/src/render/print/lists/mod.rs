@@ -13,6 +13,7 @@ use yepiao_assembly::list::result::{name_verdict, write_disclosure};
 use yepiao_assembly::list::{Purpose, State};
 use yepiao_assembly::notice::draft::{beginning, spoken};
 use yepiao_assembly::relay::Enterer;
+use yepiao_assembly::unsupported_place::UnsupportedPlace;
 use yepiao_election::outcome::{Majority, MatterVerdict, Subject};
 use yepiao_flows::governance::issues::{self, IssueCount};
 use yepiao_flows::governance::lists::{NamedList, steps};
@@ -43,6 +44,7 @@ pub struct ListSheets<'l> {
     fingerprint: String,
     objections: IssueCount,
     phone_votes: PhoneVotes,
+    unsupported_place: Option<UnsupportedPlace>,
     has_sms: bool,
     now: Millis,
 }
@@ -77,6 +79,7 @@ impl<'l> ListSheets<'l> {
             fingerprint: describe_fingerprint(ctx, &community.id)?,
             objections: issues::count_issues(ctx, &community.id, Some(&list.row.id))?,
             phone_votes: steps::find_phone_votes(ctx, list)?,
+            unsupported_place: community.unsupported_place,
             has_sms: ctx.sms.is_available(),
             now: ctx.now,
         })
@@ -181,7 +184,10 @@ impl<'l> ListSheets<'l> {
     /// How the electorate changed and how responses were submitted. Empty until the consultation is
     /// closed.
     fn describe_circumstances(&self) -> Vec<String> {
-        self.list.figures.disclosure.as_ref().map(write_disclosure).unwrap_or_default()
+        let figures = &self.list.figures;
+        let mut lines = figures.disclosure.as_ref().map(write_disclosure).unwrap_or_default();
+        lines.extend(figures.checked.describe().map(|[zh, _]| zh));
+        lines
     }
 
     /// Returns the verdict, the majority rule and, for construction work, a note that permits are

@@ -4,6 +4,7 @@
 use maud::{Markup, html};
 use yepiao_assembly::list::result::write_result;
 use yepiao_assembly::list::{Purpose, Totals};
+use yepiao_assembly::unsupported_place::UnsupportedPlace;
 use yepiao_election::package::extent_label;
 
 use crate::render::print::annexes::{self, describe_digest};
@@ -86,6 +87,8 @@ impl ListSheets<'_> {
         lines.push(if self.phone_votes.are_taken() {
             let identity = if self.has_sms {
                 "验证码会发到业主名册上的手机号"
+            } else if purpose == Purpose::SignedVote {
+                "填写前要请工作人员当面看身份证"
             } else {
                 "第一次要请工作人员当面看身份证"
             };
@@ -130,6 +133,10 @@ impl ListSheets<'_> {
 
         lines.push(format!("填写时间：{}。", self.describe_period()));
         lines.extend(text.lines().map(str::to_owned));
+
+        let place = self.unsupported_place.filter(|_| self.list.row.purpose == Purpose::SignedVote);
+        lines.extend(place.map(UnsupportedPlace::qualify_result).map(|[zh, _]| zh));
+        lines.extend(self.list.figures.checked.describe().map(|[zh, _]| zh));
         lines
     }
 

@@ -14,7 +14,13 @@ import { useStep, type Step } from '../step.ts';
 import { groupSerial, nameWitnesses, toPhoneLink, type CheckOffer } from './offer.ts';
 import { T } from './words.ts';
 
-const { community, secret } = defineProps<{ community: string; offer: CheckOffer; serial: string; secret: string }>();
+const { community, secret, isForAction } = defineProps<{
+  community: string;
+  offer: CheckOffer;
+  serial: string;
+  secret: string;
+  isForAction: boolean;
+}>();
 const emit = defineEmits<{ back: []; ended: []; confirmed: [owner: SignedInOwner] }>();
 
 const POLL_INTERVAL_MS = 2000;
@@ -24,23 +30,23 @@ useStep(step, useTemplateRef<HTMLElement>('heading'));
 
 const claim = loadIdentity(community);
 const session = useSession(community);
-/** An owner who has a valid check needs another only if its witness has been barred. */
+/** To vote, an owner who has a valid check needs another only if its witness has been barred. */
 const barredWitnesses = computed<string[]>(() =>
-  session.remembered.flatMap(({ name, check }) => (check && name === claim.name ? [check.witness] : [])),
+  session.remembered.flatMap(({ name, check }) => (!isForAction && check && name === claim.name ? [check.witness] : [])),
 );
 const warning = ref('');
 let isAsking = false;
 
 async function collect(): Promise<void> {
   const route = `communities/${encodeURIComponent(community)}/owner/check-requests/collect` as const;
-  const { owner: id } = await fetchJson(route, { body: { secret }, withCookies: true });
+  const { owner: id, pass } = await fetchJson(route, { body: { secret }, withCookies: true });
   warning.value = '';
-  if (!id) return;
+  if (!id || !pass) return;
 
   await session.renew();
   const owner = session.remembered.find((known) => known.id === id && known.check);
   if (owner) {
-    session.choose(id);
+    session.keepFresh({ ...owner, pass, isFresh: true });
     emit('confirmed', owner);
   } else {
     warning.value = say(T.notRemembered);

@@ -17,6 +17,8 @@ import { T } from './words.ts';
 
 const { community } = defineProps<{
   community: string;
+  /** Whether the owner wants to do something that needs a check from the past hour. */
+  isForAction?: boolean;
   /** The label of the last button. */
   doneLabel?: Said | undefined;
   /** Overrides the Back button on the first screen. */
@@ -53,7 +55,7 @@ function showResult(owner: SignedInOwner): void {
 
 <template>
   <AskedPart v-slot="{ value: offer }" :asked="offerQuery">
-    <CheckResult v-if="verifiedOwner" :owner="verifiedOwner" :opens-ballot="offer.opens_ballot">
+    <CheckResult v-if="verifiedOwner" :owner="verifiedOwner">
       <button type="button" class="button main" @click="$emit('done')">{{ say(doneLabel ?? T.goOn) }}</button>
     </CheckResult>
     <CheckCode
@@ -62,11 +64,19 @@ function showResult(owner: SignedInOwner): void {
       :offer="offer"
       :serial="request.serial"
       :secret="request.secret"
+      :is-for-action="isForAction"
       @back="dropRequest"
       @ended="askAgain"
       @confirmed="showResult"
     />
-    <CheckForm v-else :community="community" :offer="offer" :back="back" @requested="showCode">
+    <CheckForm
+      v-else
+      :community="community"
+      :offer="offer"
+      :back="back"
+      :is-for-action="isForAction"
+      @requested="showCode"
+    >
       <p v-if="hasRequestEnded" class="panel warn small" role="status">{{ say(T.requestEnded) }}</p>
       <slot v-else />
     </CheckForm>

@@ -13,12 +13,14 @@ import TextField from '../../parts/TextField.vue';
 import FlatField from '../FlatField.vue';
 import { findFlatError, loadIdentity, saveIdentity } from '../identity.ts';
 import { useStep, type Step } from '../step.ts';
+import NewOwnerLink from './NewOwnerLink.vue';
 import type { CheckOffer } from './offer.ts';
 import { T } from './words.ts';
 
 const { community, offer, back } = defineProps<{
   community: string;
   offer: CheckOffer;
+  isForAction: boolean;
   back: (() => void) | undefined;
 }>();
 const emit = defineEmits<{ requested: [request: Schema<'CheckRequest'>] }>();
@@ -46,17 +48,19 @@ async function requestCheck(): Promise<void> {
     <h1 ref="heading" class="above-claim" tabindex="-1">{{ say(step.heading) }}</h1>
     <p v-if="!offer.is_available">{{ say(T.tooEarly) }}</p>
     <template v-else>
-      <p class="small soft">{{ say(offer.opens_ballot ? T.whyToVote : T.whyToSignIn) }}</p>
+      <p v-if="isForAction" class="small soft">{{ say(T.whyToAct) }}</p>
+      <p v-else class="small soft">{{ say(offer.opens_ballot ? T.whyToVote : T.whyToSignIn) }}</p>
       <slot />
       <FlatField v-model="unit" :community="community" :wrong="findFlatError(wrong)" />
-      <TextField v-model="name" :label="say(T.name)" :most="60" autocomplete="name" :wrong="wrong['name']" />
+      <TextField v-model="name" :label="say(T.name)" :hint="say(T.ownName)" :most="60" autocomplete="name" :wrong="wrong['name']" />
       <FormProblem :problem="problem" />
       <p class="note"
         ><AppIcon :icon="Smartphone" /><span><b>{{ say(T.ownPhone) }}</b><br />{{ say(T.remembersYou) }}</span></p
       >
-      <a v-if="offer.opens_ballot" class="quiet" :href="`/e/${encodeURIComponent(community)}#/paper`">{{
+      <a v-if="offer.opens_ballot && !isForAction" class="quiet" :href="`/e/${encodeURIComponent(community)}#/paper`">{{
         say(T.paper)
       }}</a>
+      <NewOwnerLink v-if="!isForAction" :community="community" />
       <PrivacyNote />
       <div class="foot">
         <button type="submit" class="button main" :disabled="sending">{{ say(T.next) }}</button>

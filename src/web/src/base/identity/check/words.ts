@@ -11,11 +11,16 @@ export const T = {
     '请工作人员当面看一次证件，以后就能用这部手机打开“我家”。',
     'Show staff your ID once, and you can then open My Home on this phone.',
   ),
+  whyToAct: said(
+    '这件事要请工作人员当面看证件，以前核验过的也要再看。核验后一小时内办好就行。',
+    'Staff must see your ID for this, even if they have checked you before. You then have an hour to finish.',
+  ),
   tooEarly: said(
-    '现在还不能核验。等表决的业主名册公示以后，请再来。',
-    'ID checks begin when the roll for a poll is published. Please come back then.',
+    '现在还不能核验。请找小区的负责人：导入业主名册，再邀请一位计票人，就能核验了。',
+    'ID checks are not available yet. The chair must first import the owner roll and invite a teller.',
   ),
   name: said('业主姓名', 'Owner’s name'),
+  ownName: said('写您自己的，和身份证上一样', 'Your own name, as on your ID card'),
   ownPhone: said('请用您自己的手机', 'Use your own phone'),
   remembersYou: said('核验后，这部手机会记住您。', 'It will remember you after the check.'),
   paper: said('我想用纸质选票', 'I would rather vote on paper'),
