@@ -46,6 +46,7 @@ impl Instrumentation for HeldLocks {
             InstrumentationEvent::CommitTransaction { .. }
             | InstrumentationEvent::RollbackTransaction { .. } => self.0.clear(),
             InstrumentationEvent::StartQuery { query, .. } => {
+                super::queries::record(&query);
                 if let Err(violation) = self.record(&query) {
                     let report = format!("{violation}\n{}", Backtrace::force_capture());
                     VIOLATIONS.lock().unwrap().push(report);

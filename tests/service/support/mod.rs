@@ -7,6 +7,7 @@ pub(crate) mod identity_check;
 pub(crate) mod lock_order;
 pub(crate) mod owner;
 pub(crate) mod pictures;
+pub(crate) mod queries;
 pub(crate) mod server;
 pub(crate) mod sheets;
 pub(crate) mod sms_mock;

@@ -2,7 +2,6 @@
 
 use serde::Serialize;
 use utoipa::ToSchema;
-use yepiao_flows::Refusal;
 use yepiao_flows::owners::identity_checks::{BallotAccess, Check, CheckState};
 use yepiao_store::owners::identity_check::CheckEnd;
 
@@ -38,8 +37,8 @@ struct CheckedBallot {
 
 impl From<BallotAccess> for CheckedBallot {
     fn from(BallotAccess { poll, hindrance }: BallotAccess) -> Self {
-        let advice = hindrance.map(|refusal| refusal.messages().into());
-        Self { poll, hindrance: hindrance.map(Refusal::code), advice }
+        let advice = hindrance.map(|refusal| refusal.describe().text.into());
+        Self { poll, hindrance: hindrance.map(|refusal| refusal.describe().code), advice }
     }
 }
 

@@ -3,7 +3,7 @@
 
 use crate::base::prelude::*;
 use crate::base::schema::{papers, slip_deliveries, slip_deliveries_taken_back, slips};
-use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum};
+use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum, load_where_in};
 
 /// An SQL condition that is true if `slip` has an unretracted delivery. It is a macro so that it
 /// works in `concat!`.
@@ -152,4 +152,15 @@ pub fn list_voters_with_paper(
         .select(papers::number)
         .load(conn)?;
     Ok(numbers.into_iter().flatten().collect())
+}
+
+/// The delivery records of the voters with these numbers, in no order.
+pub fn list_by_voters(conn: &mut Connection, poll: &str, numbers: &[i64]) -> Result<Vec<Delivery>> {
+    let mut all = Vec::new();
+    for numbers in numbers.chunks(BATCH_SIZE) {
+        let rows = slip_deliveries::table.filter(slip_deliveries::poll_id.eq(poll)).select(Delivery::as_select());
+        let found: Vec<Delivery> = load_where_in!(conn, rows, slip_deliveries::number, numbers);
+        all.extend(found);
+    }
+    Ok(all)
 }

@@ -3,7 +3,7 @@
 use crate::base::prelude::*;
 use crate::base::schema::{door_photos, door_visits, photo_rules};
 use crate::voting::slip_delivery::DeliveryMethod;
-use crate::{Connection, Millis, Result, column_enum};
+use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum, load_where_in};
 
 column_enum! {
     /// The outcome of a visit.
@@ -161,4 +161,15 @@ pub fn set_photo_rule(conn: &mut Connection, poll: &str, rule: PhotoRule) -> Res
     let row = (photo_rules::poll_id.eq(poll), photo_rules::demand.eq(rule));
     diesel::insert_into(photo_rules::table).values(row).execute(conn)?;
     Ok(())
+}
+
+/// The visits of the voters with these numbers, in no order.
+pub fn list_by_voters(conn: &mut Connection, poll: &str, numbers: &[i64]) -> Result<Vec<Visit>> {
+    let mut all = Vec::new();
+    for numbers in numbers.chunks(BATCH_SIZE) {
+        let rows = door_visits::table.filter(door_visits::poll_id.eq(poll)).select(Visit::as_select());
+        let found: Vec<Visit> = load_where_in!(conn, rows, door_visits::number, numbers);
+        all.extend(found);
+    }
+    Ok(all)
 }

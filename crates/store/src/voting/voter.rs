@@ -1,12 +1,14 @@
 //! The voters of each poll, with their credentials. They are copied from the roll when it is frozen
 //! for the poll.
 
+use std::collections::{BTreeSet, HashMap};
+
 use yepiao_election::log::opening::Maker;
 use yepiao_election::roll::UnitAddress;
 
 use crate::base::prelude::*;
 use crate::base::schema::{poll_voters, slips, voter_lists};
-use crate::{Connection, Millis, Result, insert_many, load_where_in};
+use crate::{BATCH_SIZE, Connection, Millis, Result, insert_many, load_where_in};
 
 /// The frozen voter list of a poll.
 #[derive(Debug, Queryable, Selectable, Insertable)]
@@ -270,20 +272,10 @@ pub fn erase_secrets(conn: &mut Connection, poll: &str) -> Result<()> {
     Ok(())
 }
 
-/// Sets the name shown for the voter whose slip goes to this building, stairwell and room.
-pub fn set_masked_name(
-    conn: &mut Connection,
-    poll: &str,
-    building: &str,
-    stair: &str,
-    room: &str,
-    name: &str,
-) -> Result<()> {
+pub fn set_masked_name(conn: &mut Connection, poll: &str, number: i64, name: &str) -> Result<()> {
     let row = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
-        .filter(poll_voters::building.eq(building))
-        .filter(poll_voters::stair.eq(stair))
-        .filter(poll_voters::room.eq(room));
+        .filter(poll_voters::number.eq(number));
     diesel::update(row).set(poll_voters::masked_name.eq(name)).execute(conn)?;
     Ok(())
 }
@@ -296,4 +288,35 @@ pub fn find_number(conn: &mut Connection, poll: &str, unit: &UnitAddress) -> Res
         .filter(poll_voters::stair.eq(&unit.stair))
         .filter(poll_voters::room.eq(&unit.room));
     Ok(row.select(poll_voters::number).first(conn).optional()?)
+}
+
+/// Like [`find_number`], for many units. The result may include some of their neighbours.
+pub fn find_numbers(
+    conn: &mut Connection,
+    poll: &str,
+    units: &[UnitAddress],
+) -> Result<HashMap<UnitAddress, i64>> {
+    let mut numbers = HashMap::new();
+    if let [unit] = units {
+        numbers.extend(find_number(conn, poll, unit)?.map(|number| (unit.clone(), number)));
+        return Ok(numbers);
+    }
+
+    for units in units.chunks(BATCH_SIZE) {
+        let distinct = |part: fn(&UnitAddress) -> String| {
+            Vec::from_iter(units.iter().map(part).collect::<BTreeSet<String>>())
+        };
+        let rows: Vec<(String, String, String, i64)> = poll_voters::table
+            .filter(poll_voters::poll_id.eq(poll))
+            .filter(poll_voters::building.eq_any(distinct(|unit| unit.building.clone())))
+            .filter(poll_voters::stair.eq_any(distinct(|unit| unit.stair.clone())))
+            .filter(poll_voters::room.eq_any(distinct(|unit| unit.room.clone())))
+            .select((poll_voters::building, poll_voters::stair, poll_voters::room, poll_voters::number))
+            .load(conn)?;
+
+        for (building, stair, room, number) in rows {
+            numbers.insert(UnitAddress { building, stair, room }, number);
+        }
+    }
+    Ok(numbers)
 }

@@ -8,6 +8,7 @@ use crate::stories;
 use crate::support::election::{Election, form, unit};
 use crate::support::identity_check::{FIRST_OWNERS_PHONE, announce, owner, write_roll};
 use crate::support::owner::Browser;
+use crate::support::queries;
 use crate::support::server::{Answer, PASSWORD, Server};
 use crate::support::wait::wait_for;
 use crate::voting::notices::begun;
@@ -143,7 +144,7 @@ fn an_id_check_allows_voting_only_for_its_owner_and_if_the_poll_offers_checks(se
     let edited = write_roll(3).replace(owner(1)["name"].as_str().unwrap(), "李组长");
     poll.chair.import_roll(&poll.community, edited.as_bytes());
     let impostor = json!({ "unit": owner(1)["unit"], "name": "李组长" });
-    try_pass(1, &phone.get_checked(poll, &teller, &impostor)).problem(403, "check_missing");
+    try_pass(1, &phone.get_checked(poll, &teller, &impostor)).problem(409, "owner_change_pending");
 
     let pass = phone.get_checked(poll, &teller, &owner(2));
     try_pass(2, &pass).ok(200);
@@ -272,7 +273,37 @@ fn an_id_check_is_not_valid_for_voting_if_the_staff_witness_becomes_a_candidate(
     open.use_check(&open.page(&open.voters[6]), &[&valid.resume()]).ok(200);
 }
 
+fn filtering_the_list_of_checks_needs_no_query_for_each_check(server: &Server) {
+    const FLATS: usize = 30;
+    let open = Open::of(server, announce(server, FLATS));
+    let poll = &open.poll;
+    let teller = poll.appoints("teller");
+    let check = |index: usize| {
+        let request = Browser::new(server, &poll.community).request_check(&owner(index));
+        poll.handle_check(&teller, "confirm", &request).ok(200);
+    };
+    check(0);
+    check(1);
+
+    // The witness then delivers one slip, which bars her for that flat only.
+    let delivery =
+        json!({ "serial": open.voters[1].serial, "how": "in_person", "by": teller.id });
+    poll.chair.post(&format!("{}/slips/deliveries", poll.path), &delivery).ok(201);
+    let list_hindered = || {
+        let page = poll.chair.get(&format!("{}?state=hindered", checks_path(poll))).ok(200);
+        assert_eq!(page["items"].as_array().unwrap().len(), 1);
+        assert_eq!(page["items"][0]["unit"], owner(1)["unit"]);
+    };
+
+    let ids: [&str; 4] = [&poll.community, &poll.poll, &poll.chair.id, &teller.id];
+    let with_two = queries::count(&ids, list_hindered);
+    (2..FLATS).for_each(check);
+    let with_all = queries::count(&ids, list_hindered);
+    assert!(with_two > 0 && with_all < with_two + FLATS / 2, "{with_two} and {with_all} queries");
+}
+
 stories!(
+    filtering_the_list_of_checks_needs_no_query_for_each_check,
     an_id_check_is_not_valid_for_voting_if_the_staff_witness_becomes_a_candidate,
     a_verified_owner_without_a_phone_number_can_report_issues_and_read_old_records,
     an_owner_without_a_phone_number_can_vote_unaided_after_one_id_check,

@@ -15,6 +15,7 @@ use yepiao_election::roll::masked_name;
 use yepiao_flows::Right;
 use yepiao_flows::accounts::access;
 use yepiao_flows::owners::identity_checks::{self, Check, CheckState, RevocationScope};
+use yepiao_flows::voting::casting::ballot_access;
 use yepiao_store::owners::identity_check;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, send_list};
@@ -27,7 +28,7 @@ impl ListRow for Check {
     const NAME: &'static str = "identity-checks";
     const TITLE: Text = ["核验记录", "Identity checks"];
     const STATES: &'static [(&'static str, Text)] =
-        &[("valid", ["有效", "Valid"]), ("ended", ["已失效", "No longer valid"])];
+        &[("valid", ["有效", "Valid"]), ("ended", ["已失效", "No longer valid"]), ("hindered", ["不能用来投票", "Opens no ballot"])];
     const ORDERS: &'static [Order<Self>] =
         &[Order::Natural("newest"), Order::Asc("unit", |check| check.owner.unit.sort_key())];
     const COLUMNS: &'static [Column<Self>] = &[
@@ -43,7 +44,13 @@ impl ListRow for Check {
     }
 
     fn state(&self) -> &str {
-        if self.state == CheckState::Valid { "valid" } else { "ended" }
+        if self.state != CheckState::Valid {
+            "ended"
+        } else if self.ballots.iter().any(|ballot| ballot.hindrance.is_some()) {
+            "hindered"
+        } else {
+            "valid"
+        }
     }
 
     fn matches(&self, search: &Search) -> bool {
@@ -113,7 +120,9 @@ fn list_checks(
         list.read_with_total(ctx, access, Some(total), |ctx, access, [after], rows| {
             // The key is empty on the first page.
             let before = after.parse::<i64>().unwrap_or(i64::MAX);
-            Ok(identity_checks::page(ctx, access, before, rows)?)
+            let mut checks = identity_checks::page(ctx, access, before, rows)?;
+            ballot_access::add_to_checks(ctx, access.community(), &mut checks)?;
+            Ok(checks)
         })
     })
 }

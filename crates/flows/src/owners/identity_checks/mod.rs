@@ -6,18 +6,23 @@
 
 pub mod requests;
 
+use std::collections::HashMap;
+
+use yepiao_election::roll::UnitAddress;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
-use yepiao_store::accounts::{account, community, invitation};
-use yepiao_store::owners::check_request;
+use yepiao_store::accounts::community;
+use yepiao_store::owners::{check_request, roll};
 use yepiao_store::owners::identity_check::{self, CheckEnd, CheckRow};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee;
+use crate::accounts::history::Histories;
 use crate::base::expiry;
 use crate::base::vault::StorageLocation;
 use crate::owners::pass::Owner;
-use crate::{CommunityAccess, Context, Error, Result};
+use crate::owners::rolls::{Unit, voting_names};
+use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
 pub(crate) const VALID_FOR_MS: Millis = 180 * DAY_MS;
 pub(crate) const RETENTION_YEARS: i64 = 3;
@@ -34,6 +39,12 @@ pub enum CheckState {
     Ended(CheckEnd),
 }
 
+/// Whether a check opens the owner's ballot in one poll.
+pub struct BallotAccess {
+    pub poll: String,
+    pub hindrance: Option<Refusal>,
+}
+
 pub struct Check {
     pub row: CheckRow,
     pub owner: Owner,
@@ -42,28 +53,41 @@ pub struct Check {
     pub witness_name: String,
     /// The name of the person who revoked the check, or made a newer one.
     pub ended_by_name: Option<String>,
+    /// Empty until `voting::casting::ballot_access` fills it in.
+    pub ballots: Vec<BallotAccess>,
 }
 
 impl Check {
-    fn open(ctx: &mut Context<'_>, row: CheckRow) -> Result<Self> {
-        let location = StorageLocation(CHECKED_PERSON_COLUMN, &row.id);
-        let mut owner: Owner = ctx.vault.open_json(location, &row.person)?;
-        owner.check = Some(row.id.clone());
+    /// `unit` is the owner's flat on the newest roll, unless its address has changed.
+    fn new(
+        ctx: &mut Context<'_>,
+        row: CheckRow,
+        owner: Owner,
+        unit: Option<&Unit>,
+        staff: &mut Histories,
+    ) -> Result<Self> {
+        let is_on_roll = match unit {
+            Some(unit) => owner.find_key_in(ctx, &row.community_id, unit).is_some(),
+            None => owner.is_on_roll(ctx, &row.community_id)?,
+        };
 
         let expires_at = row.checked_at.saturating_add(VALID_FOR_MS);
         let state = if let Some(reason) = row.ended {
             CheckState::Ended(reason)
         } else if ctx.now >= expires_at {
             CheckState::Expired
-        } else if owner.is_on_roll(ctx, &row.community_id)? {
+        } else if is_on_roll {
             CheckState::Valid
         } else {
             CheckState::RollChanged
         };
 
-        let witness_name = load_name(ctx, &row.witness_id)?;
-        let ended_by_name = row.ended_by.as_deref().map(|id| load_name(ctx, id)).transpose()?;
-        Ok(Self { row, owner, state, expires_at, witness_name, ended_by_name })
+        let witness_name = staff.load(ctx, &row.witness_id)?.name_at(row.checked_at).to_owned();
+        let ended_by_name = match &row.ended_by {
+            Some(account) => Some(staff.load(ctx, account)?.account.name.clone()),
+            None => None,
+        };
+        Ok(Self { row, owner, state, expires_at, witness_name, ended_by_name, ballots: Vec::new() })
     }
 
     pub(crate) fn is_valid(&self) -> bool {
@@ -71,12 +95,34 @@ impl Check {
     }
 }
 
-fn load_name(ctx: &mut Context<'_>, account: &str) -> Result<String> {
-    Ok(account::by_id(ctx.conn, account)?.ok_or(Error::NotFound)?.name)
+/// Decrypts checks and works out their states, without a query for each one.
+fn open_all(ctx: &mut Context<'_>, community: &str, rows: Vec<CheckRow>) -> Result<Vec<Check>> {
+    let mut owners = Vec::new();
+    for row in &rows {
+        let location = StorageLocation(CHECKED_PERSON_COLUMN, &row.id);
+        let mut owner: Owner = ctx.vault.open_json(location, &row.person)?;
+        owner.check = Some(row.id.clone());
+        owners.push(owner);
+    }
+
+    let addresses: Vec<UnitAddress> = owners.iter().map(|owner| owner.unit.clone()).collect();
+    let newest = roll::latest_version_number(ctx.conn, community)?;
+    let units = voting_names::load_units_by_number(ctx, community, newest, &addresses)?;
+    let by_address: HashMap<&UnitAddress, &Unit> =
+        units.iter().map(|unit| (&unit.address, unit)).collect();
+
+    let mut staff = Histories::default();
+    let mut checks = Vec::new();
+    for (row, owner) in rows.into_iter().zip(owners) {
+        let unit = by_address.get(&owner.unit).copied();
+        checks.push(Check::new(ctx, row, owner, unit, &mut staff)?);
+    }
+    Ok(checks)
 }
 
 fn find(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Option<Check>> {
-    identity_check::by_id(ctx.conn, community, id)?.map(|row| Check::open(ctx, row)).transpose()
+    let Some(row) = identity_check::by_id(ctx.conn, community, id)? else { return Ok(None) };
+    Ok(open_all(ctx, community, vec![row])?.pop())
 }
 
 /// Finds the check with which an owner signed in, even if it is no longer valid.
@@ -99,7 +145,7 @@ pub(crate) fn add(
     let community = access.community();
     let witness = access.caller().account.as_str();
     check_request::delete(ctx.conn, request_id)?;
-    end_current(ctx, community, &owner.holder, CheckEnd::Replaced, Some(witness))?;
+    end_current(ctx, community, owner, CheckEnd::Replaced, Some(witness))?;
 
     let previous = identity_check::page(ctx.conn, community, i64::MAX, 1)?.pop();
     let location = StorageLocation(CHECKED_PERSON_COLUMN, request_id);
@@ -110,7 +156,7 @@ pub(crate) fn add(
         holder: owner.holder.clone(),
         person: ctx.vault.seal_json(ctx.rng, location, owner)?,
         witness_id: witness.to_owned(),
-        reset_by: invitation::find_last_resetter(ctx.conn, witness)?,
+        reset_by: None,
         // Counting relies on times and numbers having the same order, even if clocks differ.
         checked_at: previous.map_or(ctx.now, |row| row.checked_at.max(ctx.now)),
         ended: None,
@@ -120,15 +166,27 @@ pub(crate) fn add(
     Ok(identity_check::add(ctx.conn, &row)?)
 }
 
+/// Lists an owner's latest checks, including those made before the roll had their ID number.
+fn list_rows(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Vec<CheckRow>> {
+    let mut rows = identity_check::list_by_holder(ctx.conn, community, &owner.holder, MAX_LISTED)?;
+
+    let name_key = owner.derive_name_key(ctx, community);
+    if name_key != owner.holder {
+        let room_left = MAX_LISTED.saturating_sub(i64::try_from(rows.len())?);
+        rows.extend(identity_check::list_by_holder(ctx.conn, community, &name_key, room_left)?);
+    }
+    Ok(rows)
+}
+
 /// Ends an owner's current check, if they have one.
 pub(super) fn end_current(
     ctx: &mut Context<'_>,
     community: &str,
-    holder: &str,
+    owner: &Owner,
     reason: CheckEnd,
     account: Option<&str>,
 ) -> Result<()> {
-    if let Some(row) = identity_check::list_by_holder(ctx.conn, community, holder, 1)?.pop() {
+    for row in list_rows(ctx, community, owner)?.iter().filter(|row| row.ended.is_none()) {
         identity_check::end(ctx.conn, &row.id, reason, account, ctx.now)?;
     }
     Ok(())
@@ -140,8 +198,8 @@ pub(crate) fn list_own(
     community: &str,
     owner: &Owner,
 ) -> Result<Vec<Check>> {
-    let rows = identity_check::list_by_holder(ctx.conn, community, &owner.holder, MAX_LISTED)?;
-    rows.into_iter().map(|row| Check::open(ctx, row)).collect()
+    let rows = list_rows(ctx, community, owner)?;
+    open_all(ctx, community, rows)
 }
 
 /// Lists the community's checks with a number below `before`, newest first.
@@ -152,7 +210,7 @@ pub fn page(
     limit: i64,
 ) -> Result<Vec<Check>> {
     let rows = identity_check::page(ctx.conn, access.community(), before, limit)?;
-    rows.into_iter().map(|row| Check::open(ctx, row)).collect()
+    open_all(ctx, access.community(), rows)
 }
 
 /// Which checks to revoke.

@@ -42,6 +42,8 @@ pub enum VoterCriteria<'w> {
     Voter(&'w str),
     /// The voters who have these units.
     Units(&'w [UnitAddress]),
+    /// The voters who have any of these units or right holders.
+    UnitsOrHolders(&'w [UnitAddress], &'w [&'w str]),
 }
 
 /// The key of the voter with these right holders. Unlike a voter's number, it is the same in every
@@ -152,6 +154,11 @@ impl Search<'_> {
                 self.add_keys(ctx, vec![key.to_owned()])?;
                 may_be_developer =
                     !self.list_voter_keys(vault, |_| true).iter().any(|found| found == key);
+            }
+            VoterCriteria::UnitsOrHolders(addresses, holders) => {
+                let keys = holders.iter().map(|holder| derive_voter_key(vault, &[*holder]));
+                self.add_keys(ctx, keys.collect())?;
+                return self.add_voters(ctx, VoterCriteria::Units(addresses));
             }
             VoterCriteria::Units(addresses) => {
                 let sort_keys: Vec<String> = addresses.iter().map(UnitAddress::sort_key).collect();

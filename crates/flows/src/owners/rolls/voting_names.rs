@@ -6,7 +6,7 @@ use yepiao_election::roll::{DeveloperHolding, UnitAddress};
 use yepiao_store::owners::{roll, roll_unit};
 
 use crate::base::expiry;
-use crate::owners::rolls::content::{Unit, UnitContent};
+use crate::owners::rolls::content::{Owner, Unit, UnitContent};
 use crate::{Context, Error, Result};
 
 impl UnitContent {
@@ -16,12 +16,16 @@ impl UnitContent {
             return Vec::new();
         }
 
-        let owners = self.owners.iter().filter(|owner| !owner.is_unknown() && !owner.is_deceased);
+        let owners = self.owners.iter().filter(|owner| !owner.is_unknown() && !owner.has_left_vote_to_heirs());
         owners.map(|owner| owner.name.clone()).collect()
     }
 
     pub(crate) fn has_deceased_owner(&self) -> bool {
-        self.developer.is_none() && self.owners.iter().any(|owner| owner.is_deceased)
+        self.developer.is_none() && self.owners.iter().any(|owner| owner.death.is_some())
+    }
+
+    pub(crate) fn awaits_heir(&self) -> bool {
+        self.developer.is_none() && self.owners.iter().any(Owner::has_left_vote_to_heirs)
     }
 }
 
@@ -72,6 +76,16 @@ pub(crate) fn load_units(
     addresses: &[UnitAddress],
 ) -> Result<Vec<Unit>> {
     let number = load_number(ctx, community, version)?;
+    load_units_by_number(ctx, community, number, addresses)
+}
+
+/// Like [`load_units`], for the version with this number.
+pub(crate) fn load_units_by_number(
+    ctx: &mut Context<'_>,
+    community: &str,
+    number: i64,
+    addresses: &[UnitAddress],
+) -> Result<Vec<Unit>> {
     let sort_keys: Vec<String> = addresses.iter().map(UnitAddress::sort_key).collect();
 
     let mut rows = roll_unit::list_by_places(ctx.conn, community, &sort_keys)?;

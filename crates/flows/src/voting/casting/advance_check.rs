@@ -98,11 +98,11 @@ fn find_owner(
     }
 
     let has_died = |owner: &Owner| {
-        unit.content.owners.iter().any(|listed| listed.is_deceased && listed.name == *owner.name)
+        unit.content.owners.iter().any(|listed| listed.has_left_vote_to_heirs() && listed.name == *owner.name)
     };
     let named = request.identity.list_named_owners(ctx, community, &unit);
     let living = named.into_iter().find(|owner| !has_died(owner));
-    if living.is_none() && unit.content.has_deceased_owner() {
+    if living.is_none() && unit.content.awaits_heir() {
         return Err(Refusal::OwnerDeceased.into());
     }
     Ok(living)
@@ -121,8 +121,7 @@ fn check_has_not_handled_slip(
     }
 
     let witness = poll.identify(ctx, &access.caller().account)?;
-    let households = ballot_access::list_households(ctx, poll, &owner.unit, &owner.holder)?;
-    for number in households.iter().filter_map(Household::number) {
+    for number in ballot_access::list_voter_numbers(ctx, poll, owner)? {
         independence::check_independent(ctx, poll, &witness, number)?;
     }
     Ok(())

@@ -1,24 +1,24 @@
 //! Decides whether an advance identity check opens a ballot. The ballot itself, the owner's pages
 //! and the staff's list all ask here, so they cannot disagree.
 
+use std::collections::HashMap;
+
 use yepiao_assembly::course::Phase;
 use yepiao_election::package::extent_covers;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::base::cursor::TimeCursor;
-use yepiao_store::owners::identity_check::{self, CheckRow};
+use yepiao_store::owners::identity_check;
 use yepiao_store::voting::poll;
-use yepiao_store::voting::voter::{self, Voter};
+use yepiao_store::voting::voter::Voter;
 
 use crate::owners::identity_checks::{BallotAccess, Check, VALID_FOR_MS};
 use crate::owners::pass::Owner;
-use crate::owners::rolls::lookup;
-use crate::voting::casting::holders::{self, Household};
-use crate::voting::casting::independence;
-use crate::voting::polls::{self, Poll, check_offer};
-use crate::{Context, Error, Refusal, Result};
-
-/// No voter has this number, so only the bars that apply to the whole poll are found for it.
-const NO_VOTER: i64 = 0;
+use crate::owners::rolls::lookup::VoterCriteria;
+use crate::voting::casting::holders::{self, ExpectedOwners, Household};
+use crate::voting::casting::independence::{self, WitnessRules};
+use crate::voting::late_owners;
+use crate::voting::polls::{Poll, check_offer};
+use crate::{Context, Refusal, Result};
 
 /// Whether a check was made for one of the voter's flats or right holders. It uses the key that the
 /// owner had at the check, so an ID number that was added later opens no other ballot.
@@ -34,62 +34,84 @@ pub(super) fn find_hindrance(
     household: &Household,
     check: &Check,
 ) -> Result<Option<Refusal>> {
-    if let Err(refusal) = household.load_expected_owners(ctx)?.check_person(&check.owner.name) {
-        return Ok(Some(refusal));
-    }
-
-    let number = household.number().unwrap_or(NO_VOTER);
-    Ok(is_witness_barred(ctx, poll, &check.row, number)?.then_some(Refusal::CheckWitnessBarred))
+    let vote = Vote { number: household.number(), owners: household.load_expected_owners(ctx)? };
+    let mut rules = WitnessRules::load(ctx, poll, vote.number.as_slice())?;
+    vote.find_hindrance(ctx, &mut rules, check)
 }
 
-/// Applies the rules for witnesses again, because the witness may since have handled the slip or
-/// become a candidate.
-fn is_witness_barred(
-    ctx: &mut Context<'_>,
-    poll: &Poll,
-    check: &CheckRow,
-    voter_number: i64,
-) -> Result<bool> {
-    let witness = independence::identify_witness(ctx, poll, check)?;
-    let outcome = polls::check_person_has_no_conflict(ctx, poll, &witness)
-        .and_then(|()| independence::check_independent(ctx, poll, &witness, voter_number));
-
-    match outcome {
-        Ok(()) => Ok(false),
-        Err(Error::Refused(_) | Error::Explained(..)) => Ok(true),
-        Err(error) => Err(error),
-    }
+/// A household's vote.
+struct Vote {
+    number: Option<i64>,
+    owners: ExpectedOwners,
 }
 
-/// Lists the households for which this flat and holder key could vote. An owner has several if they
-/// share some of their flats with other people.
-pub(super) fn list_households(
-    ctx: &mut Context<'_>,
-    poll: &Poll,
-    flat: &UnitAddress,
-    holder: &str,
-) -> Result<Vec<Household>> {
-    let community = poll.row.community_id.as_str();
-    let mut households = Vec::from_iter(Household::find(ctx, poll, flat)?);
-
-    for unit in lookup::list_held_units(ctx, community, holder)? {
-        if unit.content.developer.is_some()
-            || households.iter().any(|household| household.has_unit(&unit.address))
-        {
-            continue;
+impl Vote {
+    fn find_hindrance(
+        &self,
+        ctx: &mut Context<'_>,
+        rules: &mut WitnessRules<'_>,
+        check: &Check,
+    ) -> Result<Option<Refusal>> {
+        if let Err(refusal) = self.owners.check_person(&check.owner.name) {
+            return Ok(Some(refusal));
         }
+        Ok(rules.is_barred(ctx, &check.row, self.number)?.then_some(Refusal::CheckWitnessBarred))
+    }
+}
 
-        let Some(household) = Household::find(ctx, poll, &unit.address)? else { continue };
-        let number = household.number().unwrap_or(NO_VOTER);
-        let is_holder = match voter::by_number(ctx.conn, &poll.row.id, number)? {
-            Some(voter) => holders::parse_holder_keys(&voter)?.iter().any(|key| key == holder),
-            None => true,
-        };
-        if is_holder {
+/// The votes of any number of owners. They are loaded together, because staff can search and export
+/// the checks of a whole community.
+#[derive(Default)]
+struct Votes {
+    all: Vec<Vote>,
+    by_unit: HashMap<UnitAddress, usize>,
+    by_holder: HashMap<String, Vec<usize>>,
+}
+
+impl Votes {
+    fn load(ctx: &mut Context<'_>, poll: &Poll, owners: &[&Owner]) -> Result<Self> {
+        let flats: Vec<UnitAddress> = owners.iter().map(|owner| owner.unit.clone()).collect();
+        let keys: Vec<&str> = owners.iter().map(|owner| owner.holder.as_str()).collect();
+        let found = Household::list(ctx, poll, VoterCriteria::UnitsOrHolders(&flats, &keys))?;
+
+        let mut votes = Self::default();
+        let mut households = Vec::new();
+        for (position, (household, holders)) in found.into_iter().enumerate() {
+            votes.by_unit.extend(household.units().iter().map(|unit| (unit.clone(), position)));
+            for holder in holders {
+                votes.by_holder.entry(holder).or_default().push(position);
+            }
             households.push(household);
         }
+
+        let expected = Household::load_all_expected_owners(ctx, &households)?;
+        for (household, owners) in households.iter().zip(expected) {
+            votes.all.push(Vote { number: household.number(), owners });
+        }
+        Ok(votes)
     }
-    Ok(households)
+
+    /// Lists the vote of the owner's flat, followed by those of the flats that they share with
+    /// other people and have not sold.
+    fn list_for(&self, owner: &Owner) -> Vec<&Vote> {
+        let own = self.by_unit.get(&owner.unit);
+        let held = self.by_holder.get(&owner.holder).into_iter().flatten();
+        let others = held
+            .filter(|position| Some(*position) != own)
+            .filter_map(|position| self.all.get(*position))
+            .filter(|vote| late_owners::has_name(&vote.owners.names, &owner.name));
+        own.and_then(|position| self.all.get(*position)).into_iter().chain(others).collect()
+    }
+}
+
+/// Lists the numbers of the voters for whom this owner could vote.
+pub(super) fn list_voter_numbers(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    owner: &Owner,
+) -> Result<Vec<i64>> {
+    let votes = Votes::load(ctx, poll, &[owner])?;
+    Ok(votes.list_for(owner).into_iter().filter_map(|vote| vote.number).collect())
 }
 
 /// Lists the polls in which owners can still vote.
@@ -106,29 +128,33 @@ pub fn add_to_checks(ctx: &mut Context<'_>, community: &str, checks: &mut [Check
     }
 
     for poll in list_running_polls(ctx, community)? {
-        if !check_offer::accepts_checks(ctx, &poll)? {
-            continue;
-        }
-        for check in checks.iter_mut().filter(|check| check.is_valid()) {
-            let access = find_access(ctx, &poll, check)?;
-            check.ballots.extend(access);
+        if check_offer::accepts_checks(ctx, &poll)? {
+            add_poll(ctx, &poll, checks)?;
         }
     }
     Ok(())
 }
 
-/// Returns `None` if the poll does not cover any of the owner's flats.
-fn find_access(ctx: &mut Context<'_>, poll: &Poll, check: &Check) -> Result<Option<BallotAccess>> {
-    let households = list_households(ctx, poll, &check.owner.unit, &check.row.holder)?;
-    if households.is_empty() && !extent_covers(&poll.extent, &check.owner.unit) {
-        return Ok(None);
-    }
+fn add_poll(ctx: &mut Context<'_>, poll: &Poll, checks: &mut [Check]) -> Result<()> {
+    let owners: Vec<&Owner> =
+        checks.iter().filter(|check| check.is_valid()).map(|check| &check.owner).collect();
+    let votes = Votes::load(ctx, poll, &owners)?;
+    let numbers: Vec<i64> = votes.all.iter().filter_map(|vote| vote.number).collect();
+    let mut rules = WitnessRules::load(ctx, poll, &numbers)?;
 
-    let mut hindrance = households.is_empty().then_some(Refusal::NotOnFrozenRoll);
-    for household in &households {
-        hindrance = hindrance.or(find_hindrance(ctx, poll, household, check)?);
+    for check in checks.iter_mut().filter(|check| check.is_valid()) {
+        let own_votes = votes.list_for(&check.owner);
+        if own_votes.is_empty() && !extent_covers(&poll.extent, &check.owner.unit) {
+            continue;
+        }
+
+        let mut hindrance = own_votes.is_empty().then_some(Refusal::NotOnFrozenRoll);
+        for vote in own_votes {
+            hindrance = hindrance.or(vote.find_hindrance(ctx, &mut rules, check)?);
+        }
+        check.ballots.push(BallotAccess { poll: poll.row.id.clone(), hindrance });
     }
-    Ok(Some(BallotAccess { poll: poll.row.id.clone(), hindrance }))
+    Ok(())
 }
 
 /// Returns the reason why this owner could not vote for their flat even after a check, so that the
@@ -139,8 +165,9 @@ pub fn find_owners_hindrance(
     owner: &Owner,
 ) -> Result<Option<Refusal>> {
     for poll in list_running_polls(ctx, community)? {
-        let hindrance = match Household::find(ctx, &poll, &owner.unit)? {
-            Some(household) => household.load_expected_owners(ctx)?.check_person(&owner.name).err(),
+        let votes = Votes::load(ctx, &poll, &[owner])?;
+        let hindrance = match votes.list_for(owner).first() {
+            Some(vote) => vote.owners.check_person(&owner.name).err(),
             None => extent_covers(&poll.extent, &owner.unit).then_some(Refusal::NotOnFrozenRoll),
         };
         if hindrance.is_some() {
@@ -158,9 +185,10 @@ pub(crate) fn list_barred_witnesses(ctx: &mut Context<'_>, poll: &Poll) -> Resul
         return Ok(names);
     }
 
+    let mut rules = WitnessRules::load(ctx, poll, &[])?;
     let since = ctx.now.saturating_sub(VALID_FOR_MS);
     for row in identity_check::list_first_and_last(ctx.conn, &poll.row.community_id, since)? {
-        if is_witness_barred(ctx, poll, &row, NO_VOTER)? {
+        if rules.is_barred(ctx, &row, None)? {
             names.push(independence::identify_witness(ctx, poll, &row)?.name().to_owned());
         }
     }

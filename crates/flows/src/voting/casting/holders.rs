@@ -4,6 +4,8 @@
 //! The answer is the living owners on the frozen roll, with the changes that two people have
 //! [approved](late_owners) since. A change that is still waiting neither gives nor takes a vote.
 
+use std::collections::HashMap;
+
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::language::Text;
@@ -32,9 +34,8 @@ pub(crate) struct Household {
     version: String,
     /// The unit that receives the slip comes first.
     units: Vec<UnitAddress>,
-    /// The number and public credential on the voter list, once that has been made.
+    /// The number on the voter list, once that has been made.
     number: Option<i64>,
-    credential: Option<String>,
 }
 
 impl Household {
@@ -51,7 +52,6 @@ impl Household {
             version: list.roll_version_id,
             units,
             number: Some(voter.number),
-            credential: voter.point.clone(),
         })
     }
 
@@ -69,11 +69,10 @@ impl Household {
             version: version.to_owned(),
             units: units.into_iter().map(|unit| unit.address.clone()).collect(),
             number: None,
-            credential: None,
         }
     }
 
-    /// Finds the household to which a unit belongs. Until the announcement, the newest roll applies.
+    /// Finds the household whose vote includes a unit.
     pub(crate) fn find(
         ctx: &mut Context<'_>,
         poll: &Poll,
@@ -83,23 +82,40 @@ impl Household {
             return Ok(Some(household));
         }
 
+        let found = Self::list(ctx, poll, VoterCriteria::Units(std::slice::from_ref(address)))?;
+        Ok(found.into_iter().map(|(household, _)| household).find(|one| one.has_unit(address)))
+    }
+
+    /// Lists the wanted households, and possibly others, with their right holders' keys. Until the
+    /// announcement, the newest roll applies.
+    pub(super) fn list(
+        ctx: &mut Context<'_>,
+        poll: &Poll,
+        wanted: VoterCriteria<'_>,
+    ) -> Result<Vec<(Self, Vec<String>)>> {
         let community = poll.row.community_id.as_str();
         let version = if poll.phase() < Phase::Announced {
             rolls::latest(ctx, community)?.map(|version| version.id)
         } else {
             poll.row.roll_version_id.clone()
         };
-        let Some(version) = version else { return Ok(None) };
+        let Some(version) = version else { return Ok(Vec::new()) };
 
-        let wanted = VoterCriteria::Units(std::slice::from_ref(address));
-        let (roll, _) = lookup::load_voters(ctx, community, &version, &poll.extent, wanted)?;
-        let position = roll.units().iter().position(|unit| unit.address == *address);
-        let has_unit = |voter: &&roll::Voter| position.is_some_and(|at| voter.units.contains(&at));
-        let Some(voter) = roll.voters().iter().find(has_unit) else { return Ok(None) };
+        let (roll, keys) = lookup::load_voters(ctx, community, &version, &poll.extent, wanted)?;
+        let mut found: Vec<(Self, Vec<String>)> = Vec::new();
+        let mut homes = Vec::new();
+        for voter in roll.voters() {
+            let household = Self::on_roll(poll, &version, &roll, voter);
+            let holders = voter.holders.iter().filter_map(|index| keys.get(*index));
+            homes.push(household.home()?.clone());
+            found.push((household, holders.cloned().collect()));
+        }
 
-        let household = Self::on_roll(poll, &version, &roll, voter);
-        let listed = Self::find_by_home(ctx, poll, household.home()?)?;
-        Ok(Some(listed.unwrap_or(household)))
+        let numbers = voter::find_numbers(ctx.conn, &poll.row.id, &homes)?;
+        for (household, _) in &mut found {
+            household.number = numbers.get(household.home()?).copied();
+        }
+        Ok(found)
     }
 
     fn find_by_home(
@@ -125,6 +141,10 @@ impl Household {
         self.number
     }
 
+    pub(super) fn units(&self) -> &[UnitAddress] {
+        &self.units
+    }
+
     pub(crate) fn has_unit(&self, address: &UnitAddress) -> bool {
         self.units.contains(address)
     }
@@ -135,6 +155,41 @@ impl Household {
         // The units had the same owners when they were frozen, so one of them is usually enough.
         let frozen = rolls::get_unit(ctx, &self.community, &self.version, self.home()?)?.content;
         let changes = late_owners::list_for_units(ctx, &self.poll_id, &self.units)?;
+        self.decide(ctx, frozen, changes)
+    }
+
+    /// Like [`Self::load_expected_owners`] for each of a poll's households, with shared queries.
+    pub(super) fn load_all_expected_owners(
+        ctx: &mut Context<'_>,
+        households: &[Self],
+    ) -> Result<Vec<ExpectedOwners>> {
+        let Some(first) = households.first() else { return Ok(Vec::new()) };
+        let homes: Vec<UnitAddress> =
+            households.iter().filter_map(|one| one.units.first().cloned()).collect();
+        let mut contents = HashMap::new();
+        for unit in voting_names::load_units(ctx, &first.community, &first.version, &homes)? {
+            contents.insert(unit.address, unit.content);
+        }
+
+        let units: Vec<UnitAddress> = households.iter().flat_map(Self::units).cloned().collect();
+        let mut changes = late_owners::group_by_unit(ctx, &first.poll_id, &units)?;
+
+        let mut expected = Vec::new();
+        for household in households {
+            let frozen = contents.remove(household.home()?);
+            let frozen = frozen.ok_or(Fault::Impossible("a voter without a unit"))?;
+            let own = household.units.iter().filter_map(|unit| changes.remove(unit)).flatten();
+            expected.push(household.decide(ctx, frozen, own.collect())?);
+        }
+        Ok(expected)
+    }
+
+    fn decide(
+        &self,
+        ctx: &mut Context<'_>,
+        frozen: UnitContent,
+        changes: Vec<OwnerChange>,
+    ) -> Result<ExpectedOwners> {
         let (waiting, approved): (Vec<_>, Vec<_>) =
             changes.into_iter().partition(OwnerChange::is_waiting);
 
@@ -165,8 +220,11 @@ impl Household {
     }
 
     fn has_ballot_before(&self, ctx: &mut Context<'_>, time: Millis) -> Result<bool> {
-        let Some(credential) = &self.credential else { return Ok(false) };
-        let participation = log_rows::participation(ctx.conn, &self.poll_id, credential)?;
+        let Some(number) = self.number else { return Ok(false) };
+        let voter = voter::by_number(ctx.conn, &self.poll_id, number)?;
+        let Some(credential) = voter.and_then(|row| row.point) else { return Ok(false) };
+
+        let participation = log_rows::participation(ctx.conn, &self.poll_id, &credential)?;
         let Some(index) = participation.and_then(|row| row.paper_idx.or(row.ballot_idx)) else {
             return Ok(false);
         };
@@ -255,7 +313,7 @@ impl ExpectedOwners {
             Ok(())
         } else if self.is_change_pending() && !self.frozen.is_owner_unknown() {
             Err(Refusal::OwnerChangePending)
-        } else if self.frozen.has_deceased_owner() {
+        } else if self.frozen.awaits_heir() {
             Err(Refusal::OwnerDeceased)
         } else {
             Err(Refusal::OwnerUnknown)
@@ -290,7 +348,7 @@ impl ExpectedOwners {
             return Vec::new();
         }
 
-        let list_living = || self.frozen.owners.iter().filter(|owner| !owner.is_deceased);
+        let list_living = || self.frozen.owners.iter().filter(|owner| !owner.has_left_vote_to_heirs());
         let needs_witness = self.is_developer || self.has_changed() || list_living().all(is_company);
         let has_id_number = list_living().any(|owner| owner.last_four().is_some());
         let is_usable = |level: &&Identification| match level {
@@ -305,7 +363,7 @@ impl ExpectedOwners {
     pub(crate) fn shown_name(&self) -> String {
         if !self.names.is_empty() {
             self.names.iter().map(|name| masked_name(name, None)).collect::<Vec<_>>().join("、")
-        } else if self.frozen.has_deceased_owner() {
+        } else if self.frozen.awaits_heir() {
             unknown::DECEASED_LABEL.to_owned()
         } else {
             unknown::LABEL.to_owned()
@@ -323,7 +381,16 @@ impl ExpectedOwners {
             return Some(text.map(str::to_owned));
         }
         if let Err(refusal) = self.check_known() {
-            return Some(refusal.messages());
+            return Some(refusal.describe().text);
+        }
+
+        if !self.has_changed() && self.frozen.has_deceased_owner() && !self.frozen.awaits_heir() {
+            let text = [
+                "名册上记着这一户有业主已故。请核对投票的人是不是在世的业主或者继承人。",
+                "The roll says that an owner of this flat has died. Check that the voter is a \
+                 living owner or an heir.",
+            ];
+            return Some(text.map(str::to_owned));
         }
 
         let name = self.shown_name();

@@ -15,13 +15,16 @@
 //! voter out.
 
 pub mod advance_check;
+pub mod ballot_access;
+mod slip_handlers;
 pub mod callbacks;
 pub mod cast;
 pub mod cast_details;
 mod challenge;
 pub mod factor;
 pub mod holders;
-mod independence;
+pub(crate) mod id_digits;
+pub(crate) mod independence;
 mod notify;
 pub mod official;
 pub mod participants;

@@ -333,23 +333,3 @@ pub(crate) fn pending_request_times(
 
     Ok(request_times)
 }
-
-/// Whether any visit report, even a withdrawn one, says that this account carried the voter's slip
-/// to the door. A failed visit counts if `was_out_for_delivery` returns true for the time of the
-/// visit.
-pub(crate) fn has_carried_slip(
-    ctx: &mut Context<'_>,
-    poll: &str,
-    number: i64,
-    account: &str,
-    was_out_for_delivery: impl Fn(Millis) -> bool,
-) -> Result<bool> {
-    let failed_outcomes = [Outcome::NobodyHome, Outcome::Refused, Outcome::ComeBack];
-    let visits = rows::list_in_range(ctx.conn, poll, number, number)?;
-    let is_failed_attempt = |row: &Visit| {
-        failed_outcomes.contains(&row.outcome) && was_out_for_delivery(row.visited_at)
-    };
-    Ok(visits
-        .iter()
-        .any(|row| row.visited_by == account && (row.slip_id.is_some() || is_failed_attempt(row))))
-}

@@ -9,7 +9,7 @@ mod proposals;
 mod published;
 mod review;
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::{BTreeSet, HashMap, HashSet};
 
 pub(crate) use proposals::{follow_roll, request_review};
 pub use published::{Disclosure, list_disclosures};
@@ -107,4 +107,17 @@ pub(crate) fn list_for_units(
     let mut rows = late_owner::list_by_rooms(ctx.conn, poll_id, &Vec::from_iter(rooms))?;
     rows.retain(|row| row.state != LateOwnerState::Declined && wanted.contains(&row.address()));
     rows.into_iter().map(|row| OwnerChange::open(ctx, row)).collect()
+}
+
+/// Like [`list_for_units`], with a separate list for each unit.
+pub(crate) fn group_by_unit(
+    ctx: &mut Context<'_>,
+    poll_id: &str,
+    units: &[UnitAddress],
+) -> Result<HashMap<UnitAddress, Vec<OwnerChange>>> {
+    let mut groups: HashMap<UnitAddress, Vec<OwnerChange>> = HashMap::new();
+    for change in list_for_units(ctx, poll_id, units)? {
+        groups.entry(change.row.address()).or_default().push(change);
+    }
+    Ok(groups)
 }

@@ -14,7 +14,7 @@ use yepiao_store::voting::poll;
 use crate::owners::claims;
 use crate::owners::rolls::{self, Unit, voting_names};
 use crate::voting::late_owners::{
-    ChangeContent, OwnerChange, can_still_vote, has_name, list_for_units,
+    ChangeContent, OwnerChange, can_still_vote, group_by_unit, has_name, list_for_units,
 };
 use crate::voting::polls::{self, Poll};
 use crate::{CommunityAccess, Context, Result};
@@ -51,10 +51,7 @@ fn propose(
     edit: Edit<'_>,
 ) -> Result<()> {
     let addresses: Vec<UnitAddress> = renamed.keys().cloned().collect();
-    let mut earlier: HashMap<UnitAddress, Vec<OwnerChange>> = HashMap::new();
-    for change in list_for_units(ctx, &poll.row.id, &addresses)? {
-        earlier.entry(change.row.address()).or_default().push(change);
-    }
+    let mut earlier = group_by_unit(ctx, &poll.row.id, &addresses)?;
 
     let mut rows = Vec::new();
     for unit in list_voting_units(ctx, poll, &addresses)? {

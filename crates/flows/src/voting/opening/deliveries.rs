@@ -21,7 +21,6 @@ use yepiao_store::{Millis, StoreError};
 use crate::accounts::audit::{self, Action};
 use crate::accounts::roles;
 use crate::voting::casting::requests::{self, RequestKind};
-use crate::voting::doors::visits;
 use crate::voting::opening::slips;
 use crate::voting::polls::{self, Poll};
 use crate::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, Right};
@@ -30,7 +29,7 @@ use crate::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result,
 const MAX_CLOCK_SKEW_MS: Millis = 5 * 60_000;
 /// Number of voters read in one batch.
 const BATCH_SIZE: i64 = 1000;
-/// Maximum number of records for one voter. There is a limit because [`may_know_credential`] reads
+/// Maximum number of records for one voter. There is a limit because identifying the voter reads
 /// all of them in one request.
 const MAX_RECORDS_PER_VOTER: usize = 50;
 
@@ -193,39 +192,6 @@ fn check_may_deliver(ctx: &mut Context<'_>, access: &CommunityAccess, account: &
     } else {
         Err(Refusal::Field { field: "by", reason: FieldFault::Unknown }.into())
     }
-}
-
-/// Whether this account could have seen the voter's credential: it issued, carried or recorded one
-/// of the voter's slips, or exported the poll's credentials. Retracted records count, and so do
-/// void slips, because a replacement has the same credential. Recording a delivery counts because
-/// that person had the serial and could otherwise name a colleague as the deliverer.
-pub(crate) fn may_know_credential(
-    ctx: &mut Context<'_>,
-    poll: &str,
-    number: i64,
-    account: &str,
-) -> Result<bool> {
-    // Exports are recorded per poll, so an export counts for all voters. Other staff can confirm
-    // these voters instead.
-    if slip::has_exported_credentials(ctx.conn, poll, account)? {
-        return Ok(true);
-    }
-
-    let issued_slips = slip::list_by_voter(ctx.conn, poll, number)?;
-    let deliveries = rows::list_by_voter(ctx.conn, poll, number)?;
-    let was_in_transit = |at: Millis| {
-        let mut valid = issued_slips
-            .iter()
-            .filter(|slip| slip.sent.is_none() && slip.void_at.is_none_or(|void_at| at < void_at));
-        valid.any(|slip| {
-            slip.issued_at <= at
-                && !deliveries.iter().any(|row| row.slip_id == slip.id && row.handed_at < at)
-        })
-    };
-
-    Ok(issued_slips.iter().any(|slip| slip.issued_by == account)
-        || visits::has_carried_slip(ctx, poll, number, account, was_in_transit)?
-        || deliveries.iter().any(|row| row.handed_by == account || row.recorded_by == account))
 }
 
 /// The slips and delivery records of a range of voters.
