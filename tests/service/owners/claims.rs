@@ -260,7 +260,7 @@ fn confirming_a_claim_creates_a_new_roll_version(server: &Server) {
     assert!(!voters.contains("张"));
 }
 
-fn a_claim_confirmed_after_the_announcement_becomes_an_objection(server: &Server) {
+fn a_claim_confirmed_after_the_announcement_waits_for_a_second_review(server: &Server) {
     let operator = server.operator();
     let community = operator.create_community("湖光小区");
     let chair = operator.add_staff(&community, "chair");
@@ -314,11 +314,9 @@ fn a_claim_confirmed_after_the_announcement_becomes_an_objection(server: &Server
             ))
             .ok(200)["digest"]
     );
-    let objections = chair.get(&format!("{path}/objections")).ok(200);
-    assert_eq!(
-        (objections["items"].as_array().unwrap().len(), objections["items"][0]["about"].as_str()),
-        (1, Some("roll"))
-    );
+    let details = chair.request("POST", &format!("{claim}/look")).send().ok(200);
+    assert_eq!(details["second_review"]["state"], "waiting");
+    assert_eq!(details["second_review"]["added"], json!(["王小明"]));
 }
 
 fn concurrent_confirmations_do_not_overwrite_each_other(server: &Server) {
@@ -611,7 +609,7 @@ fn each_invalid_field_is_named_in_the_error(server: &Server) {
 stories!(
     a_claim_with_attachments_can_be_rejected_with_a_reason,
     confirming_a_claim_creates_a_new_roll_version,
-    a_claim_confirmed_after_the_announcement_becomes_an_objection,
+    a_claim_confirmed_after_the_announcement_waits_for_a_second_review,
     concurrent_confirmations_do_not_overwrite_each_other,
     an_import_does_not_silently_undo_a_claim_confirmed_after_its_upload,
     claim_responses_do_not_reveal_who_is_on_the_roll,

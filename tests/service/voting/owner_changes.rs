@@ -5,13 +5,14 @@ use serde_json::{Value, json};
 use crate::owners::namesakes::import_without_ids;
 use crate::stories;
 use crate::support::owner::Browser;
+use crate::support::pictures::photo;
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
 use crate::upkeep::tasks::read_list;
 use crate::voting::casting::world::{Open, number};
 use crate::voting::notices::begun;
 use crate::voting::opening::Announced;
 use crate::voting::paper::Desk;
-use crate::voting::polls::matter;
+use crate::voting::polls::{matter, rfc3339};
 
 const ROLL: &str = "楼栋,单元,房号,专有面积,权利人姓名\n\
     1,1,101,80.00,王建国\n1,1,102,80.00,赵德明\n1,1,103,80.00,孙立军\n1,1,104,80.00,周桂应\n";
@@ -196,6 +197,36 @@ fn a_ballot_cast_before_a_sale_stands(server: &Server) {
     assert_eq!(desk.open.turnout(), 1);
 }
 
+fn a_sale_ends_the_sellers_proxy(server: &Server) {
+    let fixture = Fixture::open(server, announce(server, ROLL));
+    let path = &fixture.open.poll.path;
+    let mandates = format!("{path}/mandates");
+    for voter in &fixture.open.voters[1..=2] {
+        let proxy = json!({
+            "kind": "proxy", "number": voter.number, "agent": "司马代理", "id_number": number(9),
+            "property_staff": false, "items": [0], "instructed": true,
+            "until": rfc3339(server.now().as_millisecond() + 86_400_000),
+        });
+        let recorded = fixture.teller.post(&mandates, &proxy).ok(201);
+        let folder = format!("{path}/documents/{}", recorded["folder"].as_str().unwrap());
+        fixture.teller.request("POST", &folder).raw("image/jpeg", &photo(60, 40)).send().ok(201);
+    }
+
+    fixture.rename("102", &["高新民"]);
+    fixture.rename("103", &["孙立军", "吴小梅"]);
+    assert_ne!(fixture.teller.get(&mandates).ok(200)["items"][0]["state"], "withdrawn");
+    fixture.approve_all();
+
+    let desk = Desk::of(fixture.open);
+    desk.does(0, "", &json!({ "count": 2 })).ok(201);
+    let sold = desk.gives(1);
+    desk.takes(&sold, "by_agent").problem(409, "mandate_missing");
+    assert_eq!(desk.takes(&sold, "by_voter").ok(200)["fate"], "valid");
+
+    // An owner who only gains a co-owner keeps his proxy.
+    assert_eq!(desk.takes(&desk.gives(2), "by_agent").ok(200)["fate"], "valid");
+}
+
 fn one_person_cannot_change_who_votes(server: &Server) {
     let fixture = Fixture::open(server, announce(server, ROLL));
     let poll = &fixture.open.poll;
@@ -271,7 +302,7 @@ fn a_check_survives_an_added_id_number(server: &Server) {
     open_home().problem(401, "owner_pass_ended");
 }
 
-fn announce_with_deceased_owner(server: &Server) -> Announced<'_> {
+fn announce_with_deceased_owner<'s>(server: &'s Server, options: &Value) -> Announced<'s> {
     let operator = server.operator();
     let community = operator.create_community("棉纺厂宿舍");
     let chair = operator.add_staff(&community, "chair");
@@ -285,13 +316,14 @@ fn announce_with_deceased_owner(server: &Server) -> Announced<'_> {
         let actions = json!([{ "action": "confirm", "code": cause["code"] }]);
         post("causes/decisions", &json!({ "cause": cause["id"], "actions": actions }));
     }
-    let taken = post("take", &json!({}));
+    let taken = post("take", options);
     let version = taken["version"]["id"].as_str().unwrap();
     Announced::of(server, chair, community, version, 0, &json!([matter("是否续聘物业")]), &[])
 }
 
 fn a_deceased_owner_receives_nothing_and_his_widow_votes_on_paper(server: &Server) {
-    let fixture = Fixture::open(server, announce_with_deceased_owner(server));
+    let options = json!({ "require_heirs": true });
+    let fixture = Fixture::open(server, announce_with_deceased_owner(server, &options));
     let open = &fixture.open;
     let poll = &open.poll;
     let voter = &open.voters[0];
@@ -317,8 +349,39 @@ fn a_deceased_owner_receives_nothing_and_his_widow_votes_on_paper(server: &Serve
     assert_eq!(desk.open.turnout(), 1);
 }
 
+fn by_default_a_death_warns_staff_but_refuses_no_ballot(server: &Server) {
+    let fixture = Fixture::open(server, announce_with_deceased_owner(server, &json!({})));
+    let poll = &fixture.open.poll;
+    let delivery = json!({ "serial": fixture.open.voters[0].serial, "how": "in_person" });
+    poll.chair.post(&format!("{}/slips/deliveries", poll.path), &delivery).ok(201);
+    let register = poll.chair.get(&format!("{}/doors/register", poll.path)).text;
+    assert!(register.contains("送到该户") && !register.contains("交给本人"));
+
+    assert!(fixture.look_up(0)["owner_note"]["zh"].as_str().unwrap().contains("已故"));
+    fixture.assert_votes(&fixture.check("101", "王建国"), 0);
+}
+
+fn the_register_cites_a_stairwell_list_without_naming_a_recipient(server: &Server) {
+    let options = json!({ "require_heirs": true });
+    let desk = Desk::of(Open::of(server, announce_with_deceased_owner(server, &options)));
+    desk.does(0, "", &json!({ "count": 4 })).ok(201);
+    desk.does(0, "issue", &json!({ "building": "1" })).ok(200);
+    desk.does(0, "hand-outs", &json!({ "building": "1", "stair": "1", "except": [4] })).ok(201);
+
+    // The owner of 101 has died, and nobody was at home in 104.
+    let poll = &desk.open.poll;
+    let register = poll.chair.get(&format!("{}/doors/register", poll.path)).text;
+    let cites_list = |name: &str| {
+        let row = register.split("<tr").find(|row| row.contains(name)).unwrap();
+        row.contains("见第 1 号签收表")
+    };
+    assert_eq!(["业主已故", "赵**", "孙**", "周**"].map(cites_list), [false, true, true, false]);
+    assert!(!register.contains("交给本人"));
+}
+
 fn a_false_report_of_death_can_be_corrected(server: &Server) {
-    let fixture = Fixture::open(server, announce_with_deceased_owner(server));
+    let options = json!({ "require_heirs": true });
+    let fixture = Fixture::open(server, announce_with_deceased_owner(server, &options));
     let poll = &fixture.open.poll;
     let owners = json!([{ "name": "王建国", "is_deceased": false }]);
     set_owners(&poll.chair, &poll.community, "101", &owners);
@@ -365,11 +428,14 @@ stories!(
     a_new_owner_votes_once_a_second_person_has_approved,
     a_seller_is_flagged_and_then_loses_the_vote,
     a_ballot_cast_before_a_sale_stands,
+    a_sale_ends_the_sellers_proxy,
     one_person_cannot_change_who_votes,
     a_mistaken_change_can_be_undone,
     a_sale_does_not_split_a_vote,
     a_check_survives_an_added_id_number,
     a_deceased_owner_receives_nothing_and_his_widow_votes_on_paper,
+    by_default_a_death_warns_staff_but_refuses_no_ballot,
+    the_register_cites_a_stairwell_list_without_naming_a_recipient,
     a_false_report_of_death_can_be_corrected,
     a_check_that_opens_no_ballot_is_reported_before_voting_begins,
     an_owner_is_checked_again_after_the_witness_reprints_a_slip,

@@ -60,7 +60,7 @@ async function approveWidow(): Promise<void> {
   await page.getByText('不再是业主：丁建国').waitFor();
   await inspect(page, 'owner-change-review');
   await page.getByRole('button', { name: '证明属实，准予投票' }).click();
-  await page.getByRole('link', { name: '去给这一户发票' }).waitFor();
+  await page.getByRole('link', { name: '去给这一户发选票' }).waitFor();
 }
 
 it('shows a widow and her teller each step, and accepts the ballot that it promised', async () => {

@@ -114,5 +114,5 @@ it('tells an unknown owner to register, and lets them vote after two reviews', a
   await owner.goto(voting.slip(1));
   await owner.getByText('林**').waitFor();
   await visitor.reload();
-  await visitor.getByRole('heading', { name: '会议公告以后查明的业主' }).waitFor();
+  await visitor.getByRole('heading', { name: '会议公告以后补登、变更的业主' }).waitFor();
 });

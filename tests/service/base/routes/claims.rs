@@ -46,6 +46,20 @@ pub(super) const TABLE: &[RouteCase] = &[
     },
     RouteCase {
         method: "POST",
+        path: "/api/v1/communities/{community}/polls/{poll}/owner-changes/look",
+        who: Roles(&["chair", "member", "supervisor"]),
+        body: none,
+        status: 200,
+    },
+    RouteCase {
+        method: "POST",
+        path: "/api/v1/communities/{community}/polls/{poll}/owner-changes/review",
+        who: Roles(&["chair", "member"]),
+        body: |_| json!({ "change": "none", "verdict": "approve" }),
+        status: 409,
+    },
+    RouteCase {
+        method: "POST",
         path: "/api/v1/communities/{community}/claims/{claim}/reject",
         who: Roles(&["chair", "member"]),
         body: |_| json!({ "reason": "not_proven", "answer": "请补充权证照片" }),

@@ -1,8 +1,9 @@
 //! Tests of voting in an older community whose roll has no ID numbers and some unknown owners.
 
 use serde_json::{Value, json};
+use yepiao_migrations::MIGRATIONS;
 
-use super::world::{Open, Voter};
+use super::world::{Open, Voter, alter};
 use crate::owners::claims;
 use crate::owners::namesakes::{answer_first_question, import_without_ids};
 use crate::stories;
@@ -111,7 +112,7 @@ fn merged_and_late_owners_each_count_once_in_the_result(server: &Server) {
 
     open.step("publish-result").ok(200);
     let (_, notice) = begun(&open.poll.chair, &open.poll.path, &json!({ "kind": "result" }));
-    assert!(notice.to_string().contains("准予投票的：2-1-201。"), "{notice}");
+    assert!(notice.to_string().contains("核对产权证明的：2-1-201。"), "{notice}");
     assert!(!server.get(&open.path("participants")).ok(200).to_string().contains("待**"));
 }
 
@@ -212,7 +213,50 @@ fn a_witness_sees_the_full_name_only_after_entering_the_voters_confirmation_digi
     }
 }
 
+/// Reduces the reviews to what version 0.5.0 stored, and migrates them again.
+fn migrate_reviews_again(server: &Server) {
+    let (_, _, migration) = MIGRATIONS.iter().find(|(_, name, _)| *name == "owner-changes").unwrap();
+    let statements = format!(
+        "BEGIN;
+         CREATE TABLE old_reviews AS
+             SELECT poll_id, claim_id, state, confirmed_by, reviewed_by, reviewed_at FROM late_owners;
+         DROP TABLE late_owners;
+         ALTER TABLE old_reviews RENAME TO late_owners;
+         DROP INDEX nominations_by_secret;
+         {migration}
+         COMMIT;"
+    );
+    alter(server, &statements);
+}
+
+fn approved_and_waiting_reviews_survive_the_upgrade(server: &Server) {
+    let open = Open::of(server, announce(server, Some("same")));
+    let teller = open.poll.appoints("teller");
+    let chair = &open.poll.chair;
+    let member = chair.add_staff(&open.poll.community, "member");
+    let [approved, waiting] = [("2-1-201", "林国栋"), ("1-2-102", "高新民")].map(|(flat, name)| {
+        let claim = register(server, &open.poll, flat, name);
+        confirm(chair, &claim, "identifies", Some(&format!("长房权字{flat}号"))).ok(200);
+        claim
+    });
+    review(&member, &approved, "approve").ok(204);
+    let public_path = format!("/api/v1/public/polls/{}", open.poll.poll);
+    let published = server.get(&public_path).ok(200)["late_owners"][0].clone();
+
+    migrate_reviews_again(server);
+    let migrated = &server.get(&public_path).ok(200)["late_owners"][0];
+    assert_eq!(migrated["unit"], published["unit"]);
+    assert_eq!(migrated["checked_by"].as_array().unwrap().len(), 2);
+    open.votes(&teller, RENTED, 0, 1);
+
+    assert_eq!(open.begin(&open.voters[VACANT]).ok(201)["hindrance"], "owner_unknown");
+    review(chair, &waiting, "approve").problem(403, "claim_needs_second_person");
+    review(&member, &waiting, "approve").ok(204);
+    open.votes(&teller, VACANT, 0, 2);
+}
+
 stories!(
+    approved_and_waiting_reviews_survive_the_upgrade,
     merged_and_late_owners_each_count_once_in_the_result,
     nobody_can_vote_for_a_flat_whose_owner_is_unknown,
     a_tenant_can_neither_sign_in_nor_join_a_recorded_vote,

@@ -15,6 +15,7 @@ use crate::support::election::{Election, Nominee, form, id_number};
 use crate::support::server::Server;
 use crate::upkeep::tasks::{find_task, list_kinds, read_list};
 use crate::voting::casting::world::{Open, rng};
+use crate::voting::notices::begun;
 use staff::field_values;
 
 const ROLL: &str = include_str!("nominees.csv");
@@ -223,7 +224,6 @@ fn elect_everyone(open: &mut Open<'_>) {
     open.ends(None);
     open.opens();
     open.step("publish-result").ok(200);
-    open.poll.step("make-final", &json!({ "override_reason": "全体业主都已确认结果" }));
 }
 
 fn a_candidates_seat_is_flagged_if_they_sell_after_the_announcement(server: &Server) {
@@ -238,6 +238,9 @@ fn a_candidates_seat_is_flagged_if_they_sell_after_the_announcement(server: &Ser
 
     let mut open = election.open_voting();
     elect_everyone(&mut open);
+    let (_, notice) = begun(&open.poll.chair, &open.poll.path, &json!({ "kind": "result" }));
+    assert_mentions(&notice, "候选人钱春兰已不在最新的业主名册上");
+    open.poll.step("make-final", &json!({ "override_reason": "全体业主都已确认结果" }));
 
     let term = terms::current(&open.poll.chair, &open.poll.community);
     assert!(terms::names(&term, "sitting").contains(&"孙春岚"), "{term}");
@@ -246,6 +249,9 @@ fn a_candidates_seat_is_flagged_if_they_sell_after_the_announcement(server: &Ser
     }
     let tasks = read_list(&open.poll.chair, &open.poll.community);
     assert_mentions(find_task(&tasks, "member_in_doubt"), "钱春兰");
+
+    let path = format!("/api/v1/public/communities/{}/terms/current", open.poll.community);
+    assert_eq!(server.get(&path).ok(200).to_string().matches(r#""in_doubt":true"#).count(), 1);
 }
 
 stories!(

@@ -17,6 +17,7 @@ use yepiao_assembly::roll_import::{self, Note, Preview, RowPosition as Row};
 use yepiao_election::roll::Finding;
 use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::idempotency::Reply;
+use yepiao_flows::owners::rolls::Death;
 use yepiao_flows::owners::rolls::complete::{CheckedImport, PreparedImport, ReplaceOptions};
 use yepiao_flows::owners::rolls::create::SavedVersion;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
@@ -219,6 +220,9 @@ struct CompleteImportBody {
     /// request is refused and the problem's `errors` list them.
     #[schema(maximum = 100000)]
     most_removed: Option<usize>,
+    /// Whether to refuse secret ballots in the name of an owner whose death was confirmed, so that
+    /// the heirs must register first. By default, staff are only warned.
+    require_heirs: Option<bool>,
 }
 
 /// The result of an import.
@@ -456,12 +460,13 @@ async fn prepare_import(
     let body = body.clone();
     call.query_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
-        let CompleteImportBody { over: overwrites, keep_others, most_removed: max_removed, .. } =
+        let CompleteImportBody { over: overwrites, keep_others, most_removed: max_removed, require_heirs, .. } =
             body.read()?;
         let options = ReplaceOptions {
             overwritten_version_id: overwrites,
             keep_other_units: keep_others,
             max_removed_units: max_removed,
+            death: if require_heirs == Some(true) { Death::HeirsMustRegister } else { Death::Noted },
         };
         match complete::prepare_import(ctx, &access, &path.import, &options, &checked) {
             Err(Error::Refused(refusal)) => Ok(CheckedChange::Refused(refusal)),

@@ -141,6 +141,10 @@ struct UnitOwner {
     kind: Option<IdentityKind>,
     #[serde(skip_serializing_if = "Option::is_none")]
     guardian: Option<String>,
+    /// Whether the owner has died.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    is_deceased: bool,
     /// The last four characters of the ID number. Missing if the caller is a canvasser.
     #[serde(skip_serializing_if = "Option::is_none")]
     last_four: Option<String>,
@@ -232,6 +236,7 @@ fn show_owners(
             name: owner.name,
             kind: owner.kind,
             guardian: owner.guardian,
+            is_deceased: owner.is_deceased,
             last_four: owner.last_four,
             phones: owner.phones.iter().map(|phone| phone.to_string()).collect(),
             phone_changed_at: owner.phone_changed_at.map(to_rfc3339),
@@ -280,8 +285,8 @@ impl UnitCorrection {
     /// Returns the new data (`None` to remove the unit) and the reason for the correction.
     fn into_parts(self) -> (Option<Correction>, String) {
         let Self { reason, leave_out, purpose, area_centi_m2: area, area_basis, owners } = self;
-        let to_owner = |OwnerCorrection { name, id_number, phone, replaces_phones }| {
-            CorrectedOwner { name, id_number, phone, replaces_phones }
+        let to_owner = |OwnerCorrection { name, id_number, phone, replaces_phones, is_deceased }| {
+            CorrectedOwner { name, id_number, phone, replaces_phones, is_deceased }
         };
         let owners = owners.map(|owners| owners.into_iter().map(to_owner).collect());
         ((!leave_out).then_some(Correction { purpose, area, area_basis, owners }), reason)
@@ -306,11 +311,14 @@ struct OwnerCorrection {
     /// secondary numbers.
     #[serde(default)]
     replaces_phones: bool,
+    /// Whether the owner has died. No ballot is accepted in their name. Omit it to keep the mark.
+    is_deceased: Option<bool>,
 }
 
 /// Correct a unit of the roll without uploading a file.
 ///
-/// Creates a new roll version. Polls whose meeting is already announced keep their roll, and other
+/// Creates a new roll version. Polls whose meeting is already announced keep their weights, and
+/// accept new names once a second person has approved them. Other
 /// polls get the correction when they are announced. If a phone number changes, the service logs
 /// the change, notifies the old number and revokes that owner's passes. Only the chair and members
 /// may do this.

@@ -12,7 +12,7 @@ use yepiao_store::owners::{roll, roll_import};
 use crate::accounts::audit::{self, Action};
 use crate::owners::phone_changes::{self, Cause, PhoneUpdate};
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
-use crate::owners::rolls::content::{Owner, Unit};
+use crate::owners::rolls::content::{Death, Owner, Unit};
 use crate::owners::rolls::create::{
     NewVersion, NextVersion, ROWS_PER_BATCH, RemovalLimit, SavedVersion, prepare_version,
 };
@@ -42,6 +42,8 @@ pub struct ReplaceOptions {
     /// Maximum number of units that the roll may lose; `None` for the default limit
     /// ([`RemovalLimit::Default`]).
     pub max_removed_units: Option<usize>,
+    /// What to record for the owners who have died.
+    pub death: Death,
 }
 
 /// Checks that no row needs a decision. Slow, so it is called without a database connection.
@@ -135,7 +137,7 @@ pub fn prepare_import(
 
     let mut phones = collect_phones(ctx, community, &checked.holders);
     let rows = checked.holders.iter().map(|holder| holder.row.clone());
-    let mut units = Unit::from_rows(ctx.vault, community, rows, &checked.deceased);
+    let mut units = Unit::from_rows(ctx.vault, community, rows, &checked.deceased, options.death);
     if let Some(previous) = previous.as_ref().filter(|_| options.keep_other_units) {
         add_other_units(ctx, previous, &mut units, |_| true)?;
     }

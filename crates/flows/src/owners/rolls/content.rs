@@ -56,9 +56,20 @@ pub struct Owner {
     /// if it is not merged.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     name_before_merge: Option<String>,
-    /// Whether the owner is known to have died.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub is_deceased: bool,
+    /// Set if the owner is known to have died.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub death: Option<Death>,
+}
+
+/// What follows from an owner's death. In either case, no delivery to them is assumed.
+#[derive(Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Death {
+    /// Staff are warned, but the flat can still vote under this name, as released clients expect.
+    #[default]
+    Noted,
+    /// No ballot is accepted in the owner's name.
+    HeirsMustRegister,
 }
 
 impl Owner {
@@ -82,8 +93,12 @@ impl Owner {
             certificate: String::new(),
             guardian: None,
             name_before_merge: None,
-            is_deceased: false,
+            death: None,
         }
+    }
+
+    pub(crate) fn has_left_vote_to_heirs(&self) -> bool {
+        self.death == Some(Death::HeirsMustRegister)
     }
 
     /// Whether the identity comes from an answer about namesakes instead of an ID number.
@@ -108,8 +123,8 @@ impl Owner {
 
     /// Copies everything but the name and ID number from another entry for the same person.
     pub(super) fn with_documents_from(self, other: &Self) -> Self {
-        let Self { share, certificate, guardian, is_deceased, .. } = other.clone();
-        Self { share, certificate, guardian, is_deceased, ..self }
+        let Self { share, certificate, guardian, death, .. } = other.clone();
+        Self { share, certificate, guardian, death, ..self }
     }
 
     /// Returns the lookup key that identifies this right holder in a community. It is the digest of
@@ -153,6 +168,7 @@ impl Unit {
         community: &str,
         rows: impl Iterator<Item = HolderRow>,
         deceased_rows: &BTreeSet<usize>,
+        death: Death,
     ) -> Vec<Self> {
         let mut units: BTreeMap<String, Self> = BTreeMap::new();
         for (index, row) in rows.enumerate() {
@@ -160,7 +176,7 @@ impl Unit {
             owner.share = row.share;
             owner.certificate = row.certificate;
             owner.guardian = row.guardian;
-            owner.is_deceased = deceased_rows.contains(&index);
+            owner.death = deceased_rows.contains(&index).then_some(death);
             let unit = units.entry(row.address.sort_key()).or_insert_with(|| Self {
                 address: row.address,
                 content: UnitContent {

@@ -9,7 +9,7 @@ use crate::base::fields;
 use crate::owners::phone_changes::Cause;
 use crate::owners::rolls::amend::{Amendment, UnitChange, amend, apply_change};
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
-use crate::owners::rolls::content::{Owner, Unit, UnitContent};
+use crate::owners::rolls::content::{Death, Owner, Unit, UnitContent};
 use crate::owners::rolls::effects::{self, Effects};
 use crate::owners::rolls::version::{Version, latest, lock_latest_version};
 use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
@@ -133,7 +133,9 @@ fn build_amendment(
             let phone = corrected.read_phone();
             faults.extend([owner.as_ref().err().copied(), phone.as_ref().err().copied()]);
             let Ok(mut owner) = owner else { continue };
-            owner.is_deceased = corrected.is_deceased.unwrap_or(owner.is_deceased);
+            if let Some(is_deceased) = corrected.is_deceased {
+                owner.death = is_deceased.then_some(Death::HeirsMustRegister);
+            }
             if let Ok(Some(phone)) = phone {
                 phones.insert(owner.key(ctx.vault, community, &address), phone);
             }

@@ -7,7 +7,7 @@ use yepiao_election::roll::{Change, Counting};
 
 use crate::owners::rolls::complete::{add_other_units, collect_phones};
 use crate::owners::rolls::contact::GivenPhones;
-use crate::owners::rolls::content::Unit;
+use crate::owners::rolls::content::{Death, Unit};
 use crate::owners::rolls::effects::{self, Effects};
 use crate::owners::rolls::namesakes::carry_merges;
 use crate::owners::rolls::unknown;
@@ -44,6 +44,7 @@ pub fn compare_with_latest(
         community,
         preview.taken.iter().map(|holder| holder.row.clone()),
         &preview.list_deceased(),
+        Death::default(),
     );
     carry_merges(ctx, &base, &mut units, &mut GivenPhones::new())?;
     let new = Unit::build_roll(&units, counting).map_err(|_| Refusal::RollContradicts)?;
@@ -77,6 +78,7 @@ pub fn predict_import(
         community,
         preview.taken.iter().map(|holder| holder.row.clone()),
         &preview.list_deceased(),
+        Death::default(),
     );
     let waiting_units = list_waiting_units(preview);
     if keep_other_units || !waiting_units.is_empty() {

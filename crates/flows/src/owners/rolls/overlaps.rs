@@ -78,17 +78,17 @@ pub fn page(
     add_decisions(ctx, access, found.0.iter().skip(offset).take(limit).cloned().collect())
 }
 
-/// Counts the undecided overlaps in a scope, which block publication of the roll.
-pub(crate) fn count_undecided(
+/// Lists the undecided overlaps in a scope, which block the roll's publication and the announcement.
+pub(crate) fn list_undecided(
     ctx: &mut Context<'_>,
     community: &str,
     id: &str,
     extent: &[Part],
-) -> Result<usize> {
+) -> Result<Vec<Overlap>> {
     let found = load_cached_overlaps(ctx, community, id, extent)?;
     let decided: BTreeSet<String> =
         roll_overlap::all(ctx.conn, community)?.into_iter().map(|row| row.pair).collect();
-    Ok(found.0.iter().filter(|overlap| !decided.contains(&overlap.pair)).count())
+    Ok(found.0.iter().filter(|overlap| !decided.contains(&overlap.pair)).cloned().collect())
 }
 
 fn load_cached_overlaps(

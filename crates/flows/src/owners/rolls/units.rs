@@ -162,6 +162,7 @@ pub struct OwnerDetails {
     pub kind: Option<IdentityKind>,
     /// The owner's guardian (监护人).
     pub guardian: Option<String>,
+    pub is_deceased: bool,
     /// The last four characters of the ID number. `None` if the caller is a canvasser.
     pub last_four: Option<String>,
     /// Phone numbers, the preferred one first. Empty if the caller is a canvasser.
@@ -209,6 +210,7 @@ pub fn read_owners(
             name: owner.name.clone(),
             kind: owner.identity().map(|identity| identity.kind),
             guardian: owner.guardian.clone(),
+            is_deceased: owner.death.is_some(),
             last_four: owner.last_four().filter(|_| !is_canvasser).map(str::to_owned),
             phones,
             phone_changed_at,

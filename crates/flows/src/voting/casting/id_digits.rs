@@ -28,7 +28,7 @@ fn load_holders(ctx: &mut Context<'_>, community: &str, voter: &Voter) -> Result
     let holders = content
         .owners
         .into_iter()
-        .filter(|owner| !owner.is_deceased)
+        .filter(|owner| !owner.has_left_vote_to_heirs())
         .filter(|owner| holder_keys.contains(&owner.key(ctx.vault, community, &address)));
     Ok(holders.collect())
 }

@@ -15,7 +15,7 @@ use yepiao_store::voting::{log, mandate, voter};
 use crate::accounts::audit::{self, Action};
 use crate::accounts::communities;
 use crate::base::fields;
-use crate::voting::casting::holders;
+use crate::voting::casting::{holders, id_digits};
 use crate::voting::mandates::{
     CommunityAccess, Context, Mandate, Poll, Refusal, Row, StorageLocation, TERMS_COLUMN, Terms,
     check_appointed, load, paper,
@@ -183,11 +183,12 @@ fn is_only_holder(
     name: &str,
     identity: &Identity,
 ) -> Result<bool> {
-    if holders::has_last_four(ctx, community, voter)? {
+    let owners = holders::load_expected_owners(ctx, community, voter)?;
+    if !owners.differs_from_roll() && id_digits::has_last_four(ctx, community, voter)? {
         let digest = ctx.vault.digest_id_number(community, &identity.number).digest;
         return Ok(holders::parse_holder_keys(voter)? == [digest]);
     }
-    Ok(holders::load_expected_owners(ctx, community, voter)?.names == [typed::name(name)])
+    Ok(owners.names == [typed::name(name)])
 }
 
 /// Whether the person is under 18. Only resident ID card numbers contain a birth date (GB 11643).

@@ -300,7 +300,7 @@ fn build_voter_rows(
     let since = ctx.now.saturating_sub(phone_changes::MARKED_FOR_MS);
     let changes = phone_changes::list_changes_since(ctx, &poll.row.community_id, since)?;
     let mut changed_count = 0_i64;
-    let shown_names = late_owners::list_shown_names(ctx, &poll.row.id, &stored.roll)?;
+    let shown_names = late_owners::list_shown_names(ctx, poll, &stored.roll)?;
 
     for (voter, masked) in stored.roll.voters().iter().zip(&stored.masked.voters) {
         let address =

@@ -95,6 +95,7 @@ const applyImport = (): Promise<void> =>
       ...(base !== undefined && { over: base }),
       keep_others: missingFlatsChoice.value === 'keep',
       most_removed: missingFlatsChoice.value === 'drop' ? removed : 0,
+      require_heirs: true,
     };
 
     try {

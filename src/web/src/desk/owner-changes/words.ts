@@ -27,7 +27,7 @@ export const T = {
   noSuchFlat: said('名册上没有这个房号。', 'This flat is not on the roll.'),
   enteredBy: (name: string): Said => said(`${name}登记`, `Entered by ${name}`),
   documents: said('看业主交的证明', 'See the owner’s documents'),
-  toFlat: said('去给这一户发票', 'Give this flat a ballot'),
+  toFlat: said('去给这一户发选票', 'Give this flat a ballot'),
 
   heading: said('这位业主能参加这次投票吗？', 'May this owner vote in the current poll?'),
   added: said('新业主', 'New owners'),

@@ -76,6 +76,7 @@ function finishEditing(): void {
         <small v-if="showsPhones && owner.phones.length === 0"> · {{ say(F.noPhone) }}</small>
         <small v-if="owner.phone_changed_at"> · {{ say(F.phoneChanged) }} {{ say(day(owner.phone_changed_at)) }}</small>
         <small v-if="owner.last_four"> · {{ say(F.lastFour) }} {{ owner.last_four }}</small>
+        <small v-if="owner.is_deceased"> · {{ say(F.deceased) }}</small>
         <small v-if="owner.guardian" lang="zh-CN"> · {{ say(F.guardian) }} {{ owner.guardian }}</small>
         <template v-if="mayChangePhones"
           >{{ ' '
