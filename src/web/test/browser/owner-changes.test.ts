@@ -83,7 +83,7 @@ it('shows a widow and her teller each step, and accepts the ballot that it promi
   await teller.getByText('业主变更已经登记').waitFor();
   await confirmOwner(page, teller);
   await page.getByText('复核以前不能投票').waitFor();
-  expect(await page.locator('main').innerText()).not.toContain('您可以用这部手机投票');
+  expect(await page.locator('main').innerText()).not.toMatch(/您可以用这部手机投票|继续投票/);
   await shoot(page, 'check-pending');
 
   await approveWidow();

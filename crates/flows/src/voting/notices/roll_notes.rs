@@ -64,7 +64,7 @@ fn describe_roll(ctx: &mut Context<'_>, poll: &Poll) -> Result<String> {
         describe("业主同名，经核对不都是同一个人的", &summary.separate),
         describe("业主同名，尚未核对，暂按不同的人计算的", &summary.unanswered),
         describe("业主不详，已计入总数，请业主凭产权证明登记后投票的", &[unknown_units]),
-        describe("有业主已故，请继承人凭证明登记后投票的", &[bereaved]),
+        describe("有业主已故，请继承人带证明材料登记后投票的", &[bereaved]),
     ];
     Ok(notes.concat())
 }

@@ -10,6 +10,7 @@ import { groupSerial } from '../../base/identity/check/offer.ts';
 import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import CameraView from '../../base/parts/CameraView.vue';
+import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import QrCode from '../../base/QrCode.vue';
@@ -131,10 +132,9 @@ const decide = (decision: 'confirm' | 'decline', serial: string): Promise<void> 
       <form @submit.prevent="lookUpEnteredSerial">
         <TextField v-model="enteredSerial" :label="say(T.serial)" :most="16" inputmode="numeric" />
       </form>
-      <details>
-        <summary>{{ say(T.ownersEntry) }}</summary>
+      <FoldPart :title="say(T.ownersEntry)">
         <QrCode :text="ownersLink" :label="ownersLink" />
-      </details>
+      </FoldPart>
       <OwnerChangeHelp :open="NOT_ON_ROLL.includes(problem?.code ?? '') || undefined" />
     </section>
     <slot />

@@ -4,7 +4,7 @@ export const T = {
   title: said('业主变更', 'Changes of owner'),
   helpTitle: said('业主去世或换人了？', 'Has the owner died or changed?'),
   seeDocuments: said(
-    '看来人的身份证和房产证。继承的不用先过户，再看死亡证明和结婚证或户口本；有几位继承人的，请他们推一位投票。',
+    '查看新业主的身份证和房产证。继承的不用先过户，再看死亡证明和结婚证或户口本；有几位继承人的，请他们推一位投票。',
     'Check the person’s ID and the title document. An heir need not transfer the title first, but must show the death certificate and proof of kinship. Several heirs choose one of them to vote.',
   ),
   correctRoll: said('把名册上这一户改成现在的业主。', 'Enter the flat’s current owners on the roll.'),

@@ -13,6 +13,7 @@ import CheckCode from './CheckCode.vue';
 import CheckForm from './CheckForm.vue';
 import CheckResult from './CheckResult.vue';
 import { loadOffer } from './offer.ts';
+import { findHindrance } from './state.ts';
 import { T } from './words.ts';
 
 const { community } = defineProps<{
@@ -56,7 +57,9 @@ function showResult(owner: SignedInOwner): void {
 <template>
   <AskedPart v-slot="{ value: offer }" :asked="offerQuery">
     <CheckResult v-if="verifiedOwner" :owner="verifiedOwner">
-      <button type="button" class="button main" @click="$emit('done')">{{ say(doneLabel ?? T.goOn) }}</button>
+      <button type="button" class="button main" @click="$emit('done')">{{
+        say(doneLabel && !findHindrance(verifiedOwner.check) ? doneLabel : T.goOn)
+      }}</button>
     </CheckResult>
     <CheckCode
       v-else-if="request.secret"
