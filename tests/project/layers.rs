@@ -60,6 +60,10 @@ const RESTRICTIONS: &[Restriction] = &[
         &[
             "crates/assembly/src/roll_import/file/parts.rs",
             "crates/assembly/src/roll_import/file/docx.rs",
+            "crates/assembly/src/roll_import/file/runs.rs",
+            "crates/assembly/src/roll_import/file/styled.rs",
+            "crates/assembly/src/roll_import/file/survey.rs",
+            "crates/assembly/src/roll_import/file/xml.rs",
         ],
         "spreadsheets are read in one place",
     ),
