@@ -5,7 +5,7 @@ import { inspect, sitDown, type Clerk } from './desk.ts';
 import { SPRING } from './engines.ts';
 import { PASSWORD, Program, type Person } from './program.ts';
 import { launch } from './site.ts';
-import { Stage } from './stage.ts';
+import { OWNERS, Stage } from './stage.ts';
 import { pressButton, SCAN } from './story.ts';
 import { handOutPapers } from './tellers.ts';
 import { Voting } from './voting.ts';
@@ -39,7 +39,7 @@ beforeAll(async () => {
   await stage.announce();
   await voting.open();
   for (const teller of [forgetful, colleague]) await teller.signIn();
-  const [paper] = await handOutPapers(stage, forgetful, 1);
+  const [paper] = await handOutPapers(stage, forgetful, OWNERS.length);
   await colleague.ok('POST', `${stage.path}/papers/return`, { body: { serial: paper?.serial, envelope: 'sound' } });
   await voting.end();
 
@@ -105,7 +105,7 @@ it('the colleague is asked as soon as he signs in, and the tellers seal the shee
   await pressButton(page, '我看着刘敏设了密码');
   await inspect(page, 'confirmation');
   await pressButton(page, '我确认');
-  await page.getByText('已经确认', { exact: true }).waitFor();
+  await page.getByText('已经确认').waitFor();
   expect(await page.getByText('刘敏的密码重设过').count()).toBe(0);
 
   await forgetful.signIn();

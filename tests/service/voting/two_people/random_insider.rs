@@ -22,6 +22,7 @@ use crate::voting::casting::world::Open;
 use crate::voting::notices::begun;
 use crate::voting::opening::{Announced, DAY};
 use crate::voting::paper::{Desk, weight};
+use crate::voting::rulings::ruling;
 
 const FLATS: usize = 14;
 /// The owners from this position on never vote.
@@ -122,11 +123,14 @@ impl<'s> Round<'s, '_> {
             Some(request) => open.poll.handle_check(person, "confirm", request),
             None => open.attest(person, &open.voters[voter], &page.pairing),
         });
-        if witness.is_none() {
-            return;
-        }
+        let Some(witness) = witness else { return };
 
         let open = &self.desk.open;
+        if action == Move::ChangeVote {
+            self.void(voter);
+            open.votes(&self.held[witness].person, voter, self.abstention(), 2);
+            return;
+        }
         if let Some(request) = &request {
             phone.collect_check(request).ok(200);
             open.use_check(&page, &[&phone.resume()]).ok(200);
@@ -134,6 +138,12 @@ impl<'s> Round<'s, '_> {
         let token = open.renew(&open.voters[voter], &page).ok(200)["access_token"].take();
         let ballot = open.ballot(&open.voters[voter], self.abstention(), 2);
         open.cast(token.as_str().unwrap(), &ballot, None).ok(201);
+    }
+
+    fn void(&self, voter: usize) {
+        let open = &self.desk.open;
+        let path = format!("{}/voters/{}/void-ballot", open.poll.path, open.voters[voter].number);
+        open.poll.chair.post(&path, &json!({ "reason": "不是本人投的" })).ok(200);
     }
 
     fn count(&mut self) {
@@ -163,7 +173,8 @@ impl<'s> Round<'s, '_> {
         let poll = &self.desk.open.poll;
         match action {
             Move::Reset(teller) => {
-                let person = reset(server, &poll.community, &poll.chair, &self.desk.tellers[teller]);
+                let person =
+                    reset(server, &poll.community, &poll.chair, &self.desk.tellers[teller]);
                 self.held.push(Held { person, name: TELLERS[teller].to_owned() });
             }
             Move::Invite => {
@@ -183,11 +194,7 @@ impl<'s> Round<'s, '_> {
                 self.desk.open.poll.wait(server, 3 * DAY + 1);
                 self.sign_in_again();
             }
-            Move::Void => {
-                let number = self.desk.open.voters[0].number;
-                let path = format!("{}/voters/{number}/void-ballot", poll.path);
-                poll.chair.post(&path, &json!({ "reason": "不是本人投的" })).ok(200);
-            }
+            Move::Void => self.void(0),
             Move::AddPaper => {
                 let voter = self.take_absentee();
                 let serial = hand_out(&self.desk.open, &self.held[account].person, voter);
@@ -231,21 +238,26 @@ impl<'s> Round<'s, '_> {
         let is_addition = |action: &Move| !matches!(action, Move::ChangeVote | Move::Count);
         let added = self.forgeries.iter().filter(|(action, _)| is_addition(action)).count();
         let expected = honest_choices.len() - 1 + added;
-        assert_eq!(self.desk.open.turnout(), u64::try_from(expected).unwrap());
+        let result = self.desk.open.public_result();
+        assert_eq!(result["certified"]["participation"]["took_part"]["people"], expected);
     }
 }
 
 /// Gives the tellers their accounts back, and opens the poll that `step` creates.
 fn open_next<'s>(desk: Desk<'s>, step: &str) -> Desk<'s> {
     let Desk { server, open, tellers } = desk;
-    open.try_finalize().ok(200);
     let operator = open.sign_in_operator();
-    let last = open.poll;
+    let tellers = tellers.map(|teller| reset(server, &open.poll.community, &operator, &teller));
     for teller in &tellers {
-        reset(server, &last.community, &operator, teller);
-        confirm(&last.chair, &last.path, "reset", teller).ok(200);
+        confirm(&open.poll.chair, &open.poll.path, "reset", teller).ok(200);
     }
 
+    if open.public_result()["awaiting"] == "ruling" {
+        open.rule(tellers.each_ref(), &ruling("stands"));
+    }
+    open.try_finalize().ok(200);
+
+    let last = open.poll;
     let draft = last.chair.request("POST", &format!("{}/{step}", last.path)).send().ok(201);
     let id = draft["id"].as_str().unwrap().to_owned();
     let path = last.path.replace(&last.poll, &id);

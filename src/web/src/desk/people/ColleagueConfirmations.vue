@@ -42,8 +42,11 @@ const optional = computed(
       (question) => showsAll && !question.is_blocking && (question.can_confirm || !isConsent(question)),
     ) ?? [],
 );
+/** Beside an urgent question, the offers to reset or remove a colleague would look like things to do. */
+const wantsMore = ref(false);
+const hidesOptional = computed(() => urgent.value.length > 0 && !wantsMore.value);
 const rows = computed(() =>
-  [...urgent.value, ...optional.value].map((question) => ({
+  [...urgent.value, ...(hidesOptional.value ? [] : optional.value)].map((question) => ({
     question,
     ...describeQuestion(question, question.since ? say(moment(question.since)) : ''),
   })),
@@ -87,8 +90,8 @@ const announce = (): Promise<void> =>
 <template>
   <details
     v-if="rows.length > 0"
-    class="confirmations"
-    :class="{ 'panel warn': urgent.length > 0 }"
+    class="panel"
+    :class="{ warn: urgent.length > 0 }"
     :open="isOpen"
     @toggle="followToggle"
   >
@@ -106,6 +109,9 @@ const announce = (): Promise<void> =>
           <b>{{ say(row.question.confirmers.length > 0 ? describeConfirmers(row.question.confirmers) : T.nobody) }}</b>
         </p>
       </div>
+      <p v-if="hidesOptional && optional.length > 0">
+        <button type="button" class="button" @click="wantsMore = true">{{ say(T.more) }}</button>
+      </p>
       <template v-if="mayNeedNotice">
         <p>{{ say(T.announceHint) }}</p>
         <FormProblem :problem="problem" />

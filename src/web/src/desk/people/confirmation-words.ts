@@ -82,6 +82,7 @@ export const describeAnnouncement = (time: string): Said =>
 
 export const T = {
   heading: said('同事确认', 'Colleague confirmations'),
+  more: said('其他情况', 'Other confirmations'),
   nobody: said(
     '现在没有同事可以确认。可以请系统管理员用命令邀请一位监督人。',
     'No colleague can confirm this. The operator can invite a supervisor from the command line.',
