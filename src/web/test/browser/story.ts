@@ -6,6 +6,7 @@ import { confirmWarnings, open, openTab, type Clerk } from './desk.ts';
 import { connectPrinter, printSheet } from './printer.ts';
 import { PASSWORD, Person, type Program } from './program.ts';
 import { inSight } from './sight.ts';
+import { shoot } from './site.ts';
 import { Stage } from './stage.ts';
 import { Stopwatch } from './stopwatch.ts';
 import { PHOTO } from './voting.ts';
@@ -152,6 +153,7 @@ export class Story {
       expect(await inSight(essentials), name).toBe(3);
     for (const maker of await dialog.getByLabel('二维码由谁制作').all()) await maker.selectOption({ index: 1 });
 
+    await shoot(page, `step-${name}`);
     const text = await dialog.innerText();
     await this.confirmStep(page, name);
     await page.getByText(name === '发布会议公告' ? '已经定下投票的时间' : `已完成：${name}`).waitFor();

@@ -9,6 +9,7 @@ use yepiao_store::voting::team::Side;
 use yepiao_store::voting::{poll_staff, trustee};
 
 use crate::accounts::roles::Role;
+use crate::voting::opening::service_key;
 use crate::voting::polls::Poll;
 use crate::voting::team::{self, CHAIR_PLACE, MemberState};
 use crate::{Context, Result};
@@ -32,7 +33,8 @@ pub(super) fn add_to_notice(ctx: &mut Context<'_>, poll: &Poll, draft: &mut Noti
     }
 
     let staff = load_staff(ctx, poll)?;
-    let seats = trustee::list(ctx.conn, &poll.row.id)?;
+    let has_trustees = !service_key::is_held(ctx, &poll.row.id)?;
+    let seats = if has_trustees { trustee::list(ctx.conn, &poll.row.id)? } else { Vec::new() };
     let trustees: Vec<String> = seats.into_iter().map(|seat| seat.name).collect();
     let member_role = if poll.election().is_some() { "成员（审查报名）" } else { "成员" };
     let sentences = [

@@ -20,7 +20,7 @@ watchEffect(() => emit('chosen', choice.value === LATER || choice.value === '' ?
 
 const WORDS = {
   choose: said('请选一个', 'Choose one'),
-  service: said('本系统，因为', 'This service: '),
+  service: said('本系统：', 'This service: '),
   later: said('另请独立的制作方，或者以后再定', 'An independent authority, or decide later'),
   paperLocks: said('发布以后，计票人就可以印选票。', 'The tellers can print the ballots as soon as you announce.'),
   keyLocks: said(
