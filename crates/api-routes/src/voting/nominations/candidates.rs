@@ -35,11 +35,17 @@ struct ProposedCandidate {
     number: String,
     name: String,
     building: String,
+    /// The nomination numbers of the candidates whom a manual `order` may list either before or
+    /// after this one. Missing if the strokes decide every comparison.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[schema(required = false)]
+    can_swap_with: Vec<String>,
 }
 
 impl From<ListedCandidate> for ProposedCandidate {
     fn from(candidate: ListedCandidate) -> Self {
-        Self { number: candidate.number, name: candidate.name, building: candidate.building }
+        let ListedCandidate { number, name, building, can_swap_with } = candidate;
+        Self { number, name, building, can_swap_with }
     }
 }
 
@@ -124,7 +130,8 @@ impl From<nominations::DoubtedCandidate> for DoubtedCandidate {
 /// The list of candidates as it would be published now.
 #[derive(Serialize, ToSchema)]
 struct CandidateProposal {
-    /// The accepted candidates, sorted by the stroke count of their names.
+    /// The accepted candidates, sorted by the stroke count of their names. Names without Chinese
+    /// characters come last, in alphabetical order.
     groups: Vec<StrokeGroup>,
     /// Number of undecided nominations. Nothing can be published while there are any.
     undecided: u32,
@@ -147,7 +154,7 @@ struct CandidatePublication {
     /// the latest `draw`.
     rule: OrderRule,
     /// All nomination numbers in a manually chosen order. Use this if `rule` is `strokes` and
-    /// cannot order some candidates.
+    /// cannot order some candidates. Any two names that it can compare must stay in stroke order.
     #[schema(max_items = 1000)]
     order: Option<Vec<String>>,
     /// The reason for the manually chosen `order`. It is published.

@@ -4,6 +4,7 @@
 //! There are two rules: [`by_strokes`] 姓氏笔画, the custom of elections in China, and [`draw`], a
 //! lot from a seed that nobody could choose.
 
+mod ballot;
 pub mod draw;
 mod name;
 mod strokes;
@@ -11,5 +12,7 @@ mod strokes;
 #[cfg(test)]
 mod tests;
 
+#[doc(hidden)]
+pub use ballot::StrokeOrder;
 pub use name::{Name, compound_surname};
 pub use strokes::{Doubt, Group, agrees, by_strokes, propose_order};

@@ -128,6 +128,33 @@ fn manual_order_may_only_move_names_within_their_group() {
     }
 }
 
+fn stroke_order(list: &[&str]) -> StrokeOrder {
+    StrokeOrder::new(list.iter().map(|name| (*name, compound_surname(name))))
+}
+
+#[test]
+fn an_unknown_character_does_not_free_the_other_names() {
+    let order = stroke_order(&["丁一", "王芳", "\u{30ede}一"]);
+
+    assert!(order.allows(&[2, 0, 1]));
+    assert!(order.allows(&[0, 2, 1]));
+    assert!(!order.allows(&[1, 2, 0]));
+    assert!(!order.allows(&[0, 1]));
+    assert!(!order.allows(&[0, 1, 1]));
+    assert_eq!([0, 1, 2].map(|other| order.can_swap(0, other)), [false, false, true]);
+}
+
+#[test]
+fn a_name_in_two_scripts_is_sorted_by_its_chinese_half() {
+    let order = stroke_order(&["Bob", "赵海", "David Lee 李大卫", "anna", "丁一"]);
+
+    let proposed: Vec<usize> =
+        order.propose().into_iter().flat_map(|group| group.members).collect();
+
+    assert_eq!(proposed, [4, 2, 1, 3, 0]);
+    assert!(!order.can_swap(2, 4));
+}
+
 #[test]
 fn the_hundred_most_common_surnames_sort_without_ties() {
     // The hundred most common surnames of China: all of them known stroke by stroke.

@@ -12,9 +12,7 @@ use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_assembly::nomination::Form;
 use yepiao_assembly::nomination::namesakes::distinct_buildings;
 use yepiao_assembly::nomination::order::draw::draw;
-use yepiao_assembly::nomination::order::{
-    Doubt, Group, Name, by_strokes, compound_surname, propose_order,
-};
+use yepiao_assembly::nomination::order::{Doubt, StrokeOrder, compound_surname};
 use yepiao_election::package::{AgendaItem, Candidate, Warning, agenda_warnings};
 use yepiao_store::Millis;
 use yepiao_store::voting::candidate_draw::{self, Draw as Row};
@@ -36,7 +34,7 @@ pub(super) struct AcceptedCandidate {
     /// The candidate as published.
     pub(super) candidate: Candidate,
     pub(super) person: RollPerson,
-    name: Name,
+    surname_length: usize,
     form: Form,
 }
 
@@ -61,8 +59,7 @@ pub(super) fn accepted_candidates(
             .nomination
             .candidate(today)
             .ok_or(Fault::Impossible("a candidate without consent"))?;
-        let surname = content.surname.unwrap_or_else(|| compound_surname(&candidate.name));
-        let name = Name::new(&candidate.name, surname);
+        let surname_length = content.surname.unwrap_or_else(|| compound_surname(&candidate.name));
         let form = content.nomination.form().clone();
         let person = RollPerson::of_nomination(&row.holder, &content);
         candidates.push(AcceptedCandidate {
@@ -70,7 +67,7 @@ pub(super) fn accepted_candidates(
             number: row.number,
             candidate,
             person,
-            name,
+            surname_length,
             form,
         });
     }
@@ -94,11 +91,10 @@ pub(crate) fn preview_candidates(
     Ok((accepted.into_iter().map(|entry| entry.candidate).collect(), undecided))
 }
 
-/// Sorts candidates by stroke count. Returns groups of positions. The candidates within a group are
-/// tied.
-pub(super) fn group_by_strokes(accepted: &[AcceptedCandidate]) -> Vec<Group> {
-    let names: Vec<Name> = accepted.iter().map(|accepted| accepted.name.clone()).collect();
-    by_strokes(&names)
+pub(super) fn order_by_strokes(accepted: &[AcceptedCandidate]) -> StrokeOrder {
+    StrokeOrder::new(
+        accepted.iter().map(|entry| (entry.candidate.name.as_str(), entry.surname_length)),
+    )
 }
 
 /// A candidate who takes part in a random draw.
@@ -283,6 +279,8 @@ pub struct ListedCandidate {
     pub name: String,
     /// The building as it will be published.
     pub building: String,
+    /// The nomination numbers of the candidates who may be listed before or after this one.
+    pub can_swap_with: Vec<String>,
 }
 
 /// The list of candidates that could be published now.
@@ -310,19 +308,24 @@ pub fn preview_candidate_list(
     let poll = polls::load(ctx, access, poll)?;
     let (accepted, undecided) = accepted_candidates(ctx, &poll)?;
 
+    let stroke_order = order_by_strokes(&accepted);
+    let list_swappable = |position: usize| -> Vec<String> {
+        let others = accepted.iter().enumerate();
+        let swappable = others.filter(|(other, _)| stroke_order.can_swap(position, *other));
+        swappable.map(|(_, entry)| entry.number.clone()).collect()
+    };
     let to_list_item = |position: &usize| {
         accepted.get(*position).map(|entry| ListedCandidate {
             number: entry.number.clone(),
             name: entry.candidate.name.clone(),
             building: entry.candidate.building.clone(),
+            can_swap_with: list_swappable(*position),
         })
     };
-    let names: Vec<Name> = accepted.iter().map(|entry| entry.name.clone()).collect();
-    let groups = by_strokes(&names)
+    let groups = stroke_order
+        .propose()
         .iter()
-        .map(|group| {
-            (propose_order(&names, group).iter().filter_map(to_list_item).collect(), group.doubt)
-        })
+        .map(|group| (group.members.iter().filter_map(to_list_item).collect(), group.doubt))
         .collect();
 
     let mut items = poll.items.clone();

@@ -2,7 +2,6 @@
 
 use yepiao_assembly::course::{Phase, Publication as Hung};
 use yepiao_assembly::nomination::conflict::may_stand;
-use yepiao_assembly::nomination::order::agrees;
 use yepiao_election::package::{Candidate, Warning};
 use yepiao_store::voting::candidate_order::{self, Order, OrderRule};
 use yepiao_store::voting::nomination::NominationStatus;
@@ -12,7 +11,7 @@ use crate::base::files::{self, Kind, Owner};
 use crate::base::{column, fields};
 use crate::voting::nominations::offices::{check_not_sitting, find_staff};
 use crate::voting::nominations::order::{
-    AcceptedCandidate, accepted_candidates, group_by_strokes, order_by_draw,
+    AcceptedCandidate, accepted_candidates, order_by_draw, order_by_strokes,
 };
 use crate::voting::nominations::{
     FormCounts, RemovalCause, check_candidates, count_forms, list_doubts,
@@ -58,27 +57,41 @@ fn resolve_order(
         OrderMethod::Strokes(manual_order) => manual_order,
     };
 
-    let groups = group_by_strokes(accepted);
+    let stroke_order = order_by_strokes(accepted);
+    let groups = stroke_order.propose();
+    let proposed: Vec<usize> = groups.iter().flat_map(|group| group.members.clone()).collect();
+
     let name = |position: &usize| accepted.get(*position).map(|entry| entry.candidate.name.clone());
     let tied_groups = groups.iter().filter(|group| group.doubt.is_some());
-    let tied_names: Vec<Vec<String>> =
+    let mut tied_names: Vec<Vec<String>> =
         tied_groups.map(|group| group.members.iter().filter_map(name).collect()).collect();
 
     let (positions, reason) = match manual_order {
-        None if tied_names.is_empty() => {
-            (groups.iter().flat_map(|group| group.members.clone()).collect(), None)
-        }
+        None if tied_names.is_empty() => (proposed.clone(), None),
         None => return Err(missing_order_error()),
         Some((numbers, reason)) => {
             let position =
                 |number: &String| accepted.iter().position(|entry| entry.number == *number);
             let positions: Option<Vec<usize>> = numbers.iter().map(position).collect();
             let positions = positions
-                .filter(|positions| agrees(&groups, positions))
+                .filter(|positions| stroke_order.allows(positions))
                 .ok_or(Refusal::OrderWrong)?;
             (positions, Some(fields::line("reason", reason, 200)?))
         }
     };
+
+    // Owners are told which alphabetic names are not in their default places.
+    let moved_names: Vec<String> = positions
+        .iter()
+        .zip(&proposed)
+        .filter(|(placed, _)| stroke_order.is_alphabetic(**placed))
+        .filter(|(placed, default)| name(placed) != name(default))
+        .filter_map(|(placed, _)| name(placed))
+        .collect();
+    if !moved_names.is_empty() {
+        tied_names.push(moved_names);
+    }
+
     Ok(CandidateOrder { positions, rule: OrderRule::Strokes, draw_seq: None, tied_names, reason })
 }
 

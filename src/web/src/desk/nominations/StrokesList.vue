@@ -1,6 +1,6 @@
 <script setup lang="ts">
 /**
- * Lists the candidates in stroke order. If that leaves some names tied, the user can reorder those and must give a
+ * Lists the candidates in stroke order. The user can reorder names that the strokes cannot compare, and must then give a
  * reason.
  */
 import { computed } from 'vue';
@@ -14,6 +14,7 @@ import type { ListedCandidate } from './order.ts';
 
 const { groups, missing } = defineProps<{
   groups: readonly Schema<'StrokeGroup'>[];
+  needsReason: boolean;
   /** Whether the user tried to continue without giving a reason. */
   missing: boolean;
 }>();
@@ -22,14 +23,11 @@ const reason = defineModel<string>('reason', { required: true });
 
 const candidates = computed(() => order.value ?? groups.flatMap(({ members }) => members));
 const ambiguousGroups = computed(() => groups.filter(({ doubt }) => doubt !== undefined));
-const groupOf = ({ number }: ListedCandidate): number =>
-  groups.findIndex(({ members }) => members.some((candidate) => candidate.number === number));
 
-/** A candidate can swap places with the previous one only if both are in the same tied group. */
 function canMoveUp(index: number): boolean {
   const previous = candidates.value[index - 1];
   const candidate = candidates.value[index];
-  return previous !== undefined && candidate !== undefined && groupOf(previous) === groupOf(candidate);
+  return previous !== undefined && (candidate?.can_swap_with ?? []).includes(previous.number);
 }
 
 function moveUp(index: number): void {
@@ -62,7 +60,7 @@ function moveUp(index: number): void {
     </li>
   </ol>
   <TextField
-    v-if="ambiguousGroups.length > 0"
+    v-if="needsReason"
     v-model="reason"
     :label="say(T.reason)"
     :hint="say(T.reasonHint)"

@@ -29,8 +29,8 @@ export const T = {
     'Names at the top tend to get more votes, so the list follows stroke order or a public draw.',
   ),
   strokesHow: said(
-    '姓的笔画少的在前。笔画一样多，比起笔：横、竖、撇、点、折。姓一样，再用同样的办法比名字。系统已经排好。',
-    'Surnames with fewer strokes come first. Ties are decided by stroke type, in writing order, and then by the given name. The list is already sorted.',
+    '姓的笔画少的在前。笔画一样多，比起笔：横、竖、撇、点、折。姓一样，再用同样的办法比名字。外文姓名按字母排在最后。系统已经排好。',
+    'Surnames with fewer strokes come first. Ties are decided by stroke type, in writing order, and then by the given name. Names without Chinese characters come last, alphabetically. The list is already sorted.',
   ),
   drawHow: said(
     '先公告：用哪个号码来抽签。这个号码要大家都能查到、现在谁也不知道，例如下一期双色球的开奖号码。开奖以后填进来，系统按公开的算法排出顺序，谁都可以自己再算一遍。',
@@ -41,8 +41,8 @@ export const T = {
     'At least one of these names cannot be sorted by stroke order: ',
   ),
   decide: said(
-    '只有这几位的先后由召集人定，例如按房号：用“上移”排好，并写明理由。也可以改用公开抽签。',
-    'The convener decides the order of these names only, for example by flat number. Use “Up” to arrange them and give a reason, or hold a public draw instead.',
+    '只有分不出先后的姓名由召集人定，例如按房号：用“上移”排好，并写明理由。也可以改用公开抽签。',
+    'The convener decides only what the strokes leave open, for example by flat number. Use “Up” to arrange them and give a reason, or hold a public draw instead.',
   ),
   reason: said('这样排的理由（会公开）', 'Reason for this order (published)'),
   reasonHint: said(

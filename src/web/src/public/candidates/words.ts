@@ -9,7 +9,7 @@ export const W = {
   plans: said('当选后想做什么', 'Plans'),
   details: said('看简历和想法', 'Résumé and plans'),
   order: said('为什么是这个顺序', 'How the order was decided'),
-  strokes: said('按姓氏笔画排列：笔画少的在前，笔画相同的按起笔笔形。', 'By the stroke count of their surnames, fewest first.'),
+  strokes: said('按姓氏笔画排列：笔画少的在前，笔画相同的按起笔笔形。外文姓名一般按字母排在最后。', 'By the stroke count of their surnames, fewest first. Other names normally come last, alphabetically.'),
   undecided: said('这几位里，至少有一位按笔画定不了位置：', 'At least one of these names cannot be sorted by stroke count: '),
   because: said('这样排的理由：', 'The reason for their order: '),
   draw: said('公开抽签决定。抽签用的数字（种子）从哪里来，在它公布之前就公告了，谁也不能挑。', 'By public lot. The source of the random seed was announced before its value was known, so nobody could choose it.'),
