@@ -14,7 +14,8 @@ use crate::paths::{CURRENT_DOCUMENT, RELEASED_DOCUMENTS};
 const SELECTORS: [&str; 5] = ["NewVoterRequest", "SheetAsked", "ThePaper", "Unit", "VotersAsked"];
 
 /// Requests and responses that look alike, although one is not a copy of the other.
-const UNRELATED: [(&str, &str); 6] = [
+const UNRELATED: [(&str, &str); 7] = [
+    ("NewIssueReply", "NamedList"),
     // The staff edit a poll from their own view of it.
     ("AboutPoll", "PublicPoll"),
     // An objection to a poll is not an issue.

@@ -5,7 +5,7 @@ use yepiao_enums::{TextEnum, impl_text_enum, inline_schemas, text_column};
 
 use crate::{
     board, convener, course, duties, fund, list, meeting, message, nomination, notice, petition,
-    relay, roll_import, term,
+    relay, roll_import, term, unsupported_place,
 };
 
 impl TextEnum for duties::Duty {
@@ -65,6 +65,14 @@ impl_text_enum!(petition::PetitionKind {
     Recall = "recall",
     FirstMeeting = "first_meeting"
 });
+impl_text_enum!(unsupported_place::UnsupportedPlace {
+    Guangzhou = "guangzhou",
+    Hangzhou = "hangzhou",
+    Nanjing = "nanjing",
+    Shenzhen = "shenzhen",
+    Sichuan = "sichuan",
+    Wuhan = "wuhan"
+});
 
 text_column!(
     board::EntryKind,
@@ -75,7 +83,8 @@ text_column!(
     notice::Kind,
     notice::posting::Seen,
     petition::PetitionKind,
-    relay::Enterer
+    relay::Enterer,
+    unsupported_place::UnsupportedPlace
 );
 
 inline_schemas!(
@@ -100,5 +109,6 @@ inline_schemas!(
     roll_import::Topic,
     term::EventKind,
     term::Office,
-    term::Standing
+    term::Standing,
+    unsupported_place::UnsupportedPlace
 );

@@ -4,10 +4,12 @@ use jiff::civil::Date;
 use yepiao_election::language::Text;
 use yepiao_election::outcome::Language;
 use yepiao_election::package::Warning;
+use yepiao_election::rules::Holiday;
 
 use crate::english::english_date;
 use crate::notice::Kind;
 use crate::plan::MIN_VOTING_DAYS;
+use crate::unsupported_place::UnsupportedPlace;
 
 /// The maximum number of titles, names or locations listed in one sentence.
 const MAX_NAMED: usize = 3;
@@ -69,6 +71,59 @@ pub enum Finding {
     OfficialPlatform(String),
     /// These articles require real-name voting.
     NamedVotes(String),
+    /// A planned period overlaps a holiday during which many owners are away.
+    LongHoliday(Activity, Holiday),
+    /// The plan extends into this year, whose holidays are unknown.
+    HolidaysMissing(i16),
+    /// The community is in a place whose rules Yepiao does not implement.
+    UnsupportedPlace(UnsupportedPlace),
+}
+
+/// A period of a poll that needs the owners' attention.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Activity {
+    RollDisplay,
+    RollDisplayAndNominations,
+    CandidateDisplay,
+    Voting,
+}
+
+impl Activity {
+    const fn names(self) -> Text<&'static str> {
+        match self {
+            Self::RollDisplay => ["名册公示", "The display of the roll"],
+            Self::RollDisplayAndNominations => [
+                "名册公示和候选人报名",
+                "The period for checking the roll and nominating candidates",
+            ],
+            Self::CandidateDisplay => ["候选人公示", "The display of the candidates"],
+            Self::Voting => ["投票", "Voting"],
+        }
+    }
+}
+
+fn describe_holiday_overlap(activity: Activity, holiday: &Holiday) -> Text<String> {
+    let [zh, en] = activity.names();
+    let name = holiday.name.as_str();
+    let english_name = match name {
+        "春节" => "Spring Festival",
+        "劳动节" => "Labour Day",
+        "国庆节" => "National Day",
+        _ => "public",
+    };
+
+    [
+        format!(
+            "{zh}赶上{name}假期（{}至{}），不少业主可能不在家",
+            format_day(holiday.from),
+            format_day(holiday.to)
+        ),
+        format!(
+            "{en} overlaps the {english_name} holiday ({} to {}), when many owners may be away",
+            english_date(holiday.from),
+            english_date(holiday.to)
+        ),
+    ]
 }
 
 fn format_day(day: Date) -> String {
@@ -122,6 +177,9 @@ impl Finding {
             Self::NamesakesUnanswered(_) => "namesakes_unanswered",
             Self::OfficialPlatform(_) => "official_platform",
             Self::NamedVotes(_) => "named_votes",
+            Self::LongHoliday(..) => "long_holiday",
+            Self::HolidaysMissing(_) => "holidays_missing",
+            Self::UnsupportedPlace(_) => "unsupported_place",
         }
     }
 
@@ -255,6 +313,12 @@ impl Finding {
                     "Phone votes may not be accepted here. An unofficial source requires the government's platform: {source}"
                 ),
             ],
+            Self::LongHoliday(activity, holiday) => describe_holiday_overlap(*activity, holiday),
+            Self::HolidaysMissing(year) => [
+                format!("这次表决要办到 {year} 年，系统里还没有那一年的放假安排"),
+                format!("This poll will run into {year}, whose public holidays have not been entered"),
+            ],
+            Self::UnsupportedPlace(place) => place.describe(),
             Self::NamedVotes(source) => [
                 format!("本地要求实名投票（{source}），街道可能不认可保密的选票"),
                 format!(
@@ -378,6 +442,27 @@ impl Finding {
                 "Ask the subdistrict office first. If phone votes are not allowed, choose the \
                  official platform under “All rules” before you publish the roll, and save that \
                  as the community's default",
+            ],
+            Self::LongHoliday(Activity::Voting, _) => [
+                "参加的不到三分之二，表决就无效。请在假期以外留够上门的日子，或者改到节后；有筹备期限或联名期限的，改期以前先问街道",
+                "The poll needs a turnout of two thirds. Leave enough days outside the holiday to \
+                 visit homes, or vote after it. Ask the subdistrict office before you miss a deadline",
+            ],
+            Self::LongHoliday(..) => [
+                "来得及的，建议节后再做这一步；现在就做的，请另外打电话或者在业主群里通知",
+                "If you have time, take this step after the holiday. Otherwise, also tell the \
+                 owners by phone or in their group chat",
+            ],
+            Self::HolidaysMissing(_) => [
+                "请先让系统管理员在“系统”页录入（国务院一般在前一年 11 月公布）。公示名册以后才录入的，这次表决用不上：那一年的期限算不出来，要写明理由才能往下办",
+                "Ask the operator to enter them on the System page first. They are usually \
+                 announced in November. Holidays entered after you publish the roll do not apply \
+                 to this poll, so you would need a public reason to end each legal period in that year",
+            ],
+            Self::UnsupportedPlace(_) => [
+                "请先问街道认不认可这样表决。结果公告上也会写明这一点",
+                "Ask the subdistrict office first whether it will accept this poll. The result \
+                 notice will include this warning",
             ],
             Self::NamedVotes(_) => [
                 "本系统记下谁投了票，不记谁选了什么。请先问街道这样算不算实名；不算的，选举以外的事项可以改用记名表决",

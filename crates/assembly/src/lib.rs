@@ -25,6 +25,7 @@
 //! | `list` | the rules of non-secret consultations |
 //! | `plan` | the proposed calendar |
 //! | `finding` | warnings that do not block a step |
+//! | `unsupported_place` | warnings for places that have no rule set |
 //! | `pasted` | what is dropped from a text that somebody pastes |
 //! | `relay` | who speaks for which body, and the mark 代录 |
 //! | [`role`] | roles of the staff |
@@ -99,6 +100,9 @@ pub mod spelling;
 #[cfg(feature = "service")]
 #[doc(hidden)]
 pub mod term;
+#[cfg(feature = "service")]
+#[doc(hidden)]
+pub mod unsupported_place;
 #[cfg(test)]
 #[cfg(feature = "service")]
 mod web_rules;

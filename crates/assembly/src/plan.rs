@@ -25,6 +25,10 @@ const AMPLE_GROUP_DAYS: u16 = 90;
 const VOTING_DAYS: i64 = 16;
 /// The shortest proposed voting period. Reaching two-thirds turnout takes two rounds of canvassing.
 pub const MIN_VOTING_DAYS: i64 = 10;
+/// Many owners are away during a holiday of at least this many days.
+const LONG_HOLIDAY_DAYS: i64 = 5;
+/// Voting is planned around holidays of this length: the Spring Festival and National Day.
+const GOLDEN_WEEK_DAYS: i64 = 7;
 /// Voting opens and closes during office hours. Both times are offsets from midnight.
 const OPENS_AT: i64 = 9 * HOUR_MS;
 const CLOSES_AT: i64 = 17 * HOUR_MS;
@@ -132,6 +136,20 @@ pub fn add_days(day: Date, days: i64) -> Result<Date, CalendarFault> {
         .ok_or(CalendarFault::OutOfRange)
 }
 
+/// Finds a holiday of at least `days` days that overlaps the period from `first` to `last`.
+fn find_holiday(calendar: &Calendar, first: Date, last: Date, days: i64) -> Option<&Holiday> {
+    let is_long_enough = |holiday: &&Holiday| {
+        add_days(holiday.from, days.saturating_sub(1)).is_ok_and(|day| day <= holiday.to)
+    };
+    let mut holidays = calendar.holidays.iter().filter(is_long_enough);
+    holidays.find(|holiday| holiday.from <= last && first <= holiday.to)
+}
+
+/// Finds a holiday that would keep many owners away during part of this period.
+pub fn find_long_holiday(calendar: &Calendar, first: Date, last: Date) -> Option<&Holiday> {
+    find_holiday(calendar, first, last, LONG_HOLIDAY_DAYS)
+}
+
 /// Adds a week to a voting period that overlaps a holiday of five days or more, when many owners
 /// are away. Adds a second week if the period would still lie entirely within the holiday.
 pub(crate) fn lengthen_for_holidays(
@@ -140,14 +158,7 @@ pub(crate) fn lengthen_for_holidays(
     days: i64,
 ) -> Result<i64, CalendarFault> {
     let last = add_days(first, days.saturating_sub(1))?;
-    let is_long =
-        |holiday: &&Holiday| add_days(holiday.from, 4).is_ok_and(|fifth| fifth <= holiday.to);
-    let overlapping = calendar
-        .holidays
-        .iter()
-        .filter(is_long)
-        .find(|holiday| holiday.from <= last && first <= holiday.to);
-    let Some(holiday) = overlapping else { return Ok(days) };
+    let Some(holiday) = find_long_holiday(calendar, first, last) else { return Ok(days) };
 
     let stays_within = holiday.from <= first && add_days(last, 7)? <= holiday.to;
     Ok(days.saturating_add(if stays_within { 14 } else { 7 }))
@@ -263,7 +274,8 @@ impl<'r> Planner<'r> {
 
     /// Proposes a voting period for a meeting announced on this day. To meet a petition's deadline,
     /// it drops the Saturday start and then the spare posting days. It is shortened if that meets
-    /// the preparatory group's deadline.
+    /// the preparatory group's deadline. If both deadlines allow, it starts after a week-long
+    /// holiday that it would otherwise overlap.
     pub fn propose_voting(
         &self,
         announced: Date,
@@ -282,6 +294,9 @@ impl<'r> Planner<'r> {
         let first = history.petition_limit.map_or(preferred, |limit| {
             if limit > last_of_notice { limit.min(preferred) } else { earliest }
         });
+        if let Some(voting) = self.postpone_past_holiday(first, days, history)? {
+            return Ok(voting);
+        }
         let usual = self.voting(first, lengthen_for_holidays(self.calendar(), first, days)?)?;
 
         let Some(formed) = history.formed else { return Ok(usual) };
@@ -294,6 +309,30 @@ impl<'r> Planner<'r> {
             .chain(shorter)
             .find(|voting| voting.closes <= limit)
             .unwrap_or(usual))
+    }
+
+    /// Moves a voting period to the day after the week-long holiday that it overlaps. Returns `None`
+    /// if there is no such holiday, or if the later period would miss a deadline.
+    fn postpone_past_holiday(
+        &self,
+        first: Date,
+        days: i64,
+        history: &History,
+    ) -> Result<Option<Voting>, CalendarFault> {
+        let last = add_days(first, days.saturating_sub(1))?;
+        let Some(holiday) = find_holiday(self.calendar(), first, last, GOLDEN_WEEK_DAYS) else {
+            return Ok(None);
+        };
+
+        let first = add_days(holiday.to, 1)?;
+        if history.petition_limit.is_some_and(|limit| first > limit) {
+            return Ok(None);
+        }
+
+        let voting = self.voting(first, days)?;
+        let Some(formed) = history.formed else { return Ok(Some(voting)) };
+        let limit = self.calendar().end_of(self.group_limit(formed)?)?;
+        Ok((voting.closes <= limit).then_some(voting))
     }
 
     /// A voting period as close to `days` calendar days as the rules allow.

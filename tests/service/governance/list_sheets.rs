@@ -21,4 +21,36 @@ fn a_survey_form_has_the_same_qr_code_as_its_notice(server: &Server) {
     assert_eq!(find_code(&form), find_code(&notice));
 }
 
-stories!(a_survey_form_has_the_same_qr_code_as_its_notice);
+fn a_recorded_vote_in_an_unsupported_place_has_a_warning(server: &Server) {
+    let mut estate = Estate::new(server);
+    let community = format!("/api/v1/communities/{}", estate.community);
+    let details = json!({
+        "name": "湖光小区",
+        "address": "湖光路1号",
+        "rules": "national",
+        "unsupported_place": "sichuan"
+    });
+    estate.chair.put(&community, &estate.chair.get(&community).etag(), &details).ok(200);
+
+    let list = estate.draft(&json!({
+        "purpose": "signed_vote",
+        "subject": "use_of_fund",
+        "title": "是否修屋顶",
+        "text": "屋顶漏水。",
+        "days": 10
+    }));
+    let draft = estate.chair.get(&estate.path(&list)).ok(200);
+    let warning = draft["place_warning"]["zh"].as_str().unwrap();
+    assert!(warning.contains("四川"), "{warning}");
+
+    estate.step(&list, "publish").ok(200);
+    estate.wait_days(27);
+    estate.step(&list, "close").ok(200);
+    let notice = estate.chair.get(&estate.path(&format!("{list}/sheets/notice"))).text;
+    assert!(notice.contains(warning), "{notice}");
+}
+
+stories!(
+    a_survey_form_has_the_same_qr_code_as_its_notice,
+    a_recorded_vote_in_an_unsupported_place_has_a_warning
+);

@@ -8,6 +8,7 @@ use yepiao_api::{
     Body, Call, CommunityPath, NO_BODY, OfficePath, Page, PageQuery, PathParams, PendingAnswer,
     QueryParams, Router, add_routes, to_rfc3339,
 };
+use yepiao_assembly::unsupported_place::UnsupportedPlace;
 use yepiao_flows::Right;
 use yepiao_flows::accounts::communities::CommunitySearch;
 use yepiao_flows::accounts::idempotency::Reply;
@@ -58,6 +59,12 @@ pub(crate) struct CommunityBody {
     #[serde(default, deserialize_with = "deserialize_nullable")]
     #[schema(value_type = Option<String>, format = Date)]
     group_formed_on: Option<Option<String>>,
+    /// The community's place, if Yepiao has no rule set for it. Polls and results then carry a
+    /// warning. It is ignored unless `rules` is `national`. Omit it to keep the current value, or
+    /// send `null` to clear it.
+    #[serde(default, deserialize_with = "deserialize_nullable")]
+    #[schema(value_type = Option<UnsupportedPlace>)]
+    unsupported_place: Option<Option<UnsupportedPlace>>,
 
     #[serde(default, rename = "office")]
     _office: IgnoredField,
@@ -68,9 +75,9 @@ pub(crate) struct CommunityBody {
 }
 
 /// Distinguishes a field that is `null` from one that is missing.
-fn deserialize_nullable<'de, D: serde::Deserializer<'de>>(
+fn deserialize_nullable<'de, D: serde::Deserializer<'de>, T: Deserialize<'de>>(
     value: D,
-) -> Result<Option<Option<String>>, D::Error> {
+) -> Result<Option<Option<T>>, D::Error> {
     Option::deserialize(value).map(Some)
 }
 
@@ -86,6 +93,10 @@ pub(crate) struct Community {
     address: String,
     /// The local rule set.
     rules: String,
+    /// The community's place, if Yepiao has no rule set for it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    unsupported_place: Option<UnsupportedPlace>,
     /// IANA name of the time zone.
     time_zone: String,
     #[schema(format = DateTime)]
@@ -116,6 +127,7 @@ impl From<community::Community> for Community {
             name: row.name,
             address: row.address,
             rules: row.rules,
+            unsupported_place: row.unsupported_place,
             time_zone: row.time_zone,
             group_formed_on: row.group_formed_on,
             rehearsal_of: row.rehearsal_of,
@@ -127,8 +139,16 @@ impl From<community::Community> for Community {
 
 impl From<CommunityBody> for communities::CommunityInput {
     fn from(body: CommunityBody) -> Self {
-        let CommunityBody { name, address, rules, time_zone, group_formed_on, .. } = body;
-        Self { name, address, rules, time_zone, group_formed_on }
+        let CommunityBody {
+            name,
+            address,
+            rules,
+            time_zone,
+            group_formed_on,
+            unsupported_place,
+            ..
+        } = body;
+        Self { name, address, rules, time_zone, group_formed_on, unsupported_place }
     }
 }
 

@@ -1,5 +1,6 @@
 //! Communities (小区): create, read and change them.
 
+use yepiao_assembly::unsupported_place::UnsupportedPlace;
 use yepiao_election::rules::{RuleSet, find_place};
 use yepiao_store::Millis;
 use yepiao_store::accounts::community::{self, Community, Filter};
@@ -24,6 +25,23 @@ pub struct CommunityInput {
     /// The day on which the preparatory group was formed. `None` keeps the stored value;
     /// `Some(None)` clears it.
     pub group_formed_on: Option<Option<String>>,
+    /// The community's place, if it has no rule set. `None` keeps the stored value.
+    pub unsupported_place: Option<Option<UnsupportedPlace>>,
+}
+
+/// Where a community is, as far as the law is concerned.
+#[derive(PartialEq, Eq)]
+pub(crate) enum Jurisdiction {
+    /// The id of a built-in rule set.
+    Supported(String),
+    Unsupported(UnsupportedPlace),
+}
+
+impl Jurisdiction {
+    fn of(community: &Community) -> Self {
+        let supported = || Self::Supported(community.rules.clone());
+        community.unsupported_place.map_or_else(supported, Self::Unsupported)
+    }
 }
 
 /// Maximum length of a community's name, in characters.
@@ -42,6 +60,11 @@ pub fn utc_offset(time_zone: &str) -> i32 {
 pub fn load_utc_offset(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<i32> {
     let community = community::by_id(ctx.conn, access.community())?.ok_or(Error::NotFound)?;
     Ok(utc_offset(&community.time_zone))
+}
+
+/// Returns the community's place if Yepiao does not implement its local rules.
+pub fn find_unsupported_place(ctx: &mut Context<'_>, id: &str) -> Result<Option<UnsupportedPlace>> {
+    Ok(community::by_id(ctx.conn, id)?.and_then(|community| community.unsupported_place))
 }
 
 fn rules(community: &Community) -> Result<RuleSet> {
@@ -96,7 +119,10 @@ impl CommunityInput {
         let address = fields::line("address", &self.address, 200);
         fields::accept_all!(rules, time_zone, group_formed_on, name, address);
 
-        Ok(Self { name, address, rules, time_zone, group_formed_on })
+        // An older client sends back the place that it read, even when it chooses local rules.
+        let unsupported_place =
+            if rules == "national" { self.unsupported_place } else { Some(None) };
+        Ok(Self { name, address, rules, time_zone, group_formed_on, unsupported_place })
     }
 }
 
@@ -124,7 +150,8 @@ fn insert(
     office_id: Option<String>,
     input: CommunityInput,
 ) -> Result<Community> {
-    let CommunityInput { name, address, rules, time_zone, group_formed_on } = input.validate()?;
+    let CommunityInput { name, address, rules, time_zone, group_formed_on, unsupported_place } =
+        input.validate()?;
 
     let id = ctx.new_id();
     let group_formed_on = group_formed_on.flatten();
@@ -140,6 +167,7 @@ fn insert(
         rehearsal_of: None,
         wipe_at: None,
         office_id,
+        unsupported_place: unsupported_place.flatten(),
     };
     community::add(ctx.conn, &community)?;
     yepiao_store::accounts::audit::create_chain(ctx.conn, &community.id)?;
@@ -220,9 +248,10 @@ pub fn update(
     version: i64,
     input: CommunityInput,
 ) -> Result<Community> {
-    let CommunityInput { name, address, rules, time_zone, group_formed_on } = input.validate()?;
+    let CommunityInput { name, address, rules, time_zone, group_formed_on, unsupported_place } =
+        input.validate()?;
     let current = get(ctx, access)?;
-    let earlier_place = current.rules.clone();
+    let earlier_place = Jurisdiction::of(&current);
 
     let name = if current.rehearsal_of.is_some() {
         rehearsal::add_title_prefix(&name, MAX_NAME_LEN)
@@ -230,8 +259,16 @@ pub fn update(
         name
     };
     let group_formed_on = group_formed_on.unwrap_or(current.group_formed_on);
-    let community =
-        Community { version, name, address, rules, time_zone, group_formed_on, ..current };
+    let community = Community {
+        version,
+        name,
+        address,
+        rules,
+        time_zone,
+        group_formed_on,
+        unsupported_place: unsupported_place.unwrap_or(current.unsupported_place),
+        ..current
+    };
     if !community::update(ctx.conn, &community)? {
         return Err(Refusal::Stale.into());
     }
@@ -241,6 +278,6 @@ pub fn update(
         ("rules", community.rules.as_str().into()),
     ];
     audit::record_in_community(ctx, access, Action::CommunityChanged, &community.id, &details)?;
-    reactions::after_place_saved(ctx, access, &earlier_place, &community.rules)?;
+    reactions::after_place_saved(ctx, access, &earlier_place, &Jurisdiction::of(&community))?;
     Ok(Community { version: community.version.saturating_add(1), ..community })
 }

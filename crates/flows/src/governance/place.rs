@@ -6,6 +6,7 @@
 
 use yepiao_assembly::board::{EntryKind, Origin};
 
+use crate::accounts::communities::Jurisdiction;
 use crate::accounts::{committee, estate_rules};
 use crate::governance::board::{self, NewEntry};
 use crate::owners::rolls;
@@ -16,8 +17,8 @@ use crate::{CommunityAccess, Context, Result};
 pub(crate) fn announce_change(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    before: &str,
-    after: &str,
+    before: &Jurisdiction,
+    after: &Jurisdiction,
 ) -> Result<()> {
     let community = access.community();
     if before == after
@@ -41,6 +42,14 @@ pub(crate) fn announce_change(
     board::post_entry(ctx, community, Some(&access.caller().account), entry).map(drop)
 }
 
-fn find_name(place: &str) -> Result<String> {
-    Ok(estate_rules::parse_rules(estate_rules::built_in_rules(place)?)?.rules().name.clone())
+fn find_name(jurisdiction: &Jurisdiction) -> Result<String> {
+    match jurisdiction {
+        Jurisdiction::Supported(id) => {
+            Ok(estate_rules::parse_rules(estate_rules::built_in_rules(id)?)?.rules().name.clone())
+        }
+        Jurisdiction::Unsupported(place) => {
+            let [name, _] = place.names();
+            Ok(format!("{name}（暂按全国规定）"))
+        }
+    }
 }

@@ -18,9 +18,11 @@ use yepiao_election::rules::CalendarFault;
 use yepiao_store::upkeep::erasure;
 use yepiao_store::{self as store, Millis, text_enum};
 
+use crate::accounts::communities;
 use crate::owners::rolls::namesakes;
 use crate::owners::sms_signature;
 use crate::voting::doors::register;
+use crate::voting::holiday_review::find_holiday_concerns;
 use crate::voting::notices::{self, PostingStatus, RequiredNotice};
 use crate::voting::polls::{
     Meeting, Poll, count_few_voters, find_effective_version, local_day, read_history,
@@ -81,6 +83,7 @@ pub fn review(
         // Ignore dates outside the calendar's range. They can only come from user input, and the
         // step itself will refuse them.
         concerns.extend(find_date_concerns(poll, &history, options.meeting).unwrap_or_default());
+        concerns.extend(find_holiday_concerns(ctx, poll, &history, options.meeting)?);
         for required in notices::list_required_notices(ctx, poll)? {
             concerns.extend(find_notice_concern(poll, &history, required, ctx.now)?);
         }
@@ -91,6 +94,7 @@ pub fn review(
     concerns.extend(find_extent_concern(ctx, poll)?);
     concerns.extend(find_namesake_concern(ctx, poll)?);
     concerns.extend(find_law_concerns(poll));
+    concerns.extend(find_place_concern(ctx, poll)?);
     concerns.extend(find_trustee_concerns(ctx, poll)?);
     concerns.extend(find_title_concern(ctx, poll)?);
     concerns.extend(find_ballot_concerns(ctx, poll)?);
@@ -167,6 +171,20 @@ pub(crate) fn count_unanswered_namesakes(ctx: &mut Context<'_>, poll: &Poll) -> 
         return Ok(0);
     }
     Ok(namesakes::summarize(ctx, &poll.row.community_id, &version, &poll.extent)?.unanswered.len())
+}
+
+/// Warns before the roll, the announcement and the result are published if the community's local
+/// rules are not implemented.
+fn find_place_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
+    let step = match poll.phase() {
+        Phase::Draft | Phase::Counted => None,
+        phase if phase < Phase::Announced => Some(WarnedStep::Announce),
+        _ => return Ok(None),
+    };
+
+    let place = communities::find_unsupported_place(ctx, &poll.row.community_id)?;
+    let finding = place.map(Finding::UnsupportedPlace);
+    Ok(finding.map(|finding| Concern { finding, step, due: None, is_overdue: false }))
 }
 
 /// Warns if the jurisdiction might not accept online voting or secret ballots. The warning is shown

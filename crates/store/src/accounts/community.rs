@@ -1,5 +1,7 @@
 //! Communities (小区).
 
+use yepiao_assembly::unsupported_place::UnsupportedPlace;
+
 use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
 use crate::base::schema::{communities, memberships};
@@ -28,6 +30,8 @@ pub struct Community {
     pub wipe_at: Option<Millis>,
     /// The subdistrict office whose staff supervise it.
     pub office_id: Option<String>,
+    /// Set if the community uses the national rules only because its place has no rule set.
+    pub unsupported_place: Option<UnsupportedPlace>,
 }
 
 /// A filter for listing communities. All conditions that are set must match.
@@ -139,6 +143,7 @@ pub fn update(conn: &mut Connection, community: &Community) -> Result<bool> {
         communities::name.eq(&community.name),
         communities::address.eq(&community.address),
         communities::rules.eq(&community.rules),
+        communities::unsupported_place.eq(community.unsupported_place),
         communities::time_zone.eq(&community.time_zone),
         communities::group_formed_on.eq(&community.group_formed_on),
         communities::version.eq(plus_one(communities::version)),

@@ -73,6 +73,8 @@ struct NewNamedList {
     _head_count: IgnoredField,
     #[serde(default, rename = "phone_note")]
     _phone_note: IgnoredField,
+    #[serde(default, rename = "place_warning")]
+    _place_warning: IgnoredField,
     #[serde(default, rename = "relayed_by")]
     _relayed_by: IgnoredField,
     #[serde(default, rename = "signed_end")]

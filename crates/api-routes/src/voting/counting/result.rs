@@ -9,6 +9,7 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::agenda::ExtentPart;
 use yepiao_api::views::disclosure::ResultDisclosure;
+use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rulings::ResultRuling;
 use yepiao_api::{
     Answer, Call, PathParams, PendingAnswer, PublicPollPath, QueryParams, Result, Router,
@@ -17,6 +18,7 @@ use yepiao_api::{
 use yepiao_assembly::course::Phase;
 use yepiao_election::outcome::{CommitteeVerdict, Majority, MatterVerdict, Subject};
 use yepiao_flows::Context;
+use yepiao_flows::accounts::communities;
 use yepiao_flows::voting::counting::{self, CertifiedResult};
 use yepiao_flows::voting::disclosure;
 use yepiao_flows::voting::polls::signed_result::parse_payload;
@@ -80,6 +82,10 @@ struct PollResult {
     superseded_by: Option<String>,
     certified: Certificate,
     disclosure: ResultDisclosure,
+    /// A warning to show beside the result if Yepiao does not apply the community's local rules.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    place_warning: Option<BilingualText>,
 }
 
 /// The content of the signed certificate.
@@ -384,6 +390,8 @@ impl PollResult {
             result,
             superseded_by,
         } = certified;
+        let place = communities::find_unsupported_place(ctx, &poll.row.community_id)?;
+
         Ok(Self {
             state: poll.phase(),
             published_at: poll.course.result().map(|result| to_rfc3339(result.at)),
@@ -399,6 +407,7 @@ impl PollResult {
             superseded_by: superseded_by.map(|digest| digest.to_string()),
             certified: parse_payload(&certificate)?,
             disclosure: disclosure::load(ctx, &poll)?.into(),
+            place_warning: place.map(|place| place.qualify_result().into()),
             poll: poll.row.id,
             title: poll.row.title,
         })

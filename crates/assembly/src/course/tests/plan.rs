@@ -218,7 +218,7 @@ fn plan_reserves_no_days_for_completed_work() {
 }
 
 #[test]
-fn a_long_holiday_adds_a_week_to_the_voting_period() {
+fn a_five_day_holiday_adds_a_week_to_the_voting_period() {
     let set = rules();
     let days = |announced| {
         let history = History::new(date(announced), None, false);
@@ -226,7 +226,20 @@ fn a_long_holiday_adds_a_week_to_the_voting_period() {
             Planner::new(set.rules()).propose_voting(history.today, &history).unwrap();
         (closes - opens) / DAY_MS + 1
     };
-    assert_eq!([days("2026-07-06"), days("2026-09-07")], [16, 23]);
+    assert_eq!([days("2026-07-06"), days("2026-04-07")], [16, 23]);
+}
+
+#[test]
+fn voting_waits_until_after_national_day_unless_a_petition_cannot() {
+    let set = rules();
+    let first_day = |petition_limit| {
+        let history = History { petition_limit, ..History::new(date("2026-09-07"), None, false) };
+        let voting = Planner::new(set.rules()).propose_voting(history.today, &history).unwrap();
+        set.rules().calendar.value.date_at(voting.opens).unwrap()
+    };
+
+    assert_eq!(first_day(None), date("2026-10-08"));
+    assert_eq!(first_day(Some(date("2026-10-07"))), date("2026-09-26"));
 }
 
 #[test]

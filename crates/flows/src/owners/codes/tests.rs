@@ -45,6 +45,7 @@ impl Fixture {
                 group_formed_on: None,
                 rehearsal_of: None,
                 wipe_at: None,
+                unsupported_place: None,
                 office_id: None,
             };
             community::add(&mut conn, &row).unwrap();

@@ -1,5 +1,8 @@
 //! The disclosure as it appears on notices, posters and filed sheets.
 
+use yepiao_assembly::unsupported_place::UnsupportedPlace;
+
+use crate::accounts::communities;
 use crate::voting::polls::Poll;
 use crate::voting::rulings::{self, Awaited, Ruling, RulingKind};
 use crate::{Context, Result};
@@ -12,15 +15,19 @@ pub struct PrintedDisclosure {
     pub has_warning: bool,
 }
 
-/// Returns the disclosure's sentences, followed by what only the service knows about rulings.
+/// Returns the disclosure's sentences, followed by what only the service knows about rulings and
+/// local rules.
 pub fn load_printed(ctx: &mut Context<'_>, poll: &Poll) -> Result<PrintedDisclosure> {
     let disclosure = super::load(ctx, poll)?;
     let awaited = rulings::find_awaited(ctx, poll)?;
-    let has_warning = awaited.is_some() || disclosure.lines.iter().any(|line| line.warning);
+    let place = communities::find_unsupported_place(ctx, &poll.row.community_id)?;
+    let has_warning =
+        awaited.is_some() || place.is_some() || disclosure.lines.iter().any(|line| line.warning);
 
     let mut lines: Vec<String> = disclosure.lines.into_iter().map(|line| line.zh).collect();
     lines.extend(rulings::list_public(ctx, poll)?.iter().filter_map(describe_unsigned_ruling));
     lines.extend(awaited.map(|awaited| describe_wait(awaited).to_owned()));
+    lines.extend(place.map(UnsupportedPlace::qualify_result).map(|[zh, _]| zh));
     Ok(PrintedDisclosure { lines, has_warning })
 }
 

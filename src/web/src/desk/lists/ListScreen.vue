@@ -49,6 +49,7 @@ async function reload(): Promise<void> {
       >
       {{ say(PURPOSES[list.purpose]) }} · {{ say(extentLabel(list.extent)) }} · {{ say(periodLabel(list)) }}
     </p>
+    <p v-if="list.place_warning" class="panel warn">{{ say(list.place_warning) }}</p>
     <DraftPart v-if="list.state === 'draft'" :path="path" :list="list" :may-act="mayAct" :on-changed="reload" />
     <template v-else>
       <template v-if="list.state === 'cancelled'">

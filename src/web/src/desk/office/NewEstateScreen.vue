@@ -39,7 +39,9 @@ watch(office, async (id) => {
   // If the request fails, the user chooses the rules without a suggestion.
   const others = id ? await findEstates('', undefined, id).catch(() => undefined) : undefined;
   if (id !== office.value || !['', suggestedRules].includes(draft.fields.rules)) return;
-  suggestedRules = others?.items.pop()?.rules ?? '';
+
+  const neighbour = others?.items.pop();
+  suggestedRules = neighbour?.unsupported_place ?? neighbour?.rules ?? '';
   draft.fields.rules = suggestedRules;
 });
 

@@ -1,6 +1,6 @@
 /** Converts between a community and its form fields. */
 import type { Schema } from '../../base/asked.ts';
-import { ruleSetFor } from './places.ts';
+import { findUnsupportedPlace, ruleSetFor } from './places.ts';
 
 export interface EstateFields {
   name: string;
@@ -15,8 +15,9 @@ export const fieldsOf = ({
   name,
   address,
   rules,
+  unsupported_place: unsupportedPlace,
   group_formed_on: formed = '',
-}: Schema<'Community'>): EstateFields => ({ name, address, rules, formed });
+}: Schema<'Community'>): EstateFields => ({ name, address, rules: unsupportedPlace ?? rules, formed });
 
 export const bodyOf = (
   { name, address, rules, formed }: EstateFields,
@@ -25,6 +26,7 @@ export const bodyOf = (
   name: name.trim(),
   address: address.trim(),
   rules: ruleSetFor(rules),
+  unsupported_place: findUnsupportedPlace(rules) ?? null,
   time_zone: zone,
   group_formed_on: formed || null,
 });

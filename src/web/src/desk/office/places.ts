@@ -1,5 +1,8 @@
 /** The jurisdictions that a community can be in, with the legal notes that staff need before holding a vote. */
 import { chineseOnly, said, type Said } from '../../audit/said.ts';
+import type { Schema } from '../../base/asked.ts';
+
+type UnsupportedPlace = NonNullable<Schema<'Community'>['unsupported_place']>;
 
 interface Jurisdiction {
   /** The id of the jurisdiction's rule set, if it is supported. */
@@ -11,7 +14,7 @@ interface Jurisdiction {
   readonly texts?: Said;
   readonly note?: Said;
   /** Set if no rule set complies with this jurisdiction's law. */
-  readonly isHeldBack?: boolean;
+  readonly unsupportedPlace?: UnsupportedPlace;
 }
 
 const realNameVotingNote = (articles: Said): Said =>
@@ -20,11 +23,11 @@ const realNameVotingNote = (articles: Said): Said =>
     `Local law requires real-name voting (${articles.en}). A secret ballot records who voted but not how, so ask the subdistrict office whether it will accept one. For matters other than elections, you can use a recorded vote.`,
   );
 
-const unsupported = (value: string, name: Said, address: readonly string[], why: Said): Jurisdiction => ({
+const unsupported = (value: UnsupportedPlace, name: Said, address: readonly string[], why: Said): Jurisdiction => ({
   value,
   name: said(`${name.zh}（暂不支持表决）`, `${name.en} (voting not supported yet)`),
   address,
-  isHeldBack: true,
+  unsupportedPlace: value,
   note: said(
     `${why.zh}本系统没有${name.zh}的规则，请不要用它正式表决。小区会按全国规定建立，可以用来整理名册、受理报名、起草公告和彩排；天数和表决办法请问街道。`,
     `${why.en} Yepiao has no rules for ${name.en}, so do not use it for an official poll. The community will use the national rules, and you can prepare the roll, take nominations, draft notices and rehearse. Ask the subdistrict office about deadlines and voting methods.`,
@@ -140,7 +143,10 @@ export const PLACES: readonly Jurisdiction[] = [
     'hangzhou',
     said('杭州', 'Hangzhou'),
     [chineseOnly('杭州市')],
-    said('杭州一般要用市里提供的系统电子投票。', 'Hangzhou normally requires electronic voting on the city’s system.'),
+    said(
+      '杭州一般要电子投票，市里免费提供系统，条例没有说只能用它（第 20 条）。当选的委员要超过应选人数的一半，业委会才成立（第 27 条）。',
+      'Voting in Hangzhou should normally be electronic. The city offers a free system, but its regulation does not make that system compulsory (article 20). A committee is formed only if more than half of its seats are filled (article 27).',
+    ),
   ),
   unsupported(
     'nanjing',
@@ -155,7 +161,10 @@ export const PLACES: readonly Jurisdiction[] = [
     'wuhan',
     said('武汉', 'Wuhan'),
     [chineseOnly('武汉市')],
-    said('武汉要求用市里提供的系统电子投票。', 'Wuhan requires electronic votes on the city’s system.'),
+    said(
+      '武汉要求电子投票，业主提出要求才用纸质选票。市里免费提供系统，条例没有说只能用它，具体规则由市里另定（第 29 条）。',
+      'Voting in Wuhan must be electronic unless an owner asks for paper. The city offers a free system and sets the detailed rules, but its regulation does not make that system compulsory (article 29).',
+    ),
   ),
   unsupported(
     'sichuan',
@@ -178,8 +187,11 @@ export const PLACES: readonly Jurisdiction[] = [
 
 const findJurisdiction = (chosen: string): Jurisdiction | undefined => PLACES.find(({ value }) => value === chosen);
 
+export const findUnsupportedPlace = (chosen: string): UnsupportedPlace | undefined =>
+  findJurisdiction(chosen)?.unsupportedPlace;
+
 /** Returns the id of the rule set to store for a jurisdiction. */
-export const ruleSetFor = (chosen: string): string => (findJurisdiction(chosen)?.isHeldBack ? NATIONAL : chosen);
+export const ruleSetFor = (chosen: string): string => (findUnsupportedPlace(chosen) ? NATIONAL : chosen);
 
 /** Describes the laws behind a jurisdiction's rule set. Returns undefined if none is chosen. */
 export function describeLegalSources(chosen: string): Said | undefined {
@@ -198,7 +210,7 @@ export function listNotes(chosen: string, address: string): Said[] {
   const addressJurisdiction = PLACES.find(
     (place) => place.value !== chosen && place.address?.some((name) => address.includes(name)),
   );
-  const other = addressJurisdiction?.isHeldBack
+  const other = addressJurisdiction?.unsupportedPlace
     ? addressJurisdiction.note
     : addressJurisdiction && chosen
       ? said(

@@ -90,6 +90,7 @@ function changeOwner(): void {
           :totals="list.totals"
           :objections="objections"
         />
+        <p v-if="list.place_warning" class="panel warn">{{ say(list.place_warning) }}</p>
         <DisclosurePart :list="list" />
       </template>
       <template #draft><DraftComments :list="list" /></template>

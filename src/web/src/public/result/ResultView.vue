@@ -74,6 +74,7 @@ const channels = computed(() =>
   <div class="result">
     <p v-if="signed.value === false" class="panel bad" role="alert"><b>✗ {{ say(W.unsigned) }}</b></p>
     <VerdictCard :verdict="verdict" :participation="result.certified.participation" />
+    <p v-if="result.place_warning" class="panel warn">{{ say(result.place_warning) }}</p>
     <p v-if="wasRecounted(result)" class="card"><b>{{ say(T.corrected) }}</b></p>
     <p v-if="result.rulings.some(({ state }) => state === 'proposed')" class="panel warn">{{ say(T.orderPending) }}</p>
     <DisclosureNote v-if="result.disclosure.could_change" :disclosure="result.disclosure" />
