@@ -298,14 +298,16 @@ fn a_changed_seat_count_is_detected_however_the_call_for_candidates_is_worded(se
     let chair = &community.chair;
     let election = |seats: u16| json!({ "type": "committee", "title": "选举委员", "scope": "whole", "seats": seats });
 
-    for text in ["这次选五位委员。".to_owned(), format!("{TRIGGERS}本届应选 5 人。")]
+    for text in ["这次选五位委员。", "上届应选 9 人。", &format!("{TRIGGERS}本届应选 5 人。")]
     {
         let poll = community.publish(&json!({ "title": "业主大会", "items": [election(5)] }));
         let (notice, draft) = begun(chair, &poll, &json!({ "kind": "call_for_candidates" }));
         let mut body = filled(&draft, &json!(["东门"]));
         body["parts"][3] = json!({ "part": "matter", "text": text });
         chair.put(&notice, "\"1\"", &body).ok(200);
-        request_freeze(chair, &notice, "\"2\"").ok(200);
+        let frozen = request_freeze(chair, &notice, "\"2\"").ok(200);
+        assert!(frozen["parts"].to_string().contains("应选 5 人。"), "{frozen}");
+
         let opening = json!({ "override_reason": "业主都已核对名册" });
         step(chair, &poll, "open-nomination", &opening).ok(200);
 

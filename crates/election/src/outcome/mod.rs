@@ -41,6 +41,8 @@ pub use sentence::{
 pub(crate) use sentence::{
     describe_weight, extent_sentence, matter_in_figures, nobody_sentence, participation_in_figures,
 };
+#[doc(hidden)]
+pub use sentence::{qualified_participation_sentence, unseated_candidate_sentence};
 pub(crate) use stable::Uncertainty;
 pub use turnout::{OutcomeFault, Readings, Turnout, few_paper_ballots_show_choices};
 

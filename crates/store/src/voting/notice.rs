@@ -213,6 +213,7 @@ pub fn freeze(
         .filter(notices::digest.is_null());
     let change = (
         notices::text.eq(&notice.text),
+        notices::meaning.eq(&notice.meaning),
         notices::digest.eq(digest),
         notices::frozen_at.eq(at),
         notices::frozen_by.eq(account),

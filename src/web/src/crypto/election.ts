@@ -1,6 +1,7 @@
 /**
  * What is voted on (protocol.md Part II section 2). The fingerprint φ is the digest of the exact bytes; every ballot names it.
  */
+import type { Detail } from './fault-detail.ts';
 import { Fault } from './fault.ts';
 import { decode, FixedBase, GENERATOR_BASE, isPointText, type Point, type PointText } from './group.ts';
 import { base64Digest, digest } from './hash.ts';
@@ -67,24 +68,24 @@ export class Election {
   /** Reads the exact bytes of an `election.json`. */
   static parse(bytes: Uint8Array): Election {
     const parameters = reread(bytes, (value) => shape(value), writeInOrder);
-    const refuse = (message: string): never => {
-      throw new Fault('election', message);
+    const refuse = (message: string, detail: Detail): never => {
+      throw new Fault('election', message, detail);
     };
-    if (parameters.version !== 1) refuse(`version: ${parameters.version} is not supported, only 1`);
-    if (parameters.group !== 'Ed25519') refuse('group: only Ed25519 is supported');
-    if (!UUID.test(parameters.uuid)) refuse('uuid: expected at least 14 Base58 characters');
+    if (parameters.version !== 1) refuse(`version: ${parameters.version} is not supported, only 1`, ['version', parameters.version]);
+    if (parameters.group !== 'Ed25519') refuse('group: only Ed25519 is supported', ['group']);
+    if (!UUID.test(parameters.uuid)) refuse('uuid: expected at least 14 Base58 characters', ['uuid']);
     let publicKey;
     try {
       publicKey = decode(parameters.public_key);
     } catch (fault) {
-      return refuse(`public_key: ${fault instanceof Fault ? fault.message : 'not a point'}`);
+      return refuse(`public_key: ${fault instanceof Fault ? fault.message : 'not a point'}`, ['keyPoint', fault instanceof Fault ? fault.code : 'point-text']);
     }
-    if (publicKey.is0()) refuse('public_key: must not be the identity element');
+    if (publicKey.is0()) refuse('public_key: must not be the identity element', ['keyIsIdentity']);
     parameters.questions.forEach(({ min, max }, index) => {
-      if (min > max) refuse(`questions[${index}]: min is greater than max`);
+      if (min > max) refuse(`questions[${index}]: min is greater than max`, ['minAboveMax', index]);
     });
     const size = parameters.questions.reduce((sum, q) => sum + ciphertextsOf(q) + overallBranches(q), 0);
-    if (size > MAX_BALLOT) refuse(`questions: the answers and allowed selection counts total ${size}, but the limit is ${MAX_BALLOT}`);
+    if (size > MAX_BALLOT) refuse(`questions: the answers and allowed selection counts total ${size}, but the limit is ${MAX_BALLOT}`, ['ballotSize', size, MAX_BALLOT]);
     return new Election(parameters, base64Digest(digest(bytes)), publicKey);
   }
 

@@ -1,3 +1,5 @@
+import type { Detail } from './fault-detail.ts';
+
 /**
  * What is wrong with something that was read, or that somebody wants sealed.
  *
@@ -7,10 +9,12 @@
 export class Fault extends Error {
   override readonly name = 'Fault';
   readonly code: Code;
+  readonly detail: Detail | undefined;
 
-  constructor(code: Code, message: string) {
+  constructor(code: Code, message: string, detail?: Detail) {
     super(message);
     this.code = code;
+    this.detail = detail;
   }
 }
 

@@ -69,7 +69,10 @@ export function reread<T>(bytes: Uint8Array, shape: (value: Json) => T, write: (
   }
   const value = shape(parsed);
   const again = write(value);
-  if (again !== text) throw new Fault('not-canonical', `not canonical from byte ${commonBytes(utf8(again), bytes)} on`);
+  if (again !== text) {
+    const offset = commonBytes(utf8(again), bytes);
+    throw new Fault('not-canonical', `not canonical from byte ${offset} on`, ['notCanonical', offset]);
+  }
   return value;
 }
 

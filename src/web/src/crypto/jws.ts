@@ -8,6 +8,7 @@
  */
 import { base64url, fromBase64url, textOf, utf8 } from './bytes.ts';
 import type { VerifyingKey } from './ed25519.ts';
+import type { Detail } from './fault-detail.ts';
 import { Fault } from './fault.ts';
 import { digestOfText } from './hash.ts';
 import { readSorted, writeSorted, type Json } from './json.ts';
@@ -28,23 +29,24 @@ export const openJws = (purpose: Purpose, key: VerifyingKey, bytes: Uint8Array):
 
 /** The bytes that {@link openJws} reads, for who only compares them. */
 export function jwsPayload(purpose: Purpose, key: VerifyingKey, bytes: Uint8Array): Uint8Array {
-  const refuse = (what: string): never => {
-    throw new Fault('jws', what);
+  const refuse = (what: string, detail: Detail): never => {
+    throw new Fault('jws', what, detail);
   };
   const most = MAX_BYTES[purpose];
-  if (bytes.length > most) refuse(`longer than ${most} bytes`);
+  if (bytes.length > most) refuse(`longer than ${most} bytes`, ['tooLong', most]);
   const parts = textOf(bytes)?.split('.') ?? [];
   const [header, payload, signature] = parts;
   if (header === undefined || payload === undefined || signature === undefined || parts.length > 3) {
-    return refuse('expected three parts separated by dots');
+    return refuse('expected three parts separated by dots', ['jwsLayout']);
   }
   const only = { alg: 'EdDSA', kid: keyId(key), typ: `yepiao-${purpose}-v1+jws` } as const;
   if (header !== base64url(utf8(writeSorted(only)))) {
-    refuse(`the header does not match this purpose and key (${memberThatDiffers(header, only)})`);
+    const member = memberThatDiffers(header, only);
+    refuse(`the header does not match this purpose and key (${member})`, ['jwsHeader', member]);
   }
-  const signed = fromBase64url(signature) ?? refuse('signature: not canonical base64url without padding');
-  if (!key.verify(utf8(`${header}.${payload}`), signed)) refuse('the signature is invalid');
-  return fromBase64url(payload) ?? refuse('payload: not canonical base64url without padding');
+  const signed = fromBase64url(signature) ?? refuse('signature: not canonical base64url without padding', ['jwsEncoding', 'signature']);
+  if (!key.verify(utf8(`${header}.${payload}`), signed)) refuse('the signature is invalid', ['jwsSignature']);
+  return fromBase64url(payload) ?? refuse('payload: not canonical base64url without padding', ['jwsEncoding', 'payload']);
 }
 
 /** In which member another header differs: `kid` if it is signed with another key. `.` for more, less, or another spelling. */

@@ -43,7 +43,14 @@ impl CommitteePlaces {
 impl NoticeMeaning {
     pub(super) fn new(poll: &Poll, kind: Kind, is_delivery: Option<bool>) -> Self {
         let places = CommitteePlaces::for_notice(poll, kind);
-        Self { is_delivery, lists_participants: false, places, frozen_places: None, disclosure: Vec::new(), resets: Vec::new() }
+        Self {
+            is_delivery,
+            lists_participants: false,
+            places,
+            frozen_places: None,
+            disclosure: Vec::new(),
+            resets: Vec::new(),
+        }
     }
 }
 

@@ -3,6 +3,7 @@
 //! The sentences contain titles and names, so their words say nothing reliable about their purpose.
 //! Their order does, because the certificate's format fixes it.
 
+use yepiao_election::outcome::{qualified_participation_sentence, unseated_candidate_sentence};
 use yepiao_election::weight::Weight;
 
 use crate::voting::polls::signed_result::{ItemKind, ItemTotals, Verdict};
@@ -66,8 +67,11 @@ impl ItemTotals {
     /// Rewords the sentence about the quorum for a result that comes with a warning. As signed, it
     /// calls the vote valid (表决有效), which owners would take as the last word.
     pub(crate) fn qualify_turnout(&mut self) {
-        if let Some(turnout) = self.sentences.get_mut(usize::from(self.has_extent)) {
-            turnout.zh = turnout.zh.replace("表决有效", "按已计入的票达到参与比例");
+        let took_part = self.readings.by_rule.took_part;
+        if let Some(sentence) = qualified_participation_sentence(took_part, self.turnout.both.total)
+            && let Some(turnout) = self.sentences.get_mut(usize::from(self.has_extent))
+        {
+            turnout.zh = sentence;
         }
     }
 
@@ -84,9 +88,9 @@ impl ItemTotals {
 
         for position in with_majority {
             if let Some(sentence) = sentences.options.get_mut(*position)
-                && let Some(votes) = sentence.strip_suffix("当选（民法典第二百七十八条）。")
+                && let Some(candidate) = self.options.get(*position)
             {
-                *sentence = format!("{votes}因为不足最低人数，不就任。");
+                *sentence = unseated_candidate_sentence(&candidate.name, candidate.votes.both);
             }
         }
     }

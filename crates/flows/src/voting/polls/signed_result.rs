@@ -90,7 +90,7 @@ pub struct ItemTotals {
     pub title: String,
     /// The required majority. `None` for an election.
     pub majority: Option<Majority>,
-    pub turnout: CombinedTotal<BlankAndInvalid>,
+    pub turnout: CombinedTotal<BallotCounts>,
     pub options: Vec<OptionVotes>,
     pub readings: OutcomeVariants,
     /// The number of seats, if the item is an election.
@@ -115,9 +115,11 @@ pub struct CombinedTotal<T> {
     pub both: T,
 }
 
-/// The totals of blank and invalid ballots.
+/// An item's electorate, and its blank and invalid ballots.
 #[derive(Debug, Deserialize)]
-pub struct BlankAndInvalid {
+pub struct BallotCounts {
+    /// All voters on the roll.
+    pub(super) total: Weight,
     pub blank: Weight,
     pub invalid: Weight,
 }

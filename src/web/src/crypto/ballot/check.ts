@@ -7,6 +7,7 @@
 import { ballotText } from '../credential.ts';
 import type { Ciphertext, Pair } from '../elgamal.ts';
 import { allowsBlank, ciphertextsOf, overallBranches, type Election, type Question } from '../election.ts';
+import type { Detail } from '../fault-detail.ts';
 import { Fault, type Code } from '../fault.ts';
 import { decodeMultiplied, encodeAll, encodeSums, IDENTITY, Multiplied, type PointText, type Term } from '../group.ts';
 import { challengeOf, proofOfText, recompute, type Proof, type ProofText } from '../proof.ts';
@@ -34,7 +35,9 @@ export function checkBallot(election: Election, bytes: Uint8Array): Checked {
   for (const { statement, question, commitments, proofs } of recomputeAll(election, ballot, choices)) {
     const sum = reduce(proofs.reduce((total, proof) => total + proof.challenge, 0n));
     if (sum !== challengeOf(statement.text, commitments)) {
-      throw new Fault('ballot-proof', `${placeOf(question, statement)}: the proof is invalid`);
+      const { kind, answer } = statement;
+      const detail: Detail = kind === 'individual' ? ['individualProof', question, answer] : [`${kind}Proof`, question];
+      throw new Fault('ballot-proof', `${placeOf(question, statement)}: the proof is invalid`, detail);
     }
   }
   const points = choices.flat().map(({ alpha, beta }) => ({ alpha: alpha.point, beta: beta.point }));
@@ -44,35 +47,35 @@ export function checkBallot(election: Election, bytes: Uint8Array): Checked {
 /** What can be seen without mathematics, in the order of the fields. */
 function checkShape(election: Election, ballot: Ballot): void {
   const { uuid, questions } = election.parameters;
-  if (ballot.election_uuid !== uuid) throw new Fault('ballot-other-election', 'election_uuid: belongs to another election');
-  if (ballot.election_hash !== election.phi) throw new Fault('ballot-other-election', 'election_hash: belongs to another election');
-  const refuse = (message: string): never => {
-    throw new Fault('ballot-shape', message);
+  if (ballot.election_uuid !== uuid) throw new Fault('ballot-other-election', 'election_uuid: belongs to another election', ['otherUuid']);
+  if (ballot.election_hash !== election.phi) throw new Fault('ballot-other-election', 'election_hash: belongs to another election', ['otherHash']);
+  const refuse = (message: string, detail: Detail): never => {
+    throw new Fault('ballot-shape', message, detail);
   };
   const { answers } = ballot;
-  if (answers.length !== questions.length) refuse(`answers: found ${answers.length}, expected ${questions.length}`);
+  if (answers.length !== questions.length) refuse(`answers: found ${answers.length}, expected ${questions.length}`, ['answerCount', answers.length, questions.length]);
   questions.forEach((question, index) => {
     const answer = answers[index] as Answer;
     const expected = ciphertextsOf(question);
     if (answer.choices.length !== expected) {
-      refuse(`answers[${index}].choices: found ${answer.choices.length}, expected ${expected}`);
+      refuse(`answers[${index}].choices: found ${answer.choices.length}, expected ${expected}`, ['choiceCount', index, answer.choices.length, expected]);
     }
     const right =
       answer.individual_proofs.length === expected &&
       answer.individual_proofs.every((proofs) => proofs.length === 2) &&
       answer.overall_proof.length === overallBranches(question) &&
       answer.blank_proof?.length === (allowsBlank(question) ? 2 : undefined);
-    if (!right) refuse(`answers[${index}]: wrong number of proofs or proof branches`);
+    if (!right) refuse(`answers[${index}]: wrong number of proofs or proof branches`, ['proofCount', index]);
   });
 }
 
 function checkSignature(ballot: Ballot): void {
-  const credential = at(() => decodeMultiplied(ballot.credential), 'ballot-credential', 'credential');
-  if (credential.point.is0()) throw new Fault('ballot-credential', 'credential: must not be the identity element');
+  const credential = at(() => decodeMultiplied(ballot.credential), 'ballot-credential', 'credential', (cause) => ['credentialPoint', cause]);
+  if (credential.point.is0()) throw new Fault('ballot-credential', 'credential: must not be the identity element', ['credentialIsIdentity']);
   const { hash, proof } = ballot.signature;
-  if (hash !== hashOf(ballot)) throw new Fault('ballot-signature', 'signature.hash: does not match the hash of this ballot');
+  if (hash !== hashOf(ballot)) throw new Fault('ballot-signature', 'signature.hash: does not match the hash of this ballot', ['signedHash']);
   if (!verify(credential, ballotText(hash), proofOfText(proof))) {
-    throw new Fault('ballot-signature', 'signature: does not match the credential');
+    throw new Fault('ballot-signature', 'signature: does not match the credential', ['ballotSignature']);
   }
 }
 
@@ -91,7 +94,7 @@ export function decodeAll(ballot: Ballot): Pair<Multiplied>[][] {
   all.forEach((choices, index) => {
     const bare = choices.findIndex(({ alpha }) => alpha.point.is0());
     if (bare >= 0) {
-      throw new Fault('ballot-not-hidden', `answers[${index}].choices[${bare}].alpha: must not be the identity element, which would reveal the choice`);
+      throw new Fault('ballot-not-hidden', `answers[${index}].choices[${bare}].alpha: must not be the identity element, which would reveal the choice`, ['notHidden', index, bare]);
     }
   });
   return all;
@@ -129,6 +132,7 @@ const decodeChoices = (answer: Answer, question: number): Pair<Multiplied>[] =>
       () => ({ alpha: decodeMultiplied(alpha), beta: decodeMultiplied(beta) }),
       'ballot-ciphertext',
       `answers[${question}].choices[${choice}]`,
+      (cause) => ['choicePoint', question, choice, cause],
     ),
   );
 
@@ -144,10 +148,10 @@ function proofsOf(answer: Answer, { kind, answer: choice }: Statement): readonly
 }
 
 /** Names the place of a fault. */
-function at<T>(read: () => T, code: Code, place: string): T {
+function at<T>(read: () => T, code: Code, place: string, detail: (cause: Code) => Detail): T {
   try {
     return read();
   } catch (fault) {
-    throw fault instanceof Fault ? new Fault(code, `${place}: ${fault.message}`) : fault;
+    throw fault instanceof Fault ? new Fault(code, `${place}: ${fault.message}`, detail(fault.code)) : fault;
   }
 }

@@ -26,11 +26,11 @@ export function openCheckpoint(
   const [origin, size, root, end, ...more] = note.text.split('\n');
   const hash = fromBase64(root ?? '');
   if (!origin || size === undefined || !/^(?:0|[1-9][0-9]{0,15})$/.test(size) || hash?.length !== 32 || end !== '' || more.length > 0) {
-    throw new Fault('checkpoint', 'expected a checkpoint with three lines: origin, size, root');
+    throw new Fault('checkpoint', 'expected a checkpoint with three lines: origin, size, root', ['checkpointLayout']);
   }
   const count = Number(size);
   if (!Number.isSafeInteger(count)) throw new Fault('checkpoint', 'a log of 2^53 entries or more');
-  if (origin !== log.name) throw new Fault('checkpoint', 'of another log');
+  if (origin !== log.name) throw new Fault('checkpoint', 'of another log', ['otherLog']);
   return { checkpoint: { origin, size: count, root: hash }, cosigned: note.verify(cosigners) };
 }
 
@@ -38,9 +38,9 @@ export function openCheckpoint(
 export function agreesWith(checkpoint: Head, leafHashes: readonly Digest[]): void {
   const { size, root } = checkpoint;
   if (size > leafHashes.length) {
-    throw new Fault('checkpoint-refutes', `the checkpoint covers ${size} entries, but the log has only ${leafHashes.length}`);
+    throw new Fault('checkpoint-refutes', `the checkpoint covers ${size} entries, but the log has only ${leafHashes.length}`, ['logTooShort', size, leafHashes.length]);
   }
   if (!same(rootOf(leafHashes.slice(0, size)), root)) {
-    throw new Fault('checkpoint-refutes', `the first ${size} entries of the log do not match the checkpoint`);
+    throw new Fault('checkpoint-refutes', `the first ${size} entries of the log do not match the checkpoint`, ['logDiffers', size]);
   }
 }

@@ -7,6 +7,7 @@
  */
 import { fromBase64, hex, same, textOf, utf8 } from '../bytes.ts';
 import { VerifyingKey } from '../ed25519.ts';
+import type { Detail } from '../fault-detail.ts';
 import { Fault } from '../fault.ts';
 import { digest } from '../hash.ts';
 
@@ -66,19 +67,19 @@ export class Note {
   }
 
   static parse(bytes: Uint8Array): Note {
-    const refuse = (what: string): never => {
-      throw new Fault('note', what);
+    const refuse = (what: string, detail: Detail): never => {
+      throw new Fault('note', what, detail);
     };
-    if (bytes.length > MAX_NOTE) refuse(`longer than ${MAX_NOTE} bytes`);
-    const whole = textOf(bytes) ?? refuse('not plain text');
-    if (/[\u0000-\u0009\u000b-\u001f]/.test(whole)) refuse('not plain text');
+    if (bytes.length > MAX_NOTE) refuse(`longer than ${MAX_NOTE} bytes`, ['tooLong', MAX_NOTE]);
+    const whole = textOf(bytes) ?? refuse('not plain text', ['notPlainText']);
+    if (/[\u0000-\u0009\u000b-\u001f]/.test(whole)) refuse('not plain text', ['notPlainText']);
     // The last empty line ends the text; the text may have others.
     const at = whole.lastIndexOf('\n\n');
-    if (at < 0 || !whole.endsWith('\n') || at + 2 >= whole.length) refuse('expected text, an empty line and signature lines');
+    if (at < 0 || !whole.endsWith('\n') || at + 2 >= whole.length) refuse('expected text, an empty line and signature lines', ['noteLayout']);
     const lines = whole.slice(at + 2, -1).split('\n');
-    if (lines.length > MAX_SIGNATURES) refuse(`more than ${MAX_SIGNATURES} signatures`);
+    if (lines.length > MAX_SIGNATURES) refuse(`more than ${MAX_SIGNATURES} signatures`, ['signatureCount']);
     const read = (line: string, index: number): SignatureLine =>
-      signatureLine(line) ?? refuse(`signature ${index + 1}: not of the form — <name> <base64>`);
+      signatureLine(line) ?? refuse(`signature ${index + 1}: not of the form — <name> <base64>`, ['signatureLine', index]);
     return new Note(whole.slice(0, at + 1), lines.map(read));
   }
 
@@ -92,7 +93,7 @@ export class Note {
       const key = known.find((candidate) => candidate.name === line.name && same(candidate.id, line.id));
       if (!key) continue;
       const signed = this.#signedBy(key, line.bytes);
-      if (!signed) throw new Fault('note-false', `the signature by ${key.name} is invalid`);
+      if (!signed) throw new Fault('note-false', `the signature by ${key.name} is invalid`, ['noteSignature', key.name]);
       if (!found.has(key)) found.set(key, signed);
     }
     return [...found.values()];
@@ -100,7 +101,7 @@ export class Note {
 
   /** As {@link verify}, and demands that `key` signed. */
   verifyBy(key: NoteKey): void {
-    if (this.verify([key]).length === 0) throw new Fault('note-unsigned', `not signed by ${key.name}`);
+    if (this.verify([key]).length === 0) throw new Fault('note-unsigned', `not signed by ${key.name}`, ['unsigned', key.name]);
   }
 
   #signedBy(key: NoteKey, bytes: Uint8Array): Signed | undefined {

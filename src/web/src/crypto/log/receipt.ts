@@ -31,24 +31,24 @@ export function openReceipt(note: Note, key: NoteKey, phi: string): Receipt {
   const lines = note.text.split('\n');
   const [first, origin, ownPhi, , , , , json] = lines;
   if (lines.length !== 9 || first !== 'yepiao/receipt/v1' || json === undefined || lines[8] !== '') {
-    throw new Fault('receipt', 'expected a receipt with eight lines');
+    throw new Fault('receipt', 'expected a receipt with eight lines', ['receiptLayout']);
   }
-  if (origin !== key.name || ownPhi !== phi) throw new Fault('receipt', 'belongs to another election');
+  if (origin !== key.name || ownPhi !== phi) throw new Fault('receipt', 'belongs to another election', ['otherPoll']);
   const bytes = utf8(json);
   const leaf = readLeaf(bytes);
-  if (leaf.type !== 'ballot') throw new Fault('receipt', 'the entry is not a ballot');
+  if (leaf.type !== 'ballot') throw new Fault('receipt', 'the entry is not a ballot', ['notABallot']);
   const hash = leafHash(bytes);
   const tracker = base64Digest(fromHex(leaf.sha256) as Uint8Array);
   const expected = [first, origin, phi, String(leaf.index), hex(hash), tracker, String(leaf.time)];
   const differs = expected.findIndex((line, index) => line !== lines[index]);
-  if (differs >= 0) throw new Fault('receipt', `line ${differs + 1} does not match the entry`);
+  if (differs >= 0) throw new Fault('receipt', `line ${differs + 1} does not match the entry`, ['receiptLine', differs]);
   return { origin, phi, leaf, leafHash: hash, tracker };
 }
 
 /** Demands that the promise was kept in the log with this head; `proof` is the service's proof of inclusion. */
 export function verifyReceipt(receipt: Receipt, checkpoint: Checkpoint, proof: readonly Digest[]): void {
   const { index } = receipt.leaf;
-  if (checkpoint.origin !== receipt.origin) throw new Fault('receipt', 'belongs to another election');
+  if (checkpoint.origin !== receipt.origin) throw new Fault('receipt', 'belongs to another election', ['otherPoll']);
   if (checkpoint.size <= index) {
     throw new Fault('receipt-early', `the checkpoint covers only ${checkpoint.size} entries, but this entry has index ${index}`);
   }
