@@ -94,7 +94,7 @@ it('questions can be added, moved and removed without silently overwriting a col
   await inspect(page, 'items-edit');
   await page.getByRole('button', { name: '加一项' }).click();
   expect(await page.getByRole('button', { name: /^选举业主委员会/ }).isDisabled()).toBe(true);
-  await page.getByRole('button', { name: /物业公司/ }).click();
+  await page.getByRole('button', { name: /^选聘、续聘或解聘物业公司/ }).click();
   // The new question already has focus. Duplicate questions are refused.
   await page.keyboard.type('选举业主委员会委员');
   await page.getByRole('button', { name: '保存' }).click();

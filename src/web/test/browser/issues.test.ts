@@ -172,6 +172,7 @@ itOnBothEngines('an owner reports a leak and receives a reply', async (program) 
   await chair.page.keyboard.press('Escape');
 
   await startFollowUp('发起表决');
+  await chair.page.getByRole('radio', { name: /^使用维修资金/ }).check();
   await chair.page.getByLabel('电话').fill('0431-88880000');
   await chair.page.getByLabel(/^在哪里/).fill('门卫室');
   await chair.page.locator('form .button.main').click();

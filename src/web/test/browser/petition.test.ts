@@ -310,9 +310,13 @@ itOnBothEngines('a petition is submitted once it reaches 20% by both area and pe
     `业主 6 人于2026年3月2日递交联名，提议召开业主大会临时会议。联名的内容：${DEMAND}`,
   );
   expect(await chair.getByLabel('选票上怎么问').inputValue()).toBe('是否审计');
-  await chair.getByLabel('选票上怎么问').fill('是否动用维修资金修屋顶');
-  await tap(chair, '选这一类');
-  expect(await chair.getByLabel('这是哪一类事？').inputValue()).toBe('use_of_fund');
+
+  // The wording never chooses the kind, and the form cannot be sent without one.
+  await chair.getByLabel('选票上怎么问').fill('是否补交专项维修资金');
+  const kinds = chair.getByRole('group', { name: '这是哪一类事？' });
+  expect(await kinds.locator('input:invalid').count()).toBe(8);
+  await kinds.getByRole('radio', { name: /^筹集维修资金/ }).check();
+  await chair.getByText('都有四分之三以上同意，才通过').waitFor();
 
   // A single click cannot dismiss the task.
   await goTo(chair, '今天');

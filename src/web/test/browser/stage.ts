@@ -129,7 +129,7 @@ export class Stage {
   }
 
   /** An owner nominates themselves by the interface and is accepted. */
-  async nominate([room, name, phone]: (typeof OWNERS)[number], photo?: Uint8Array): Promise<void> {
+  async nominate([room, name, phone]: readonly [string, string, string], photo?: Uint8Array): Promise<void> {
     const unit = { building: '3', stair: '2', room };
     const nominations = `/api/v1/public/polls/${this.poll}/nominations`;
     const { challenge } = await this.program.ok('POST', `${nominations}/code`, { body: { unit, name } });

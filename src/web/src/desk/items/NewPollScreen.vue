@@ -33,7 +33,6 @@ import HelperFields from './HelperFields.vue';
 import { MODELS } from './models.ts';
 import PollForm from './PollForm.vue';
 import { bodyOf, emptyPoll, firstAssembly, newChoice, newQuestion, type PollText } from './questions.ts';
-import { guessSubject } from './subjects.ts';
 import { T } from './words.ts';
 
 const { community } = defineProps<{ community: string }>();
@@ -118,7 +117,7 @@ const followUp = takeFollowUp('poll');
 if (followUp && !(draft.fields.begun && followUp.petition?.id === draft.fields.petition)) {
   const petitionQuestion = findQuestion(followUp.petition?.text ?? '');
   const question = {
-    ...newQuestion(guessSubject(petitionQuestion) ?? 'other_major', draft.fields.questions),
+    ...newQuestion('', draft.fields.questions),
     title: followUp.text ? petitionQuestion : followUp.title,
   };
   const questions = [...draft.fields.questions, question];

@@ -14,7 +14,8 @@ import './items.css';
 import { O } from './offer-words.ts';
 import { newChoice, newQuestion, type PollText, type Question } from './questions.ts';
 import QuestionCard from './QuestionCard.vue';
-import { COMMITTEE, majorityOf, SUBJECTS } from './subjects.ts';
+import SubjectLabel from './SubjectLabel.vue';
+import { COMMITTEE, SUBJECTS } from './subjects.ts';
 import { T } from './words.ts';
 
 const {
@@ -174,10 +175,10 @@ function add(subject: string, create = newQuestion): void {
               <small>{{ say(O.addChoiceNote) }}</small>
             </button>
           </li>
-          <li v-for="(subject, key) in SUBJECTS" :key="key">
+          <li v-for="key in Object.keys(SUBJECTS)" :key="key">
             <button type="button" :disabled="isUnavailable(key)" @click="add(key)">
-              <strong>{{ say(subject.name) }}</strong>
-              <small>{{ say(isUnavailable(key) ? T.oneElection : majorityOf(key)) }}</small>
+              <SubjectLabel :subject="key" />
+              <small v-if="isUnavailable(key)">{{ say(T.oneElection) }}</small>
             </button>
           </li>
         </ul>

@@ -1,7 +1,6 @@
 <script setup lang="ts">
 /** Edits one question, including the number of seats if it is an election. */
 import { computed, useId } from 'vue';
-import { said } from '../../audit/said.ts';
 import { choiceRuleSaid } from '../../base/choice.ts';
 import { say } from '../../base/lang.ts';
 import ChoiceField from '../../base/parts/ChoiceField.vue';
@@ -16,9 +15,9 @@ import { MODELS } from './models.ts';
 import { amountHint, O } from './offer-words.ts';
 import OffersForm from './OffersForm.vue';
 import type { Question } from './questions.ts';
+import SubjectField from './SubjectField.vue';
 import {
   COMMITTEE,
-  guessSubject,
   majorityOf,
   predictMajority,
   RECALL,
@@ -43,25 +42,16 @@ const question = defineModel<Question>({ required: true });
 const id = useId();
 const subject = computed(() => SUBJECTS[question.value.subject]);
 
-/**
- * A question from a petition or issue starts as `other_major`. Ask for its real subject, which determines the required
- * majority.
- */
-const asksForSubject = question.value.subject === 'other_major';
-const MATTERS = Object.entries(SUBJECTS).filter(([key, { document }]) => key !== COMMITTEE && !document);
-const WHICH_SUBJECT = said('这是哪一类事？', 'What kind of matter is it?');
-const suggestion = computed(() => {
-  const key = question.value.subject === 'other_major' ? guessSubject(question.value.title) : undefined;
-  const name = key === undefined ? undefined : SUBJECTS[key]?.name;
-  if (!asksForSubject || key === undefined || !name) return undefined;
-  return { key, words: said(`这一项看起来属于：${name.zh}。`, `This looks like: ${name.en}.`) };
-});
-const ACCEPT_SUGGESTION = said('选这一类', 'Choose this kind');
+const PROPOSAL_SUBJECTS = Object.keys(SUBJECTS).filter((key) => key !== COMMITTEE);
 
 const isElection = computed(() => question.value.subject === COMMITTEE);
 const isRecall = computed(() => question.value.subject === RECALL);
 const isChoice = computed(() => question.value.kind === 'choice');
-const example = computed(() => (isChoice.value ? O.example : subject.value?.example));
+const example = computed(() => {
+  if (isChoice.value) return O.example;
+  // A subject with default wording needs no example.
+  return subject.value?.title ? undefined : subject.value?.example;
+});
 const kinds = computed(
   () =>
     [
@@ -97,16 +87,11 @@ const alternateChoices = computed(() =>
 
 <template>
   <fieldset class="card question">
-    <legend>{{ number }}. {{ isRecall ? say(RECALL_NAME) : subject ? say(subject.name) : question.subject }}</legend>
-    <div v-if="asksForSubject" class="field">
-      <label :for="`${id}-subject`">{{ say(WHICH_SUBJECT) }}</label>
-      <select :id="`${id}-subject`" v-model="question.subject">
-        <option v-for="[ key, { name } ] in MATTERS" :key="key" :value="key">{{ say(name) }}</option>
-      </select>
-    </div>
-    <p class="soft">{{
+    <legend>{{ number }}. {{ isRecall ? say(RECALL_NAME) : subject ? say(subject.name) : question.title }}</legend>
+    <p v-if="isElection || isRecall" class="soft">{{ say(majorityOf(question.subject)) }}</p>
+    <SubjectField v-else v-model="question.subject" :subjects="PROPOSAL_SUBJECTS">{{
       say(isChoice ? choiceRuleSaid(predictMajority(question.subject), false) : majorityOf(question.subject))
-    }}</p>
+    }}</SubjectField>
     <ChoiceField
       v-if="!isElection && !isRecall && (isChoice || !subject?.document)"
       v-model="question.kind"
@@ -124,12 +109,6 @@ const alternateChoices = computed(() =>
       :hint="example ? say(example) : ''"
       :wrong="wrong('title')"
     />
-    <p v-if="suggestion" class="panel warn">
-      {{ say(suggestion.words) }}
-      <button type="button" class="small-button" @click="question.subject = suggestion.key">{{
-        say(ACCEPT_SUGGESTION)
-      }}</button>
-    </p>
     <MeaningFields
       v-model:decision="question.companyDecision"
       v-model:basis="question.shareBasis"

@@ -11,7 +11,7 @@ import { COMMITTEE, RECALL, subjectOf, SUBJECTS } from './subjects.ts';
 export interface Question {
   /** A stable key that does not change when questions are reordered. */
   readonly key: number;
-  /** A key of `SUBJECTS`, or `RECALL`. */
+  /** A key of `SUBJECTS`, or `RECALL`. Empty until the user has chosen. */
   subject: string;
   title: string;
   text: string;

@@ -7,8 +7,7 @@ export interface Subject {
   readonly name: Said;
   /** The default question, in Chinese like all ballots. Without it, the user must write one. */
   readonly title?: string;
-  /** An example beside the field. */
-  readonly example?: Said;
+  readonly example: Said;
   /** Whether owners vote on a document that they need to read first. */
   readonly document?: true;
 }
@@ -34,6 +33,7 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
   [COMMITTEE]: {
     name: said('选举业主委员会', "Elect the owners' committee"),
     title: chineseOnly('选举业主委员会委员'),
+    example: said('例：首届选举、换届、补选', 'For example: a first election, a new term or a by-election'),
   },
   management_rules: {
     name: said(
@@ -41,11 +41,13 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
       'Management rules, which everybody in the community must follow',
     ),
     title: chineseOnly('是否通过《管理规约》'),
+    example: said('例：是否在管理规约里加上养犬的规定', 'For example: whether to add a rule about dogs'),
     document: true,
   },
   rules_of_procedure: {
     name: said('业主大会议事规则（怎么开会、怎么表决）', 'Rules of procedure: how the assembly meets and decides'),
     title: chineseOnly('是否通过《业主大会议事规则》'),
+    example: said('例：是否把委员的任期改为三年', 'For example: whether to change the committee’s term to three years'),
     document: true,
   },
   property_company: {
@@ -60,7 +62,7 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
     ),
   },
   raising_of_fund: {
-    name: said('补交、续交维修资金', 'Pay more into the maintenance fund'),
+    name: said('筹集维修资金（补交、续交）', 'Pay more into the maintenance fund'),
     example: said(
       '例：是否续筹维修资金，每平方米 30 元',
       'For example: whether to pay 30 yuan per square metre into the fund',
@@ -86,21 +88,6 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
   },
 };
 
-/**
- * Keywords that suggest a question's subject. Raising the fund is checked first, because such a question also matches
- * the keyword for using it.
- */
-const KEYWORDS = [
-  { subject: 'raising_of_fund', words: chineseOnly('续筹 筹集维修资金 补交维修资金 续交维修资金') },
-  { subject: 'use_of_fund', words: chineseOnly('维修资金') },
-  { subject: 'property_company', words: chineseOnly('选聘物业 续聘物业 解聘物业 更换物业') },
-  { subject: 'rebuilding', words: chineseOnly('改建 重建') },
-];
-
-/** Guesses the subject from a question's Chinese title. */
-export const guessSubject = (title: string): string | undefined =>
-  KEYWORDS.find(({ words }) => words.split(' ').some((word) => title.includes(word)))?.subject;
-
 const ORDINARY = said(
   '参加表决的业主中，人数、面积都超过一半同意，才通过。',
   'Passed if more than half of those who take part agree, both by number of owners and by floor area.',
@@ -125,6 +112,14 @@ const PROPOSAL_RULES = { ordinary: ORDINARY, special: SPECIAL };
 /** Describes the majority that an unsaved question will need. */
 export const majorityOf = (subject: string): Said =>
   subject === COMMITTEE ? ELECTED : PROPOSAL_RULES[predictMajority(subject)];
+
+const MAJORITY_LABELS = {
+  ordinary: said('要过半数同意', 'Needs more than half'),
+  special: said('要四分之三以上同意', 'Needs three quarters'),
+};
+
+/** A short form of `majorityOf`, for lists of subjects. */
+export const labelMajority = (subject: string): Said => MAJORITY_LABELS[predictMajority(subject)];
 
 /** Describes the majority that a saved election or motion needs. */
 export const describeItemMajority = (item: Schema<'PollItem'>): Said =>

@@ -115,6 +115,12 @@ export const T = {
   removed: said('删掉了：', 'Removed: '),
   undo: said('撤销', 'Undo'),
   add: said('加一项', 'Add a question'),
+  whichSubject: said('这是哪一类事？', 'What kind of matter is it?'),
+  whichSubjectHint: said(
+    '类别决定参加表决的业主里要多少人同意。选错了，决定可能无效；拿不准请问街道。',
+    'The kind decides how many of those who vote must agree. The wrong kind can invalidate the decision, so ask the subdistrict office if you are unsure.',
+  ),
+  changeSubject: said('改类别', 'Change the kind'),
   addWhat: said('要表决什么？', 'What is to be decided?'),
   oneElection: said('一次表决只能选举一次', 'A poll can include only one election'),
 

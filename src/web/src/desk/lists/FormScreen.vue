@@ -17,6 +17,7 @@ import { useDraft } from '../draft.ts';
 import { requiresCommunityVote } from '../extent/extent.ts';
 import ExtentPicker from '../extent/ExtentPicker.vue';
 import { takeFollowUp } from '../issues/follow-up.ts';
+import SubjectField from '../items/SubjectField.vue';
 import { SUBJECTS } from '../items/subjects.ts';
 import { linkTo } from '../link.ts';
 import ConvenerField from '../next-vote/ConvenerField.vue';
@@ -66,7 +67,8 @@ const convener = computed({
   get: () => fields.convener || (defaultsQuery.value?.convener ?? 'preparatory_group'),
   set: (chosen) => (fields.convener = chosen),
 });
-const subjects = Object.entries(SUBJECTS).filter(([subject]) => !requiresCommunityVote(subject));
+const subjects = Object.keys(SUBJECTS).filter((subject) => !requiresCommunityVote(subject));
+const subjectName = computed(() => SUBJECTS[fields.subject]?.name);
 const isVote = computed(() => fields.purpose === 'signed_vote');
 const examples = computed(() =>
   (sourceIssue ? [ISSUE_QUESTION] : EXAMPLE_QUESTIONS).filter(({ text }) =>
@@ -152,13 +154,11 @@ async function leaveForm(): Promise<void> {
           :most="100"
           :optional="!isVote"
         />
-        <div v-if="isVote" class="field">
-          <label :for="`${id}-subject`">{{ say(T.subject) }}</label>
-          <p class="hint">{{ say(describeMajority(fields.subject)) }}</p>
-          <select :id="`${id}-subject`" v-model="fields.subject">
-            <option v-for="[ value, { name } ] in subjects" :key="value" :value="value">{{ say(name) }}</option>
-          </select>
-        </div>
+        <SubjectField v-if="isVote" v-model="fields.subject" :subjects="subjects">
+          <template v-if="fields.subject && subjectName">
+            <b>{{ say(subjectName) }}</b> {{ say(describeMajority(fields.subject)) }}
+          </template>
+        </SubjectField>
       </section>
       <template v-if="fields.purpose === 'opinion'">
         <section v-for="(question, index) in fields.questions" :key="index" class="card">

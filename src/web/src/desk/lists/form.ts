@@ -24,8 +24,8 @@ export interface ListFields {
   annexes: readonly Annex[];
   /** Only for a survey. `options` has one option per line. */
   questions: { text: string; options: string; multiple?: boolean }[];
-  /** Only for a recorded vote. */
-  subject: NonNullable<NamedList['subject']>;
+  /** Only for a recorded vote. Empty until the user has chosen. */
+  subject: NonNullable<NamedList['subject']> | '';
   /** Empty until the community's default convener has loaded. */
   convener: Convener | '';
   days: number;
@@ -40,7 +40,7 @@ export const emptyList = (): ListFields => ({
   extent: [],
   annexes: [],
   questions: [],
-  subject: 'rebuilding',
+  subject: '',
   convener: '',
   days: 7,
 });
@@ -100,6 +100,7 @@ export const TEMPLATES = {
     use: said('一个单元的业主逐户记名表决，不用全小区投票', 'A recorded vote for the owners in one stairwell only'),
     fill: () => ({
       purpose: 'signed_vote',
+      subject: 'rebuilding',
       title: chineseOnly('是否同意加装电梯'),
       text: lift.trim(),
       days: 15,
@@ -111,7 +112,7 @@ export const TEMPLATES = {
       '一栋楼或一个单元自己的事，例如修屋顶',
       'For matters that concern one building or stairwell, such as roof repairs',
     ),
-    fill: () => ({ purpose: 'signed_vote', subject: 'use_of_fund', days: 15 }),
+    fill: () => ({ purpose: 'signed_vote', days: 15 }),
   },
 } satisfies Record<string, Template>;
 
@@ -221,6 +222,6 @@ export function toRequestBody({
         options: toOptions(question.options),
       })),
     }),
-    ...(purpose === 'signed_vote' && { subject }),
+    ...(purpose === 'signed_vote' && subject !== '' && { subject }),
   };
 }
