@@ -15,6 +15,7 @@ const SELECTORS: [&str; 5] = ["NewVoterRequest", "SheetAsked", "ThePaper", "Unit
 
 /// Requests and responses that look alike, although one is not a copy of the other.
 const UNRELATED: [(&str, &str); 7] = [
+    // A reply to an issue is not made from a consultation.
     ("NewIssueReply", "NamedList"),
     // The staff edit a poll from their own view of it.
     ("AboutPoll", "PublicPoll"),
