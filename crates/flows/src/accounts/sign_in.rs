@@ -10,6 +10,7 @@
 //! The password may be changed during the hashing, so [`conclude`] checks it again.
 
 use yepiao_election::time::DAY_MS;
+use yepiao_store::StoreError;
 use yepiao_store::accounts::{account, attempt};
 use zeroize::Zeroizing;
 
@@ -57,10 +58,19 @@ pub fn begin(ctx: &mut Context<'_>, login: &str, origin: Origin) -> Result<SignI
     let login_digest = token::sha256_hex(&login);
     let Some(failures) = attempt::increment_count(ctx.conn, &login_digest, ctx.now)? else {
         let until = attempt::locked_until(ctx.conn, &login_digest)?.unwrap_or(ctx.now);
+        // On PostgreSQL, a parallel attempt can create the counter between two statements. That is
+        // not a lock, so the transaction is retried.
+        if until <= ctx.now {
+            return Err(StoreError::Conflict.into());
+        }
         return Err(Refusal::Locked { until }.into());
     };
     if failures > ALLOWED_FAILURES {
-        attempt::lock(ctx.conn, &login_digest, ctx.now.saturating_add(lock_duration(failures, MAX_LOCK_MS)))?;
+        attempt::lock(
+            ctx.conn,
+            &login_digest,
+            ctx.now.saturating_add(lock_duration(failures, MAX_LOCK_MS)),
+        )?;
     }
 
     let account = account::by_login(ctx.conn, &login)?;
@@ -173,7 +183,8 @@ mod tests {
 
     #[test]
     fn the_lockout_doubles_with_each_failure_up_to_15_minutes() {
-        let seconds: Vec<i64> = (5..=11).map(|failures| lock_duration(failures, MAX_LOCK_MS) / 1000).collect();
+        let seconds: Vec<i64> =
+            (5..=11).map(|failures| lock_duration(failures, MAX_LOCK_MS) / 1000).collect();
         assert_eq!(seconds, [30, 60, 120, 240, 480, 900, 900]);
         assert_eq!(lock_duration(i64::MAX, MAX_LOCK_MS), MAX_LOCK_MS);
     }
