@@ -7,6 +7,7 @@ use super::issues::leak;
 use super::list_evidence::assert_evidence_passes;
 use super::named_lists::{Estate, id_number, name_of, phone_of};
 use super::petitions::with_code;
+use crate::owners::namesakes::import_without_ids;
 use crate::stories;
 use crate::support::election::{Election, form, unit};
 use crate::support::identity_check::{announce, owner};
@@ -73,14 +74,21 @@ fn a_check_withdraws_an_objection_only_on_the_phone_that_raised_it(server: &Serv
 
 fn a_checked_owner_keeps_her_issues_when_her_id_number_is_added(server: &Server) {
     let name = name_of(101);
-    let roll = |id: &str| format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码\n3,1,101,80.00,{name},{id}\n");
-    let estate = Estate::with_roll(server, &roll(""));
-    let teller = Witness::invite(&estate.chair, &estate.community, "teller");
-    let phone = Browser::new(server, &estate.community);
-    post(server, &estate.public("issues"), &teller.check(&phone, &resident(101)), &leak()).ok(201);
+    let columns = "楼栋,单元,房号,专有面积,权利人姓名";
+    let row = format!("3,1,101,80.00,{name}");
+    let operator = server.operator();
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    import_without_ids(&chair, &community, format!("{columns}\n{row}\n").as_bytes());
 
-    estate.chair.import_roll(&estate.community, roll(&id_number(101)).as_bytes());
-    let home = get(server, &estate.public("owner/home"), &phone.resume()).ok(200);
+    let phone = Browser::new(server, &community);
+    let pass = Witness::invite(&chair, &community, "teller").check(&phone, &resident(101));
+    let public = format!("/api/v1/public/communities/{community}");
+    post(server, &format!("{public}/issues"), &pass, &leak()).ok(201);
+
+    let with_id = format!("{columns},证件号码\n{row},{}\n", id_number(101));
+    chair.import_roll(&community, with_id.as_bytes());
+    let home = get(server, &format!("{public}/owner/home"), &phone.resume()).ok(200);
     assert_eq!(home["issues"].as_array().unwrap().len(), 1);
 }
 
@@ -90,7 +98,8 @@ fn a_witness_cannot_nominate_an_owner_through_a_check(server: &Server) {
     let phone = Browser::new(server, &election.community);
     let pass = teller.check(&phone, &json!({ "unit": unit("106"), "name": "赵六" }));
 
-    post(server, &election.public("nominations/own"), &pass, &form()).problem(403, "owner_code_needed");
+    post(server, &election.public("nominations/own"), &pass, &form())
+        .problem(403, "owner_code_needed");
 }
 
 fn a_check_is_fresh_for_an_hour_and_can_sign_out_everywhere(server: &Server) {
@@ -171,9 +180,11 @@ fn a_checked_owner_reads_and_answers_a_recorded_vote_and_the_result_says_so(serv
     estate.wait_days(31);
     estate.step(&vote, "close").ok(200);
     let download = |file: &str| estate.chair.get(&estate.path(&format!("{vote}/{file}"))).text;
-    for text in
-        [server.get(&estate.public(&vote)).text, download("sheets/notice"), download("sheets/table")]
-    {
+    for text in [
+        server.get(&estate.public(&vote)).text,
+        download("sheets/notice"),
+        download("sheets/table"),
+    ] {
         assert!(text.contains("有 1 户经工作人员当面核验") && text.contains("其中 1 户"), "{text}");
     }
     assert_eq!(download("table.csv").matches("未另收验证码").count(), 1);

@@ -29,7 +29,6 @@ it('a fresh ID check replaces an SMS code', async ({ onTestFinished }) => {
   const { page: witness } = await sitDown(browser, program, teller, `/c/${community}/roll`);
   await witness.getByRole('link', { name: '核验业主', exact: true }).click();
   await openScanner(witness);
-  await inspect(witness, 'check-between-polls');
 
   const home = `${program.url}/e/${community}#`;
   const { page, complaints } = await openSlip(browser, `${home}/petitions/new`, { width: 360, height: 640 });
@@ -82,4 +81,5 @@ it('a fresh ID check replaces an SMS code', async ({ onTestFinished }) => {
   await tap('在所有手机上退出');
   await page.getByRole('heading', { name: '已在所有手机上退出' }).waitFor();
   expect(complaints).toEqual([]);
+  await inspect(witness, 'check-between-polls');
 });

@@ -12,7 +12,7 @@ import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { canHandIn, ENTERED_AGAIN, UNCHECKED, describeChannel, type PetitionDetails } from '../../base/petition.ts';
 import QrCode from '../../base/QrCode.vue';
-import { hasPublicAddress } from '../../base/service.ts';
+import { hasPublicAddress, hasSms } from '../../base/service.ts';
 import CopyButton from '../../desk/parts/CopyButton.vue';
 import { linkTo } from '../../public/place.ts';
 import { apiUrl, path } from '../estate.ts';
@@ -81,16 +81,16 @@ async function signOut(): Promise<void> {
 <template>
   <section v-if="isOpen" class="card petition-actions">
     <h2>{{ say(T.shareHeading) }}</h2>
-    <p class="small">{{ mayHandIn ? '' : say(T.tooFewSignatures) }} {{ say(T.shareHint) }}</p>
+    <p class="small">{{ mayHandIn ? '' : say(T.tooFewSignatures) }} {{ hasSms() ? say(T.shareHint) : '' }}</p>
     <CopyButton
       class="button"
-      :class="{ main: !details.petition.reached && details.signatures.length !== 1 }"
+      :class="{ main: hasSms() && !details.petition.reached && details.signatures.length !== 1 }"
       :text="link"
       >{{
         say(T.copyLink)
       }}</CopyButton
     >
-    <QrCode v-if="hasPublicAddress()" :text="link" :label="say(T.qrCodeLabel)" />
+    <QrCode v-if="hasSms() && hasPublicAddress()" :text="link" :label="say(T.qrCodeLabel)" />
     <a class="button" :href="apiUrl(`petitions/${id}/sheet`)" target="_blank" rel="noopener">{{ say(T.printSheet) }}</a>
     <a class="button" :href="`${linkTo('petitions', id)}/enter`">{{ say(T.enterSignatures) }}</a>
     <p class="small">{{ say(T.withoutSignal) }}</p>

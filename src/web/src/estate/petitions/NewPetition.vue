@@ -80,6 +80,7 @@ async function openPetition(proof: object, key: Form['key'], passHeader: Record<
       :submit="(headers, owner, key) => openPetition({ owner }, key, headers)"
     >
       <ReadersNote is-brief />
+      <p class="small">{{ say(T.checkIsVisible) }}</p>
       <DraftCard :kind="kindRules.kind" :text="fields.text" @edit="fields.isWritten = false" />
     </CheckedInitiator>
     <PetitionerForm

@@ -53,7 +53,7 @@ const saveCsv = (csv: string): void => saveBytes(new Blob([csv], { type: 'text/c
   <section v-if="details.petition.state === 'open' && details.signatures.length === 1" class="card petition-actions">
     <h2 class="is-good"><AppIcon :icon="Check" /> {{ say(T.petitionOpened) }}</h2>
     <p>{{ say(hasSms() ? T.openedHint : T.openedHintWithoutSms) }}</p>
-    <CopyButton class="button main" :text="link">{{ say(T.copyLink) }}</CopyButton>
+    <CopyButton v-if="hasSms()" class="button main" :text="link">{{ say(T.copyLink) }}</CopyButton>
   </section>
   <template v-else-if="details.petition.state === 'handed_in'">
     <section class="card petition-actions">

@@ -123,6 +123,10 @@ export const T = {
   answeringPoll: said('已按这份联名安排表决：去看看', 'See the poll on this petition'),
   otherOwner: said('换一位业主', 'Another owner'),
   byCheck: said('不用短信，改用当面核验', 'Show staff your ID instead'),
+  checkIsVisible: said(
+    '不过，业委会看得到您刚做过核验，可能猜到是您发起的。',
+    'However, the committee can see that your ID was just checked, and may guess that you started this petition.',
+  ),
   startedHere: said('我是在这部手机上当面核验后发起的', 'I started it on this phone after an ID check'),
   onlyThisPhone: said(
     '当面核验后发起的联名，只能用发起时的手机和浏览器管理。请不要退出，也不要清除浏览记录；签名的纸要留好。',
