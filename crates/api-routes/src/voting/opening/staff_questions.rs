@@ -96,7 +96,7 @@ fn load_questions(
 )]
 fn show_staff_questions(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        access::authorize(ctx, caller, &path.community, Right::Rule)?;
+        access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::Rule)?;
         // The console asks on every page, including for erased polls and members who face recall.
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
@@ -122,7 +122,7 @@ fn confirm_staff_question(
     body: Body<StaffConfirmation>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Rule)?;
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::Rule)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         team::confirm_question(ctx, &access, &poll, &body.read()?.question)?;
         reply::json(200, &load_questions(ctx, &access, &poll)?)
