@@ -2,7 +2,9 @@
 //! `YEPIAO_VECTORS=write cargo test --test election disclosure::` regenerates it.
 
 use serde_json::{Value, json};
-use yepiao::election::disclosure::{Doubt, Facts, Incident, IncidentKind, Period, ShortPeriod, Stands};
+use yepiao::election::disclosure::{
+    Doubt, Facts, Incident, IncidentKind, Period, ShortPeriod, Stands,
+};
 use yepiao::election::rules::Ranking;
 use yepiao::election::ruling::{Remedy, Ruling};
 
@@ -109,7 +111,8 @@ fn list_incident_cases() -> Vec<Value> {
     let routine = Facts { incidents: Vec::from_iter(staff), ..Facts::default() };
 
     let poll = Poll::new(Kind::Matter, &[(12, FAVOUR, None)]);
-    let mut cases = vec![to_case("incidents", &poll, &all, &[]), to_case("routine", &poll, &routine, &[])];
+    let mut cases =
+        vec![to_case("incidents", &poll, &all, &[]), to_case("routine", &poll, &routine, &[])];
     for doubt in [Doubt::Doubled, Doubt::Unrecorded] {
         let mut facts = Facts::default();
         facts.add(doubt, poll.decision().participation.took_part);

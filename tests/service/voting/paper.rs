@@ -17,7 +17,7 @@ fn paper_override_rule() -> Vec<Value> {
     vec![json!({ "key": "conflict", "value": "paper", "basis": "S", "source": "议事规则" })]
 }
 
-fn matter() -> Value {
+pub(crate) fn matter() -> Value {
     json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }])
 }
 

@@ -68,7 +68,10 @@ impl Doubt {
     /// Whether this doubt can hold up a result. Doubts about paper cannot without an objection, or
     /// any owner could delay a close result by keeping a ballot or returning two.
     pub const fn is_blocking(self) -> bool {
-        matches!(self, Self::Voided | Self::Reverted | Self::Lost | Self::Challenged | Self::Excluded)
+        matches!(
+            self,
+            Self::Voided | Self::Reverted | Self::Lost | Self::Challenged | Self::Excluded
+        )
     }
 }
 

@@ -77,11 +77,26 @@ pub enum IncidentKind {
 impl IncidentKind {
     /// Whether this also happens in a well-run poll, whose disclosure then still counts as clean.
     pub(super) const fn is_routine(self) -> bool {
-        matches!(self, Self::OwnersChanged | Self::OpenedLate | Self::StaffAdded | Self::ServiceTrustee)
+        matches!(
+            self,
+            Self::OwnersChanged | Self::OpenedLate | Self::StaffAdded | Self::ServiceTrustee
+        )
     }
 
     pub(super) const fn is_warning(self) -> bool {
-        matches!(self, Self::StaffInvited | Self::StaffReset | Self::BoxesUnchecked | Self::BoxesDelayed | Self::BoxSealedLate | Self::BoxRaised | Self::BoxLowered | Self::BoxRetimed | Self::SealBroken | Self::Unlisted)
+        matches!(
+            self,
+            Self::StaffInvited
+                | Self::StaffReset
+                | Self::BoxesUnchecked
+                | Self::BoxesDelayed
+                | Self::BoxSealedLate
+                | Self::BoxRaised
+                | Self::BoxLowered
+                | Self::BoxRetimed
+                | Self::SealBroken
+                | Self::Unlisted
+        )
     }
 }
 

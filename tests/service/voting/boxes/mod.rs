@@ -89,7 +89,8 @@ impl<'s> Team<'s> {
         let server = self.open.server;
         self.open.poll.wait(server, seconds);
         self.open.poll.comes_to(state);
-        self.tellers = self.tellers.each_ref().map(|teller| server.sign_in(&teller.login, PASSWORD));
+        self.tellers =
+            self.tellers.each_ref().map(|teller| server.sign_in(&teller.login, PASSWORD));
     }
 
     fn person(&self, who: Who) -> &Person<'s> {
@@ -174,7 +175,8 @@ impl<'s> Team<'s> {
     fn finish(&mut self, voters: u64, sentences: &[&str]) -> Value {
         self.record_opening(Who::Issuer).ok(204);
         let balance = &self.get("papers")["balance"];
-        let pile = ["unused", "valid", "void", "duplicate"].map(|key| balance[key].as_u64().unwrap());
+        let pile =
+            ["unused", "valid", "void", "duplicate"].map(|key| balance[key].as_u64().unwrap());
         for who in [Who::Issuer, Who::Scanner] {
             self.post(who, "tally", &tally(pile, &weight(voters), &weight(voters))).ok(200);
         }

@@ -28,6 +28,10 @@ impl Run {
 
     fn happens(&mut self, event: &'static str, one_in: usize) -> bool {
         let happens = self.below(one_in) == 0;
+        self.note(event, happens)
+    }
+
+    fn note(&mut self, event: &'static str, happens: bool) -> bool {
         self.events.extend(happens.then_some(event));
         happens
     }
@@ -47,7 +51,11 @@ impl Run {
     }
 
     fn judge(&mut self, envelope: &Envelope) -> &'static str {
-        if !envelope.is_signed || self.happens("mistaken rejection", 5) { "unsigned" } else { "sound" }
+        if !envelope.is_signed || self.happens("mistaken rejection", 5) {
+            "unsigned"
+        } else {
+            "sound"
+        }
     }
 
     fn vote(&mut self, team: &Team<'_>, voter: usize, is_desk_open: bool) {
@@ -133,7 +141,8 @@ impl Run {
     fn check_result(&self, team: &mut Team<'_>) {
         let expected = self.model.list_counted();
         let papers = team.get("papers/list?limit=200");
-        let valid = papers["items"].as_array().unwrap().iter().filter(|one| one["state"] == "valid");
+        let valid =
+            papers["items"].as_array().unwrap().iter().filter(|one| one["state"] == "valid");
         assert_eq!(valid.map(|one| one["serial"].to_string()).collect::<BTreeSet<_>>(), expected);
 
         let facts = &team.finish(u64::try_from(expected.len()).unwrap(), &[])["facts"];
@@ -163,6 +172,7 @@ impl Run {
     }
 }
 
+/// Events that concern a whole poll follow from the seed, so that a few seeds cover all of them.
 fn run_poll(seed: u64) -> BTreeSet<&'static str> {
     println!("seed {seed}");
     let rng = ChaCha20Rng::seed_from_u64(seed);
@@ -171,7 +181,7 @@ fn run_poll(seed: u64) -> BTreeSet<&'static str> {
     let mut team = Team::announce(&server, VOTERS, json!({ "box_names": BOXES }));
 
     run.confirm_list(&team);
-    let is_desk_open = !run.happens("laptop off", 3);
+    let is_desk_open = !run.note("laptop off", seed % 4 == 3);
     if is_desk_open {
         team.begin_voting();
     }
@@ -180,8 +190,8 @@ fn run_poll(seed: u64) -> BTreeSet<&'static str> {
     }
     run.confirm_list(&team);
 
-    run.model.late_box = run.happens("late sealing", 3).then_some(BOXES[1]);
-    team.end_voting(if run.happens("late scanning", 2) { 70 } else { 1 });
+    run.model.late_box = run.note("late sealing", seed % 3 == 2).then_some(BOXES[1]);
+    team.end_voting(if run.note("late scanning", seed % 5 < 2) { 70 } else { 1 });
     let first = run.below(2);
     run.empty_box(&team, BOXES[first]);
     run.empty_box(&team, BOXES[1 - first]);
@@ -193,7 +203,7 @@ fn run_poll(seed: u64) -> BTreeSet<&'static str> {
 
 #[test]
 fn every_envelope_is_counted_once_or_disclosed() {
-    let events: BTreeSet<&str> = (0..8).flat_map(run_poll).collect();
+    let events: BTreeSet<&str> = (0..6).flat_map(run_poll).collect();
 
     let required = [
         "omitted hand-out",
@@ -216,7 +226,7 @@ fn every_envelope_is_counted_once_or_disclosed() {
 #[test]
 #[ignore = "long; by hand"]
 fn every_envelope_is_counted_once_or_disclosed_for_more_seeds() {
-    for seed in 8..60 {
+    for seed in 6..60 {
         run_poll(seed);
     }
 }

@@ -183,6 +183,29 @@ impl<'s> Open<'s> {
         Self::with_plan(server, poll, &json!({}))
     }
 
+    /// Opens a poll whose tellers were invited before the meeting notice, so that its result has no
+    /// warning about their accounts.
+    pub(crate) fn with_early_tellers<const COUNT: usize>(
+        server: &'s Server,
+        roll: &str,
+        items: &Value,
+    ) -> (Self, [Person<'s>; COUNT]) {
+        let operator = server.operator();
+        let community = operator.create_community("湖光小区");
+        let chair = operator.add_staff(&community, "chair");
+        let logins = [(); COUNT].map(|()| chair.add_staff(&community, "teller").login);
+        let imported = chair.import_roll(&community, roll.as_bytes());
+        let version = imported["id"].as_str().unwrap();
+        let open =
+            Self::of(server, Announced::of(server, chair, community, version, 0, items, &[]));
+
+        let tellers = logins.map(|login| server.sign_in(&login, PASSWORD));
+        for teller in &tellers {
+            open.poll.office("PUT", teller, "teller").ok(204);
+        }
+        (open, tellers)
+    }
+
     /// Opens an announced poll with the given opening settings.
     pub(crate) fn with_plan(server: &'s Server, poll: Announced<'s>, plan: &Value) -> Self {
         let made = json!({ "made_by": "service", "because": "业主同意由系统制作" });

@@ -11,7 +11,7 @@ mod voids;
 use serde_json::{Value, json};
 
 use crate::support::identity_check::announce;
-use crate::support::server::{Server, program};
+use crate::support::server::{Person, Server, program};
 use crate::voting::casting::world::Open;
 
 /// Opens a poll on one proposal. Each flat has 80 m².
@@ -21,9 +21,12 @@ fn open_poll(server: &Server, flats: usize) -> Open<'_> {
 
 /// Has the first voters cast these choices on their phones.
 fn cast_all(open: &Open<'_>, choices: &[usize]) {
-    let teller = open.poll.appoints("teller");
+    cast_before(open, &open.poll.appoints("teller"), choices);
+}
+
+fn cast_before(open: &Open<'_>, teller: &Person<'_>, choices: &[usize]) {
     for (voter, choice) in open.voters.iter().zip(choices) {
-        open.cast(&open.token(&teller, voter), &open.ballot(voter, *choice, 1), None).ok(201);
+        open.cast(&open.token(teller, voter), &open.ballot(voter, *choice, 1), None).ok(201);
     }
 }
 

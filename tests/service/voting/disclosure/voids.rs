@@ -3,8 +3,8 @@
 use serde_json::{Value, json};
 
 use super::{
-    assert_contains, assert_disclosed, cast_all, open_poll, raise_objection, read_disclosure,
-    read_sheet, uphold, uphold_objection, verify_record, void_ballot, weight,
+    assert_contains, assert_disclosed, cast_all, cast_before, open_poll, raise_objection,
+    read_disclosure, read_sheet, uphold, uphold_objection, verify_record, void_ballot, weight,
 };
 use crate::stories;
 use crate::support::identity_check::{FIRST_OWNERS_PHONE, owner, write_roll};
@@ -13,6 +13,7 @@ use crate::support::server::Server;
 use crate::voting::casting::world::Open;
 use crate::voting::notices::{begun, filled, request_freeze};
 use crate::voting::opening::Announced;
+use crate::voting::paper::matter;
 
 const CLEAN: &str = "没有未计入或有争议的选票";
 
@@ -48,8 +49,8 @@ fn voids_that_reverse_a_result_are_disclosed_everywhere(server: &Server) {
 }
 
 fn an_owner_is_told_of_a_void_and_settles_it_by_voting_again(server: &Server) {
-    let mut open = open_poll(server, 3);
-    cast_all(&open, &[1, 0, 1]);
+    let (mut open, [teller]) = Open::with_early_tellers(server, &write_roll(3), &matter());
+    cast_before(&open, &teller, &[1, 0, 1]);
     let objection = raise_objection(&open, "ballot", 0);
     void_ballot(&open, 0);
 
@@ -65,7 +66,7 @@ fn an_owner_is_told_of_a_void_and_settles_it_by_voting_again(server: &Server) {
     let home = read_home();
     assert_eq!(home["ballot_notes"][0]["zh"], read_slip(0)[0]["zh"]);
 
-    cast_all(&open, &[0]);
+    cast_before(&open, &teller, &[0]);
     assert_eq!(read_home(), home, "My Home must not reveal that the owner voted again");
     uphold(&open, &objection);
     open.ends(None);
@@ -91,8 +92,8 @@ fn a_void_that_revives_an_earlier_ballot_is_disclosed(server: &Server) {
 }
 
 fn an_objection_upheld_after_the_count_reaches_the_log_and_a_waiting_draft(server: &Server) {
-    let mut open = open_poll(server, 4);
-    cast_all(&open, &[0; 4]);
+    let (mut open, [teller]) = Open::with_early_tellers(server, &write_roll(4), &matter());
+    cast_before(&open, &teller, &[0; 4]);
     open.ends(None);
     open.opens();
     open.step("publish-result").ok(200);

@@ -15,7 +15,7 @@ use crate::support::server::Server;
 use crate::voting::annexes::{attach, pdf};
 use crate::voting::casting::world::{Open, roll};
 use crate::voting::opening::Announced;
-use crate::voting::paper::{Desk, tally, weight};
+use crate::voting::paper::{Desk, matter, tally, weight};
 
 pub(super) fn unzip(bytes: Vec<u8>) -> BTreeMap<String, Vec<u8>> {
     let mut zip = zip::ZipArchive::new(Cursor::new(bytes)).unwrap();
@@ -47,7 +47,9 @@ fn as_cells(weight: &Value) -> [Data; 2] {
 }
 
 fn the_bundle_matches_the_certificate_and_lists_missing_documents(server: &Server) {
-    let mut desk = Desk::new(server, 12, &[], 10);
+    let (open, tellers) = Open::with_early_tellers(server, &roll(12), &matter());
+    let mut desk = Desk { server, open, tellers };
+    desk.does(0, "", &json!({ "count": 10 })).ok(201);
     let on_paper: Vec<usize> = (0..10).collect();
     for voter in &on_paper {
         desk.votes(*voter);

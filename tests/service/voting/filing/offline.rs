@@ -111,7 +111,8 @@ fn an_envelope_counts_if_two_tellers_confirm_that_its_box_was_sealed_in_time(ser
 
     assert!(tasks(&desk).contains("envelopes") && !tasks(&desk).contains("paper_count"));
     desk.does(0, "boxes", &desk.box_opening()).problem(409, "boxes_unbalanced");
-    let empty = json!({ "box": "南门", "sealed_at": rfc3339(early), "envelopes": 0, "reason": "空箱" });
+    let empty =
+        json!({ "box": "南门", "sealed_at": rfc3339(early), "envelopes": 0, "reason": "空箱" });
     for teller in 0..2 {
         desk.does(teller, "boxes/seals", &empty).ok(204);
     }

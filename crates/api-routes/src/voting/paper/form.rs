@@ -5,7 +5,9 @@ use yepiao_api::http::reply;
 use yepiao_api::render::print::ballots::{Header, html, html_with_lists};
 use yepiao_api::render::print::frame::Frame;
 use yepiao_api::views::voters::VoterQuery;
-use yepiao_api::{Body, Call, Code, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes};
+use yepiao_api::{
+    Body, Call, Code, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes,
+};
 use yepiao_flows::Right;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::{paper, polls};
@@ -36,7 +38,12 @@ struct FormsQuery {
     request_body = VoterQuery,
     responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
 )]
-fn print_forms(call: Call, path: PathParams<PollPath>, query: QueryParams<FormsQuery>, body: Body<VoterQuery>) -> PendingAnswer {
+fn print_forms(
+    call: Call,
+    path: PathParams<PollPath>,
+    query: QueryParams<FormsQuery>,
+    body: Body<VoterQuery>,
+) -> PendingAnswer {
     let FormsQuery { lists } = query.into_inner();
     let service = call.shared_service();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {

@@ -139,8 +139,13 @@ fn show_hand_outs(
 ) -> PendingAnswer {
     let HandOutQuery { building } = query.into_inner();
     call.query_signed_in(move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandOverPapers)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Right::HandOverPapers,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let addressees = hand_out_lists::list_addressees(ctx, &access, &poll)?;
@@ -173,10 +178,19 @@ fn show_hand_outs(
     request_body = NewHandOut,
     responses((status = 201, description = "Recorded", body = HandOutList))
 )]
-fn record_hand_out(call: Call, path: PathParams<PollPath>, body: Body<NewHandOut>) -> PendingAnswer {
+fn record_hand_out(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<NewHandOut>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandOverPapers)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Right::HandOverPapers,
+        )?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
         let NewHandOut { building, stair, except } = body.read()?;

@@ -312,8 +312,15 @@ fn issue_papers(call: Call, path: PathParams<PollPath>, body: Body<NewIssue>) ->
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
-        let NewIssue { voters, again: reissue, building, stair, handed: handed_over, boxes, box_names } =
-            body.read()?;
+        let NewIssue {
+            voters,
+            again: reissue,
+            building,
+            stair,
+            handed: handed_over,
+            boxes,
+            box_names,
+        } = body.read()?;
         let to_request =
             |voter: PaperRecipient| PaperRequest { number: voter.number, serial: voter.serial };
         let recipients = match (voters, building) {

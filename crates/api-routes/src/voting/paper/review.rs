@@ -101,7 +101,12 @@ struct EnvelopeChoice {
 }
 
 impl DoubleReturn {
-    fn load(ctx: &mut Context<'_>, poll: &Poll, double: Double, account: &str) -> Result<Self, Error> {
+    fn load(
+        ctx: &mut Context<'_>,
+        poll: &Poll,
+        double: Double,
+        account: &str,
+    ) -> Result<Self, Error> {
         let unit = double.load_address(ctx, poll)?;
         let envelopes = double.list_contenders(ctx)?.into_iter().map(|contender| DoubleEnvelope {
             serial: contender.serial,
@@ -180,7 +185,11 @@ fn show_envelope_review(call: Call, path: PathParams<PollPath>) -> PendingAnswer
         body = ReceivedPaperView
     ))
 )]
-fn reverse_rejection(call: Call, path: PathParams<PollPath>, body: Body<NewReversal>) -> PendingAnswer {
+fn reverse_rejection(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<NewReversal>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access =
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::EmptyBoxes)?;
@@ -204,7 +213,11 @@ fn reverse_rejection(call: Call, path: PathParams<PollPath>, body: Body<NewRever
     request_body = PaperSerialBody,
     responses((status = 204, description = "Recorded"))
 )]
-fn choose_envelope(call: Call, path: PathParams<PollPath>, body: Body<PaperSerialBody>) -> PendingAnswer {
+fn choose_envelope(
+    call: Call,
+    path: PathParams<PollPath>,
+    body: Body<PaperSerialBody>,
+) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access =
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::EmptyBoxes)?;

@@ -134,7 +134,8 @@ fn gather(ctx: &mut Context<'_>, poll: &Poll) -> Result<Facts> {
         None => incidents::list(ctx, poll)?,
     };
 
-    let mut facts = Facts { periods: short_periods::list(ctx, poll)?, incidents, ..Facts::default() };
+    let mut facts =
+        Facts { periods: short_periods::list(ctx, poll)?, incidents, ..Facts::default() };
     doubts::add_to_facts(ctx, poll, &mut facts)?;
     Ok(facts)
 }

@@ -104,7 +104,11 @@ pub fn find_obstacle(
 /// The rule for clients that name no boxes. They neither confirm empty boxes nor scan an envelope
 /// twice, so they are stopped only if the boxes held more envelopes than were ever recorded, or if
 /// nobody at all would have voted. The result discloses that their boxes were not checked.
-fn are_envelopes_forgotten(ctx: &mut Context<'_>, poll: &Poll, boxes: &[BoxBalance]) -> Result<bool> {
+fn are_envelopes_forgotten(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    boxes: &[BoxBalance],
+) -> Result<bool> {
     let id = poll.row.id.as_str();
     let returned = paper::all(ctx.conn, id)?.iter().filter(|row| row.returned_at.is_some()).count();
     if boxes.is_empty() {

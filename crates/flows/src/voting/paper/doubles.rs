@@ -16,10 +16,10 @@ use crate::accounts::audit::Action;
 use crate::accounts::history::load_name_at;
 use crate::accounts::two_people::{Person, TwoPeople};
 use crate::voting::memos::{self, MemoContent};
+use crate::voting::opening;
 use crate::voting::paper::receive::Envelope;
 use crate::voting::paper::{MAX_ACTS, check_teller_or_chair, decrypt_serial, load_voter, offline};
 use crate::voting::polls::Poll;
-use crate::voting::opening;
 use crate::{CommunityAccess, Context, Fault, Refusal, Result};
 
 /// Somebody's statement about which of a voter's envelopes is genuine.
@@ -113,7 +113,8 @@ pub(super) fn load_all(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Double>
             .filter(|choice| choice.voter == number && choice.envelope_count == papers.len())
             .collect();
         let settled_by = own_choices.iter().rev().find_map(|choice| choice.settled_by.clone());
-        let proposal = own_choices.last().copied().filter(|last| last.settled_by.is_none()).cloned();
+        let proposal =
+            own_choices.last().copied().filter(|last| last.settled_by.is_none()).cloned();
         doubles.push(Double { number, settled_by, proposal, papers });
     }
     Ok(doubles)

@@ -85,8 +85,10 @@ pub(crate) fn load_citations(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashM
     let id = poll.row.id.as_str();
     let lists = list(ctx, poll)?;
     let folders: Vec<String> = lists.iter().map(HandOutList::folder).collect();
-    let filled =
-        documents::list_folders_with_files(ctx, folders.iter().map(|folder| (id, folder.as_str())))?;
+    let filled = documents::list_folders_with_files(
+        ctx,
+        folders.iter().map(|folder| (id, folder.as_str())),
+    )?;
 
     let mut citations = HashMap::new();
     for (list, folder) in lists.iter().zip(&folders) {
@@ -182,7 +184,12 @@ pub fn record(
 
 /// An envelope can come back before its list is confirmed. Whoever received it cannot also vouch
 /// for its hand-out, which then stays disclosed as unrecorded.
-fn was_received_by(ctx: &mut Context<'_>, poll: &Poll, row: &Paper, person: &Person) -> Result<bool> {
+fn was_received_by(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    row: &Paper,
+    person: &Person,
+) -> Result<bool> {
     match row.returned_by.as_deref().zip(row.returned_at) {
         Some((account, at)) => Ok(poll.identify_at(ctx, account, at)?.may_be_same_as(person)),
         None => Ok(false),

@@ -44,7 +44,9 @@ fn list_envelope_incidents(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Inc
         *count = count.saturating_add(1);
     };
 
-    for reason in paper::list_uncounted(ctx.conn, &poll.row.id)?.iter().filter_map(|row| row.because) {
+    for reason in
+        paper::list_uncounted(ctx.conn, &poll.row.id)?.iter().filter_map(|row| row.because)
+    {
         add(to_kind(reason), Vec::new());
     }
     for reversal in memos::read::<Reversal>(ctx, poll)? {

@@ -17,8 +17,8 @@
 pub mod balance;
 pub mod boxes;
 mod count;
-pub mod drafts;
 pub mod doubles;
+pub mod drafts;
 mod form;
 mod hand_out;
 pub mod hand_out_lists;
@@ -32,7 +32,9 @@ pub mod seals;
 mod sheet;
 mod state;
 
-pub use count::{CountRestart, CountStep, Tally, find_own_step, list_areas, restart_count, submit_tally};
+pub use count::{
+    CountRestart, CountStep, Tally, find_own_step, list_areas, restart_count, submit_tally,
+};
 pub use form::list_printable_papers;
 pub use hand_out::{IssuedPaper, PaperRequest, Recipients, create_stock, issue, record_handover};
 pub use incidents::list_box_incidents;
@@ -56,7 +58,9 @@ use yepiao_store::voting::voter::{self, Voter};
 use crate::accounts::roles::Role;
 use crate::accounts::two_people::Person;
 use crate::voting::polls::{Poll, check_no_conflict};
-use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result, ResultExt as _, Right, StorageLocation};
+use crate::{
+    CommunityAccess, Context, Error, Fault, Refusal, Result, ResultExt as _, Right, StorageLocation,
+};
 
 const SERIAL_COLUMN: &str = "papers.serial";
 /// Maximum number of memos about single boxes, stairwells or envelopes. The usual limit would stop

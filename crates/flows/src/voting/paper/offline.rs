@@ -25,7 +25,9 @@ use crate::voting::memos::{self, MemoContent};
 use crate::voting::paper::receive::{
     DelayedRecord, Envelope, EnvelopeVerdict, ReceivedPaper, record_return,
 };
-use crate::voting::paper::{balance, check_can_issue_papers, check_teller, decrypt_serial, find, seals};
+use crate::voting::paper::{
+    balance, check_can_issue_papers, check_teller, decrypt_serial, find, seals,
+};
 use crate::voting::polls::Poll;
 use crate::voting::{documents, log};
 use crate::{CommunityAccess, Context, Fault, Refusal, Result};
@@ -165,7 +167,7 @@ pub fn enter_form_line(
         let entry = LaterEntry { received: time, tellers: people.names().to_vec() };
         let record = DelayedRecord { entry, ballot_box: None };
         return record_return(ctx, access, poll, &people, &paper, condition, Some(record))
-        .map(EntryOutcome::Decided);
+            .map(EntryOutcome::Decided);
     }
 
     let entry = envelope::Entry {

@@ -109,7 +109,11 @@ impl Background {
 }
 
 /// Lists the rejected envelopes by voter, while the log still accepts envelopes.
-pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) -> Result<Vec<Rejection>> {
+pub fn list(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<Vec<Rejection>> {
     if !offline::accepts_envelopes(ctx, poll)? {
         return Ok(Vec::new());
     }

@@ -167,7 +167,8 @@ pub fn list_names(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
 
 /// Lists the boxes in the order in which they were first mentioned.
 pub(super) fn list(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<BallotBox>> {
-    let mut boxes: Vec<BallotBox> = list_names(ctx, poll)?.into_iter().map(BallotBox::new).collect();
+    let mut boxes: Vec<BallotBox> =
+        list_names(ctx, poll)?.into_iter().map(BallotBox::new).collect();
     for memo in memos::list::<SealMemo>(ctx, poll)? {
         let name = memo.content.seal.name.clone();
         if let Some(known) = boxes.iter_mut().find(|known| known.name == name) {
@@ -311,5 +312,9 @@ pub fn receive(
 
 /// Checks that voting has ended and the log still waits for envelopes.
 fn check_boxes_awaited(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    if offline::awaits_envelopes(ctx, poll)? { Ok(()) } else { Err(Refusal::BoxesNotAwaited.into()) }
+    if offline::awaits_envelopes(ctx, poll)? {
+        Ok(())
+    } else {
+        Err(Refusal::BoxesNotAwaited.into())
+    }
 }

@@ -12,7 +12,11 @@ const STYLE: &str = include_str!("../styles/signatures.css");
 const ROWS_PER_PAGE: usize = 18;
 
 /// Like [`super::html()`], but each stairwell's ballots follow its signature list.
-pub fn html_with_lists(header: &Header<'_>, package: &Agenda, papers: &[IssuedPaper]) -> Option<String> {
+pub fn html_with_lists(
+    header: &Header<'_>,
+    package: &Agenda,
+    papers: &[IssuedPaper],
+) -> Option<String> {
     let body = html! {
         @for stairwell in group_by_stairwell(papers) {
             @for rows in stairwell.chunks(ROWS_PER_PAGE) { (render_page(header, rows)) }
