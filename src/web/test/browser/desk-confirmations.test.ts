@@ -40,10 +40,11 @@ beforeAll(async () => {
   await voting.open();
   for (const teller of [forgetful, colleague]) await teller.signIn();
   const [paper] = await handOutPapers(stage, forgetful, OWNERS.length);
-  await colleague.ok('POST', `${stage.path}/papers/return`, { body: { serial: paper?.serial, envelope: 'sound' } });
+  if (!paper) throw new Error('No paper ballot was issued');
+  await colleague.ok('POST', `${stage.path}/papers/return`, { body: { serial: paper.serial, envelope: 'sound' } });
   await voting.end();
 
-  const all = { people: 1, area: paper?.area };
+  const all = { people: 1, area: paper.area };
   const none = { people: 0, area: 0 };
   const body = {
     pile: { valid: 1, void: 0, duplicate: 0, unused: 0 },
@@ -88,7 +89,8 @@ it('the chair is sent to a colleague, who allows the reset', async () => {
   const created = chair.waitForResponse((response) => response.url().endsWith('/reset'));
   await pressButton(chair, '生成设新密码的链接');
   const { link } = (await (await created).json()) as { link: string };
-  await program.ok('POST', '/api/v1/invitations/reset', { body: { secret: link.split('#')[1], password: PASSWORD } });
+  const secret = new URL(link).hash.slice(1);
+  await program.ok('POST', '/api/v1/invitations/reset', { body: { secret, password: PASSWORD } });
 });
 
 it('the chair sees who must confirm, and can draft a notice in case he is away', async () => {
