@@ -93,6 +93,8 @@ struct NewTermMember {
 
     #[serde(default, rename = "seated_on")]
     _seated_on: IgnoredField,
+    #[serde(default, rename = "in_doubt")]
+    _in_doubt: IgnoredField,
 }
 
 /// The dates and offices of a term.
@@ -129,6 +131,8 @@ struct TermMemberUpdate {
 
     #[serde(default, rename = "seated_on")]
     _seated_on: IgnoredField,
+    #[serde(default, rename = "in_doubt")]
+    _in_doubt: IgnoredField,
 }
 
 /// The winner of a by-election that was held outside this service.
