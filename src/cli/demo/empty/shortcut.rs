@@ -316,6 +316,11 @@ impl Skip<'_> {
     }
 
     fn decrypt(&mut self) -> Result<(), Unusable> {
+        let (opening, _) = self.stage.chair()?.get(&self.stage.path("opening"))?;
+        if opening.get("service_key") == Some(&Value::Bool(true)) {
+            return self.stage.wait_for_phase(Phase::Counted);
+        }
+
         if self.trustees.is_empty() {
             return Err(self.fail([
                 "保管人是您自己指定的，请用 yepiao trustee 解密",
