@@ -91,7 +91,6 @@ pub const MIGRATIONS: &[(i64, &str, &str)] = &[
     (91, "initiator-sign-out", include_str!("0091-initiator-sign-out.sql")),
     (92, "rulings", include_str!("0092-rulings.sql")),
     (93, "box-scans", include_str!("0093-box-scans.sql")),
-    (94, "superseded-tallies", include_str!("0094-superseded-tallies.sql")),
     (95, "service-key", include_str!("0095-service-key.sql")),
     (96, "account-events", include_str!("0096-account-events.sql")),
     (97, "owner-changes", include_str!("0097-owner-changes.sql")),

@@ -4,7 +4,7 @@
 //!
 //! They protect against bugs and careless manual changes. A database administrator can drop them,
 //! but the audit log's hash chain (`yepiao_flows::accounts::audit`) then shows the change. Only
-//! migrations and erasure disable them, as in [`crate::upkeep::wipe`].
+//! erasure disables them, as in [`crate::upkeep::wipe`].
 
 use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::BigInt;

@@ -89,7 +89,6 @@ pub fn migrate(conn: &mut Connection) -> Result<Vec<&'static str>, MigrationFaul
 
         let mut names = Vec::new();
         for (number, name, text) in pending_migrations(conn)? {
-            guards::disable_triggers(conn)?;
             conn.batch_execute(text).map_err(StoreError::from)?;
             let row = (
                 schema_migrations::number.eq(*number),
@@ -122,25 +121,6 @@ pub fn pending_names(conn: &mut Connection) -> Result<Vec<&'static str>, Migrati
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn an_upgrade_erases_superseded_totals_and_keeps_the_current_ones() {
-        let mut conn = Connection::open("sqlite::memory:").unwrap();
-        migrate(&mut conn).unwrap();
-        conn.batch_execute(
-            "PRAGMA foreign_keys = OFF; DELETE FROM schema_migrations WHERE number = 94; \
-             INSERT INTO paper_counts (poll_id, round, differences, agreed, begun_anew) \
-             VALUES ('p', 2, '[]', TRUE, '[]'); INSERT INTO paper_tallies \
-             VALUES ('p', 1, 'a', 'n', 0, '[1]'), ('p', 2, 'a', 'n', 0, '[2]');",
-        )
-        .unwrap();
-
-        migrate(&mut conn).unwrap();
-        let totals = [1, 2].map(|round| {
-            crate::voting::paper::tallies(&mut conn, "p", round).unwrap().remove(0).content
-        });
-        assert_eq!(totals, ["[]", "[2]"]);
-    }
 
     #[test]
     fn objections_survive_the_migration_that_adds_a_kind() {
