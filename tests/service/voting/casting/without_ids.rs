@@ -112,7 +112,7 @@ fn merged_and_late_owners_each_count_once_in_the_result(server: &Server) {
 
     open.step("publish-result").ok(200);
     let (_, notice) = begun(&open.poll.chair, &open.poll.path, &json!({ "kind": "result" }));
-    assert!(notice.to_string().contains("核对产权证明的：2-1-201。"), "{notice}");
+    assert!(notice.to_string().contains("业主变更的房号：2-1-201。"), "{notice}");
     assert!(!server.get(&open.path("participants")).ok(200).to_string().contains("待**"));
 }
 
@@ -215,7 +215,8 @@ fn a_witness_sees_the_full_name_only_after_entering_the_voters_confirmation_digi
 
 /// Reduces the reviews to what version 0.5.0 stored, and migrates them again.
 fn migrate_reviews_again(server: &Server) {
-    let (_, _, migration) = MIGRATIONS.iter().find(|(_, name, _)| *name == "owner-changes").unwrap();
+    let (_, _, migration) =
+        MIGRATIONS.iter().find(|(_, name, _)| *name == "owner-changes").unwrap();
     let statements = format!(
         "BEGIN;
          CREATE TABLE old_reviews AS

@@ -34,7 +34,9 @@ fn describe_late_changes(ctx: &mut Context<'_>, poll: &Poll) -> Result<String> {
     let mut units: Vec<UnitAddress> = approvals.into_iter().map(|approval| approval.unit).collect();
     units.sort_by_key(UnitAddress::sort_key);
     units.dedup();
-    let mut notes = describe("名册锁定后补登或变更业主，经两人核对产权证明的", &[units]);
+
+    // The signed disclosure explains the changes, but does not name the flats.
+    let mut notes = describe("业主变更的房号", &[units]);
 
     for candidate in nominations::list_doubts(ctx, poll)? {
         if candidate.doubt == RollDoubt::NotOnRoll {

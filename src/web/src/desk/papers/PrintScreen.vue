@@ -11,6 +11,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
 import { api, read } from '../client.ts';
 import { countPaperSlips } from '../opening/steps.ts';
+import OwnerChangeHelp from '../owner-changes/OwnerChangeHelp.vue';
 import type { ListQuery } from '../pages.ts';
 import ListFrame from '../parts/ListFrame.vue';
 import SheetView from '../parts/SheetView.vue';
@@ -41,7 +42,8 @@ const stairs = ask(async () => {
 });
 const buildings = computed(() => {
   const voterCounts = new Map<string, number>();
-  for (const { building, voters } of stairs.value ?? []) voterCounts.set(building, (voterCounts.get(building) ?? 0) + voters);
+  for (const { building, voters } of stairs.value ?? [])
+    voterCounts.set(building, (voterCounts.get(building) ?? 0) + voters);
   return voterCounts;
 });
 const printedBuildings = ref<string[]>([]);
@@ -51,7 +53,9 @@ const typedBoxes = ref<string>();
 const suggestedBoxes = computed(() => (asked.value ? suggestBoxNames(asked.value) : []));
 const namedBoxes = computed(() => asked.value?.boxes.boxes?.map(({ box }) => box) ?? []);
 const boxNames = computed(() =>
-  typedBoxes.value === undefined ? suggestedBoxes.value : [...new Set([...namedBoxes.value, ...splitNames(typedBoxes.value)])],
+  typedBoxes.value === undefined
+    ? suggestedBoxes.value
+    : [...new Set([...namedBoxes.value, ...splitNames(typedBoxes.value)])],
 );
 
 const sheet = shallowRef<string>();
@@ -88,9 +92,7 @@ const loadPage = ({ q, cursor }: ListQuery) =>
   <AskedPart v-else v-slot="{ value: { details, papers } }" :asked="asked">
     <FormProblem :problem="problem" />
     <AskedPart v-slot="{ value }" :asked="stairs">
-      <p v-if="value.length === 0 || !canIssue" class="empty">{{
-        say(T.printWhen)
-      }}</p>
+      <p v-if="value.length === 0 || !canIssue" class="empty">{{ say(T.printWhen) }}</p>
       <section v-else class="card">
         <h2>{{ say(T.printHeading) }}</h2>
         <p>{{ say(T.printHow) }}</p>
@@ -108,10 +110,13 @@ const loadPage = ({ q, cursor }: ListQuery) =>
         <TestPage :poll="poll" />
         <table class="list">
           <thead>
-            <tr><th scope="col">{{ say(T.building) }}</th><th scope="col" class="number">{{ say(T.voters) }}</th><td></td></tr>
+            <tr
+              ><th scope="col">{{ say(T.building) }}</th><th scope="col" class="number">{{ say(T.voters) }}</th
+              ><td></td></tr
+            >
           </thead>
           <tbody>
-            <tr v-for="[building, voters] in buildings" :key="building">
+            <tr v-for="[ building, voters ] in buildings" :key="building">
               <th scope="row">{{ say(nameBuilding(building)) }}</th>
               <td class="number">{{ voters }}</td>
               <td>
@@ -121,7 +126,10 @@ const loadPage = ({ q, cursor }: ListQuery) =>
                   :disabled="sending || boxNames.length === 0"
                   :aria-label="`${say(T.printBuilding)} ${say(nameBuilding(building))}`"
                   @click="printBuilding(building)"
-                >{{ say(T.printBuilding) }}</button>
+                  >{{
+                    say(T.printBuilding)
+                  }}</button
+                >
                 <span v-if="printedBuildings.includes(building)" class="soft apart">{{ say(T.hasPapers) }}</span>
               </td>
             </tr>
@@ -137,6 +145,7 @@ const loadPage = ({ q, cursor }: ListQuery) =>
       @loaded="printedBuildings = $event"
       @changed="handOutCount += 1"
     />
+    <OwnerChangeHelp v-if="canIssue" />
     <BalancePart :balance="papers.balance" />
     <FoldPart
       v-if="papers.balance.printed > 0"

@@ -10,8 +10,8 @@ defineProps<{ owners: readonly Schema<'LateOwner'>[] }>();
 const T = {
   heading: said('会议公告以后补登、变更的业主', 'Owners added or changed after the announcement'),
   note: said(
-    '每一户都由两位工作人员核对了产权证明。总人数、总面积和已经投出的票不变。',
-    'Two staff members checked the documents for each flat. The totals and the ballots already cast are unchanged.',
+    '每一户都经两位工作人员核准。总人数、总面积和已经投出的票不变。',
+    'Two staff members approved each change. The totals and the ballots already cast are unchanged.',
   ),
   otherFlats: said(
     '名册上另有同名业主的房屋，票权没有拆分或合并。',
