@@ -8,6 +8,7 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import { serviceNow } from '../../base/service.ts';
 import { summarizeResult } from '../../public/result/current.ts';
 import { linkTo } from '../link.ts';
+import { useRepeat } from '../repeat.ts';
 import { readResult } from '../result/result.ts';
 import { mayOpen } from '../road/access.ts';
 import { dayAt, listDates } from '../road/dates.ts';
@@ -32,6 +33,8 @@ const pollQuery = ask(async () => {
   return { progress, stairs, counted: isCounted(state) ? await readResult(poll.poll) : undefined };
 });
 const refresh = (): Promise<unknown> => Promise.all([pollQuery.again(), loadWork()]);
+// The count advances on other people's computers, and the service finishes it by itself.
+useRepeat(() => poll.state === 'closed', refresh);
 
 const tasks = computed(() => listTasks(estate));
 const nextTask = computed(() => tasks.value.find(({ task }) => isDue(task)));
