@@ -68,7 +68,10 @@ it('finds the one ballot that differs, wherever it is and whoever compares', () 
   const code = computeCheckCode(ITEMS, PAPERS);
   for (const index of PAPERS.keys()) {
     for (const line of ['70 1.11 1', '89.5 1 1', '89.5 - 1', '89.5 1.11 0']) {
-      const other = computeCheckCode(ITEMS, PAPERS.map((paper, at) => (at === index ? splitLine(ITEMS, line) : paper)));
+      const other = computeCheckCode(
+        ITEMS,
+        PAPERS.map((paper, at) => (at === index ? splitLine(ITEMS, line) : paper)),
+      );
       expect(compareCodes(code, other, 25)).toEqual({ kind: 'one', index });
       expect(compareCodes(other, code, 25)).toEqual({ kind: 'one', index });
     }
@@ -101,6 +104,7 @@ it('does not swallow a ballot that is typed after the bundle is full', () => {
 it('withdraws the agreement when a ballot is changed afterwards', () => {
   const draft = openDraft();
   const entry = enterBundle(draft);
+  expect(draft.bundles.map(stateOf)).toEqual(['needs_code', 'unfinished']);
   type(entry, computeCheckCode(ITEMS, PAPERS));
   expect(draft.bundles.map(stateOf)).toEqual(['agreed', 'unfinished']);
 
@@ -112,7 +116,10 @@ it('withdraws the agreement when a ballot is changed afterwards', () => {
 
 it('hides a draft from a colleague, and reports one that was altered or swapped', () => {
   enterBundle(openDraft());
-  expect([countEntered(openDraft()), countEntered(openDraft('b'))]).toEqual([[25, 0], [0, 0]]);
+  expect([countEntered(openDraft()), countEntered(openDraft('b'))]).toEqual([
+    [25, 0],
+    [0, 0],
+  ]);
 
   enterBundle(openDraft('b'));
   const [own = '', other = ''] = Object.keys(localStorage);

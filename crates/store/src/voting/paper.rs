@@ -255,6 +255,16 @@ pub fn set_aside(conn: &mut Connection, id: &str, reason: InvalidReason) -> Resu
     Ok(())
 }
 
+/// Counts the unreturned papers that an account handed out, or issued if nobody recorded a hand-out.
+pub fn count_outstanding_from(conn: &mut Connection, poll: &str, account: &str) -> Result<i64> {
+    let only_issued = papers::handed_by.is_null().and(papers::issued_by.eq(account));
+    let rows = papers::table
+        .filter(papers::poll_id.eq(poll))
+        .filter(papers::returned_at.is_null())
+        .filter(papers::handed_by.eq(account).or(only_issued));
+    Ok(rows.count().get_result(conn)?)
+}
+
 /// The state of the count, if it has begun.
 pub fn find_count(conn: &mut Connection, poll: &str) -> Result<Option<Count>> {
     Ok(paper_counts::table.find(poll).select(Count::as_select()).first(conn).optional()?)

@@ -71,7 +71,11 @@ async function changeSeats(teller: Person): Promise<void> {
 const seeHeading = (name: string): Promise<void> => page.getByRole('heading', { name, exact: true }).waitFor();
 const lineOf = (index: number): string => toLine(ballots[index] as Ballot);
 const readDrafts = (): Promise<string[]> =>
-  page.evaluate(() => Object.keys(localStorage).filter((name) => name.startsWith('yepiao.count.')).map((name) => atob(localStorage.getItem(name) ?? '')));
+  page.evaluate(() =>
+    Object.keys(localStorage)
+      .filter((name) => name.startsWith('yepiao.count.'))
+      .map((name) => atob(localStorage.getItem(name) ?? '')),
+  );
 
 async function openBundle(number: number): Promise<void> {
   await page.locator('.count-submit:focus-within').waitFor();
@@ -113,7 +117,13 @@ it('ballots are printed by building, handed out by stairwell and scanned once', 
 
   page = await signIn(await openScreen(laptop, 'count'), first);
   const scanner = await signIn(await openScreen(await startLaptop(), 'envelopes'), second);
-  await stopwatch.measure('boxes', () => emptyBox(page, scanner, returned.map(({ serial }) => serial)));
+  await stopwatch.measure('boxes', () =>
+    emptyBox(
+      page,
+      scanner,
+      returned.map(({ serial }) => serial),
+    ),
+  );
   await scanner.close();
 });
 
@@ -181,7 +191,7 @@ it('the first teller corrects her entry, and the totals match an independent sum
   await enter(page, [covers[1] ?? '']);
   await seeHeading('第 2 捆 第 7 张');
   await enter(page, [lineOf(31)]);
-  await page.getByText('第 2 捆一致').waitFor();
+  await page.getByText('第 2 捆一致。').waitFor();
   await page.getByText('都一致，谁先交都可以').waitFor();
 
   await changeSeats(second);
@@ -200,12 +210,16 @@ it('the first teller corrects her entry, and the totals match an independent sum
 });
 
 it('nothing but the grand totals has left the browser', () => {
-  const bodies = requests.flatMap(({ url, body }) => (body && !url.pathname.startsWith('/api/v1/sessions') ? [JSON.parse(body) as unknown] : []));
+  const bodies = requests.flatMap(({ url, body }) =>
+    body && !url.pathname.startsWith('/api/v1/sessions') ? [JSON.parse(body) as unknown] : [],
+  );
   const totals = { pile: { valid: PAPER_COUNT, void: 0, duplicate: 0, unused: 0 }, questions: sumBallots(ballots) };
   expect(bodies).toEqual([totals, totals]);
 
   const pollRequests = requests.filter(({ url }) => url.pathname.startsWith(`${stage.path}/papers`));
-  const routes = pollRequests.map(({ method, url }) => `${method} ${url.pathname.slice(stage.path.length)}${url.search}`);
+  const routes = pollRequests.map(
+    ({ method, url }) => `${method} ${url.pathname.slice(stage.path.length)}${url.search}`,
+  );
   expect(new Set(routes)).toEqual(
     new Set(['GET /papers', 'GET /papers/areas', 'GET /papers/boxes', 'POST /papers/draft-key', 'POST /papers/tally']),
   );

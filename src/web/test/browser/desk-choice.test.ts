@@ -240,7 +240,10 @@ it('the chair starts a run-off when the leading bid has only half of the votes',
   await enter(count, [`${typedAreas[0]} 12`]);
   await count.getByText('只能选一个').waitFor();
   await shoot(count, 'desk-offers-count');
-  await enterFirst(count, typedAreas.map((area, index) => `${area} ${marks[index]}`));
+  const covers = await enterFirst(
+    count,
+    typedAreas.map((area, index) => `${area} ${marks[index]}`),
+  );
 
   await pressButton(count, '交上我的计票');
   const differing = count.locator('.panel.warn', { hasText: '两个人录的不一样' });
@@ -248,6 +251,12 @@ it('the chair starts a run-off when the leading bid has only half of the votes',
   expect((await differing.locator('li').allInnerTexts()).map((line) => line.slice(-4)).sort()).toEqual(
     [CALM, FINE].sort(),
   );
+
+  // Neither teller compared the codes. Once they do, the earlier difference is no longer shown.
+  await pressButton(count, '对方也录完了，输入对方的核对码');
+  await enter(count, covers);
+  await count.getByText('第 1 捆一致。').waitFor();
+  expect(await differing.count()).toBe(0);
 
   await submitTotals(first, tellers[1], areas, marks);
   await pressButton(count, '交上我的计票');

@@ -47,7 +47,7 @@ it.runIf(process.env['YEPIAO_BENCH'])('the last ballots cost at most twice as mu
   await giver.ok('POST', `${stage.path}/papers`, { body: { count: PAPER_COUNT } });
   const papers: Schema<'PaperIssued'>[] = [];
   for (const building of buildings) {
-    const body = { building, handed: true };
+    const body = { building: building.replace('栋', ''), handed: true };
     papers.push(...(await giver.ok<Schema<'PapersIssued'>>('POST', `${stage.path}/papers/issue`, { body })).papers);
   }
   for (const { serial } of papers.slice(SCANNED_COUNT))
@@ -76,6 +76,8 @@ it.runIf(process.env['YEPIAO_BENCH'])('the last ballots cost at most twice as mu
 
   const first = median(entries.slice(0, 25));
   const last = median(entries.slice(-25));
-  process.stdout.write(`Median ms: envelope ${median(scans).toFixed(0)}, first ballots ${first.toFixed(1)}, last ${last.toFixed(1)}\n`);
+  process.stdout.write(
+    `Median ms: envelope ${median(scans).toFixed(0)}, first ballots ${first.toFixed(1)}, last ${last.toFixed(1)}\n`,
+  );
   expect(last).toBeLessThanOrEqual(2 * first);
 });

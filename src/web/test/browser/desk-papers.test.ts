@@ -474,7 +474,10 @@ it('the chair reverses a rejection, and helps to settle which of two envelopes i
   await chair.getByText('还没有认定').waitFor();
   await inspect(chair, 'envelope-review');
 
-  for (const [page, outcome] of [[chair, '等第二个人'], [teller, '计入，和有效的放在一起']] as const) {
+  for (const [page, outcome] of [
+    [chair, '等第二个人'],
+    [teller, '计入，和有效的放在一起'],
+  ] as const) {
     const original = page.locator('.paper-row li', { hasText: serials[6] ?? '' });
     await original.getByRole('button', { name: '这个是业主交的' }).click();
     await original.getByText(outcome).waitFor();
@@ -488,6 +491,8 @@ it('the opening is offered only when the boxes balance, and a ballot without a r
   await inspect(one, 'seals');
   const other = await openAs(second, '计票');
   await confirmBoxes(one, other, 3);
+  await one.getByText('有 2 张是您发出的').waitFor();
+  expect(await other.getByText('是您发出的').count()).toBe(0);
 
   await enter(other, [serials[5] ?? '', serials[7] ?? '']);
   await other.getByText('已扫 2 个，还差 1 个').waitFor();
@@ -550,7 +555,9 @@ it('the summary includes both electronic and paper ballots', async () => {
   await stage.comesTo('counted');
 
   const page = await openAs(stage.chair, '结果');
-  await page.getByRole('heading', { name: /^表决有效：/ }).waitFor();
+  // The disclosed irregularities could change so small a poll, so the headline does not call it valid.
+  await page.getByRole('heading', { name: /^计票结果：/ }).waitFor();
+  expect(await page.textContent('main')).toMatch(/交回了不止一个信封[^]*漏登了发放，选票照常计入/);
   await page.getByText('全部数字').click();
   const row = page.getByRole('region', { name: /绿园物业/ }).getByRole('row', { name: /^同意/ });
   await row.waitFor();

@@ -43,6 +43,11 @@ struct Papers {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     own_step: Option<CountStep>,
+    /// How many unreturned ballots the caller gave out, and therefore cannot receive. Only
+    /// `GET …/papers` includes it, and only if there are any.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    own_outstanding: Option<i64>,
     /// JSON pointers into `questions` that show where the two tellers' entries differed in the
     /// previous round.
     #[schema(example = json!(["/0/options/1/area"]))]
@@ -102,6 +107,7 @@ impl From<paper::PaperProgress> for Papers {
             recount: state.is_recount,
             entered: state.tellers.into_iter().map(PaperTeller::from).collect(),
             own_step: None,
+            own_outstanding: None,
             differences: state.differences,
             begun_anew: state.restarts.into_iter().map(PaperRestart::from).collect(),
             agreed: state.agreed,
@@ -307,7 +313,11 @@ fn show_papers(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let own_step = paper::find_own_step(ctx, &access, &poll)?;
-        reply::json(200, &Papers { own_step, ..Papers::from(paper::state(ctx, &poll)?) })
+        let given_out = paper::count_own_outstanding(ctx, &access, &poll)?;
+        let own_outstanding = (given_out > 0).then_some(given_out);
+
+        let shared = Papers::from(paper::state(ctx, &poll)?);
+        reply::json(200, &Papers { own_step, own_outstanding, ..shared })
     })
 }
 

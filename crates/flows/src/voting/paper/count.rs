@@ -8,8 +8,8 @@ use yepiao_election::package::{AgendaItem, CommitteeVote};
 use yepiao_election::paper::check::{PaperFault, counted};
 use yepiao_election::paper::{Pile, QuestionTotals, differences};
 use yepiao_election::weight::{SquareMetres, Weight};
-use yepiao_store::{Millis, text_enum};
 use yepiao_store::voting::paper::{self, Count};
+use yepiao_store::{Millis, text_enum};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::two_people::TwoPeople;

@@ -39,7 +39,7 @@ pub use form::list_printable_papers;
 pub use hand_out::{IssuedPaper, PaperRequest, Recipients, create_stock, issue, record_handover};
 pub use incidents::list_box_incidents;
 pub(crate) use incidents::list_incidents;
-pub use receive::{EnvelopeVerdict, ReceivedPaper, Verdict, receive};
+pub use receive::{EnvelopeVerdict, ReceivedPaper, Verdict, count_own_outstanding, receive};
 pub(crate) use recount::has_counted_papers;
 pub(crate) use replacement::list_replacements;
 pub use sheet::{SheetData, find_earlier_scan, is_ready, save_scan, scan, seal, sheet, totals};

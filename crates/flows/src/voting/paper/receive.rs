@@ -312,3 +312,12 @@ fn save_note(ctx: &mut Context<'_>, poll: &str, note: &Note) -> Result<Digest> {
     envelopes::add_note(ctx.conn, poll, note.index.cast_signed(), &text)?;
     Ok(Digest::of(text.as_bytes()))
 }
+
+/// Counts the unreturned papers that the caller gave out, and therefore cannot receive.
+pub fn count_own_outstanding(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    poll: &Poll,
+) -> Result<i64> {
+    Ok(paper::count_outstanding_from(ctx.conn, &poll.row.id, &access.caller().account)?)
+}

@@ -195,7 +195,11 @@ fn seal_reviewed_sheet(
         digest
     };
 
-    let details = [("sheet", digest.to_string().into()), ("scan", scan.into()), ("uploaded_by", people.first().account().into())];
+    let details = [
+        ("sheet", digest.to_string().into()),
+        ("scan", scan.into()),
+        ("uploaded_by", people.first().account().into()),
+    ];
     audit::record_in_community(ctx, access, Action::PaperSheetSealed, &poll.row.id, &details)?;
     Ok(digest)
 }

@@ -44,9 +44,19 @@ pub(super) fn carry_out(
             polls::finalize_by_ruling(ctx, poll, people, &proposal.reason)?;
             reactions::after_poll_finalized(ctx, &poll.row.community_id)
         }
-        RulingKind::Cancel => polls::cancel_by_ruling(ctx, poll, people, &proposal.reason),
+        RulingKind::Cancel => cancel_poll(ctx, poll, people, &proposal.reason),
         RulingKind::Revoke => revoke(ctx, poll, ruling, people),
     }
+}
+
+fn cancel_poll(
+    ctx: &mut Context<'_>,
+    poll: &mut Poll,
+    people: &TwoPeople,
+    reason: &str,
+) -> Result<()> {
+    polls::cancel_by_ruling(ctx, poll, people, reason)?;
+    paper::drafts::delete_keys(ctx, poll)
 }
 
 fn revoke(
@@ -163,7 +173,7 @@ fn cancel_unless_counted(
 ) -> Result<()> {
     let mut poll = polls::lock_as_system(ctx, id)?;
     if poll.phase() < Phase::Counted {
-        polls::cancel_by_ruling(ctx, &mut poll, people, reason)?;
+        cancel_poll(ctx, &mut poll, people, reason)?;
     }
     Ok(())
 }

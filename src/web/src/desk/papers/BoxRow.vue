@@ -62,9 +62,16 @@ function toggleCorrection({ sealed_at, envelopes }: Statement): void {
         <b v-if="box.scanned >= box.seal.envelopes" class="is-good">✓ {{ say(SEALS.balanced) }}</b>
         <b v-else>{{ say(SEALS.remaining(box.scanned, box.seal.envelopes - box.scanned)) }}</b>
       </template>
-      <button v-if="latest" type="button" class="small-button" :aria-expanded="isCorrecting" @click="toggleCorrection(latest)">{{
-        say(SEALS.correct)
-      }}</button>
+      <button
+        v-if="latest"
+        type="button"
+        class="small-button"
+        :aria-expanded="isCorrecting"
+        @click="toggleCorrection(latest)"
+        >{{
+          say(SEALS.correct)
+        }}</button
+      >
     </div>
     <p v-if="box?.proposal && !isCorrecting" class="panel" :class="{ warn: box.proposal.late }">
       <span lang="zh-CN">{{ box.proposal.tellers.join('、') }}</span> · <b>{{ say(describeSeal(box.proposal)) }}</b>
@@ -84,7 +91,13 @@ function toggleCorrection({ sealed_at, envelopes }: Statement): void {
           :wrong="fields.envelopes && count === undefined ? say(SEALS.badNumber) : wrong['envelopes']"
         />
         <MinuteField v-model="fields.sealedAt" :label="say(SEALS.sealed)" :wrong="wrong['sealed_at']" />
-        <TextField v-if="box?.seal" v-model="fields.reason" :label="say(SEALS.reason)" :most="100" :wrong="wrong['reason']" />
+        <TextField
+          v-if="box?.seal"
+          v-model="fields.reason"
+          :label="say(SEALS.reason)"
+          :most="100"
+          :wrong="wrong['reason']"
+        />
       </div>
       <p v-if="isLate" class="panel warn" role="alert">{{ say(SEALS.lateWarning) }}</p>
       <button type="submit" class="button main" :disabled="sending">{{ say(SEALS.describe) }}</button>

@@ -19,7 +19,9 @@ defineEmits<{ changed: [] }>();
 
 const path = { community: overview.details.community, poll: overview.details.id };
 const isEmptyingBoxes = computed(() => overview.boxes.takes_entries);
-const confirmedBoxes = computed(() => (isEmptyingBoxes.value ? (overview.boxes.boxes ?? []).filter(({ seal }) => seal) : []));
+const confirmedBoxes = computed(() =>
+  isEmptyingBoxes.value ? (overview.boxes.boxes ?? []).filter(({ seal }) => seal) : [],
+);
 // The service is lenient with polls that named no boxes, but the console still asks for them.
 const isBalanced = computed(
   () => overview.boxes.balanced && confirmedBoxes.value.length >= Math.max(1, overview.boxes.boxes?.length ?? 0),
@@ -28,16 +30,25 @@ const canScan = computed(() => (isEmptyingBoxes.value ? confirmedBoxes.value.len
 </script>
 
 <template>
-  <SealsPart v-if="isEmptyingBoxes" :poll="overview.details" :boxes="overview.boxes.boxes ?? []" @changed="$emit('changed')" />
+  <SealsPart
+    v-if="isEmptyingBoxes"
+    :poll="overview.details"
+    :boxes="overview.boxes.boxes ?? []"
+    @changed="$emit('changed')"
+  />
   <p v-else-if="overview.details.state === 'closed'" class="panel warn">{{ say(T.late) }}</p>
   <p v-else-if="overview.papers.balance.issued === 0" class="panel">
-    {{ say(T.nonePrinted) }} <RouterLink :to="linkTo('papers', path.community, path.poll)">{{ say(T.print) }}</RouterLink>
+    {{ say(T.nonePrinted) }}
+    <RouterLink :to="linkTo('papers', path.community, path.poll)">{{ say(T.print) }}</RouterLink>
   </p>
   <p v-else class="panel">
     {{ say(overview.boxes.emptied_afterwards ? SEALS.sealBefore : T.recordBefore)
     }}<strong>{{ say(deadline(closeOf(overview.details) ?? '')) }}</strong>
   </p>
   <UnfinishedEntries v-if="isEmptyingBoxes && isTeller" :path="path" @changed="$emit('changed')" />
+  <p v-if="canScan && !isBalanced && overview.papers.own_outstanding" class="panel warn">
+    {{ say(T.ownPapers(overview.papers.own_outstanding)) }}
+  </p>
   <ScanPart v-if="canScan" :path="path" :boxes="confirmedBoxes" @recorded="$emit('changed')" />
   <ReviewPart :path="path" :papers="overview.papers" @changed="$emit('changed')" />
   <BoxesPart

@@ -23,7 +23,8 @@ useRepeat(
 watch(
   () => asked.value?.boxes.takes_entries,
   async (takesEntries, tookEntries) => {
-    if (tookEntries && takesEntries === false) await Promise.all([router.push(linkTo('count', community, poll)), loadWork()]);
+    if (tookEntries && takesEntries === false)
+      await Promise.all([router.push(linkTo('count', community, poll)), loadWork()]);
   },
 );
 </script>

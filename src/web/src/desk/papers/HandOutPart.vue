@@ -11,7 +11,7 @@ import type { PollPath } from './papers.ts';
 import StairHandOut from './StairHandOut.vue';
 import { HAND_OUT as T } from './words.ts';
 
-const { path, issuedCount } = defineProps<{ path: PollPath; issuedCount: number; canRecord: boolean }>();
+const { path, issuedCount } = defineProps<{ path: PollPath; issuedCount: number; isInTime: boolean }>();
 const emit = defineEmits<{ loaded: [printedBuildings: string[]]; changed: [] }>();
 
 const id = useId();
@@ -35,11 +35,15 @@ async function refresh(): Promise<void> {
 <template>
   <section class="card">
     <h2>{{ say(T.heading) }}</h2>
-    <p>{{ say(canRecord ? T.how : T.ended) }}</p>
+    <p>{{ say(isInTime ? T.how : T.ended) }}</p>
     <AskedPart v-slot="{ value: { buildings, stairwells } }" :asked="handOuts">
       <div v-if="buildings.length > 1" class="field">
         <label :for="id">{{ say(T.building) }}</label>
-        <select :id="id" :value="building ?? buildings[0]" @change="building = ($event.target as HTMLSelectElement).value">
+        <select
+          :id="id"
+          :value="building ?? buildings[0]"
+          @change="building = ($event.target as HTMLSelectElement).value"
+        >
           <option v-for="name in buildings" :key="name" :value="name">{{ say(nameBuilding(name)) }}</option>
         </select>
       </div>
@@ -48,7 +52,6 @@ async function refresh(): Promise<void> {
         :key="`${stairwell.building}/${stairwell.stair}`"
         :path="path"
         :stairwell="stairwell"
-        :can-record="canRecord"
         @changed="refresh"
       />
     </AskedPart>

@@ -141,7 +141,7 @@ const loadPage = ({ q, cursor }: ListQuery) =>
       v-if="papers.balance.issued > 0"
       :path="params.path"
       :issued-count="papers.balance.issued"
-      :can-record="canIssue"
+      :is-in-time="canIssue"
       @loaded="printedBuildings = $event"
       @changed="handOutCount += 1"
     />

@@ -55,8 +55,15 @@ const settle = (serial: string): Promise<void> =>
   <section v-if="review.value?.doubles.length" class="card">
     <h2>{{ say(T.doubles) }}</h2>
     <p>{{ say(T.doublesHow) }}</p>
-    <div v-for="{ number, address, envelopes, settled_by, proposal } in review.value.doubles" :key="number" class="paper-row">
-      <h3>{{ say(room(address)) }} <span class="tag">{{ say(settled_by.length > 0 ? T.settled : T.unsettled) }}</span></h3>
+    <div
+      v-for="{ number, address, envelopes, settled_by, proposal } in review.value.doubles"
+      :key="number"
+      class="paper-row"
+    >
+      <h3
+        >{{ say(room(address)) }}
+        <span class="tag">{{ say(settled_by.length > 0 ? T.settled : T.unsettled) }}</span></h3
+      >
       <ul class="lines">
         <li v-for="{ serial, issued_by, issued_at, replacement, counts } in envelopes" :key="serial">
           <b>{{ serial }}</b> {{ say(replacement ? T.replacement : T.original) }} ·
@@ -69,7 +76,10 @@ const settle = (serial: string): Promise<void> =>
             class="small-button apart"
             :disabled="sending"
             @click="settle(serial)"
-          >{{ say(T.choose) }}</button>
+            >{{
+              say(T.choose)
+            }}</button
+          >
         </li>
       </ul>
     </div>
@@ -92,9 +102,14 @@ const settle = (serial: string): Promise<void> =>
               class="button"
               :disabled="sending"
               @click="reverse(serial, condition)"
-            >{{ say(ENVELOPES[condition]) }}</button>
+              >{{
+                say(ENVELOPES[condition])
+              }}</button
+            >
           </p>
-          <button v-else type="button" class="small-button apart" @click="reversing.add(serial)">{{ say(T.reverse) }}</button>
+          <button v-else type="button" class="small-button apart" @click="reversing.add(serial)">{{
+            say(T.reverse)
+          }}</button>
         </template>
       </li>
     </ul>

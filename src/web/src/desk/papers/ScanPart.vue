@@ -69,7 +69,9 @@ function recordTyped(): void {
           <div v-if="boxes.length > 0" class="field">
             <label :for="`${id}-box`">{{ say(SEALS.from) }}</label>
             <select :id="`${id}-box`" v-model="box" lang="zh-CN">
-              <option v-for="option in boxes" :key="option.box" :value="option.box">{{ option.box }}{{ option.seal?.late ? say(SEALS.lateMark) : '' }}</option>
+              <option v-for="option in boxes" :key="option.box" :value="option.box"
+                >{{ option.box }}{{ option.seal?.late ? say(SEALS.lateMark) : '' }}</option
+              >
             </select>
           </div>
           <div class="field">

@@ -20,6 +20,9 @@ function finishAdding(): void {
   <section class="card">
     <h2>{{ say(SEALS.heading) }}</h2>
     <p v-if="boxes.every(({ seal }) => !seal)">{{ say(SEALS.how) }}</p>
+    <p v-else-if="boxes.every(({ state }) => state === 'balanced')" class="panel good" role="status">{{
+      say(SEALS.next)
+    }}</p>
     <BoxRow v-for="box in boxes" :key="box.box" :poll="poll" :box="box" @changed="$emit('changed')" />
     <BoxRow v-if="isAdding || boxes.length === 0" :poll="poll" @changed="finishAdding" />
     <button v-else type="button" class="quiet" @click="isAdding = true">{{ say(SEALS.further) }}</button>

@@ -15,7 +15,6 @@ import { HAND_OUT as T } from './words.ts';
 const { path, stairwell } = defineProps<{
   path: PollPath;
   stairwell: Schema<'HandOutStairwell'>;
-  canRecord: boolean;
 }>();
 const emit = defineEmits<{ changed: [] }>();
 
@@ -63,7 +62,7 @@ async function recordWithPhotos(event: Event): Promise<void> {
       <span>{{ say(T.list(number)) }}</span>
       <FolderPart v-bind="path" :folder="folder" :name="say(T.list(number))" />
     </div>
-    <template v-if="canRecord && pending.length > 0">
+    <template v-if="pending.length > 0">
       <div class="side-by-side flat-ticks">
         <label v-for="{ number, room } in pending" :key="number">
           <input type="checkbox" :checked="!unticked.has(number)" @change="toggle(number)" /> {{ room }}
@@ -72,8 +71,8 @@ async function recordWithPhotos(event: Event): Promise<void> {
       <p v-if="tickedCount > 0" class="actions">
         <label class="button file"
           >{{ say(T.record(tickedCount))
-          }}<input type="file" multiple :accept="SCANS" :disabled="sending" @change="recordWithPhotos"
-        /></label>
+          }}<input type="file" multiple :accept="SCANS" :disabled="sending" @change="recordWithPhotos" /></label
+        >
         <button type="button" class="quiet" :disabled="sending" @click="record([])">{{ say(T.withoutPhoto) }}</button>
       </p>
     </template>

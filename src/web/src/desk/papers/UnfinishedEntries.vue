@@ -36,7 +36,9 @@ const discard = (serial: string): Promise<void> =>
     <p>{{ say(T.how) }}</p>
     <p v-for="{ serial } in entries.value.waiting" :key="serial">
       {{ serial }}
-      <button type="button" class="small-button" :disabled="sending" @click="discard(serial)">{{ say(T.discard) }}</button>
+      <button type="button" class="small-button" :disabled="sending" @click="discard(serial)">{{
+        say(T.discard)
+      }}</button>
     </p>
     <FormProblem :problem="problem" />
   </div>

@@ -99,12 +99,23 @@ export const T = {
     '投票还没有开始。提前交回的信封不要拆，请收好，等投票开始再登记。',
     'Voting has not opened yet. If an envelope is returned early, keep it sealed and record it once voting opens.',
   ),
-  late: said('收票已经结束。现在登记的信封，一律作废。', 'The collection has ended. Any envelope recorded now will be void.'),
+  late: said(
+    '收票已经结束。现在登记的信封，一律作废。',
+    'The collection has ended. Any envelope recorded now will be void.',
+  ),
+  ownPapers: (count: number): Said =>
+    said(
+      `还没收回的票里，有 ${count} 张是您发出的。这些信封您不能扫，请另一位计票人用自己的账号来扫。`,
+      `You gave out ${count} of the unreturned ballots, so the other teller must scan those from their own account.`,
+    ),
   sameHand: said(
     '这张票是您印发或登记送达的，请另一位计票人用自己的账号来扫。信封没有作废。',
     'You issued this ballot or recorded its hand-out, so the other teller must scan it. The envelope is not void.',
   ),
-  confirmBoxFirst: said('投票已经截止。请先由两人确认票箱，选好是哪一箱，再扫一次。', 'Voting has ended. Have two people confirm the box, select it, and scan this again.'),
+  confirmBoxFirst: said(
+    '投票已经截止。请先由两人确认票箱，选好是哪一箱，再扫一次。',
+    'Voting has ended. Have two people confirm the box, select it, and scan this again.',
+  ),
   scannedTwice: said('多扫一次没有关系，以第一次的结果为准。', 'Scanning twice does no harm. The first result stands.'),
   sortFirst: said(
     '先挑出没有签名、有破损的信封，最后选好情况再扫。信封都不要拆。',
@@ -137,7 +148,10 @@ export const T = {
     '投票截止以后，两位计票人在这里各自计票。',
     'After voting ends, two tellers enter their counts here independently.',
   ),
-  noPapers: said('没有收回纸质选票，这一页不用清点。', 'No paper ballots were returned, so there is nothing to count here.'),
+  noPapers: said(
+    '没有收回纸质选票，这一页不用清点。',
+    'No paper ballots were returned, so there is nothing to count here.',
+  ),
   validPapers: said('有效票', 'valid ballots'),
   blank: said('空白', 'blank'),
   invalid: said('无效', 'invalid'),
@@ -194,14 +208,19 @@ export const T = {
 export const HAND_OUT = {
   heading: said('二、送完以后，按单元登记', '2. Record the hand-out by stairwell'),
   how: said(
-    '照签收表，只给送到了的户留着勾，再上传签收表的照片。忘了登记的，票照样算数，结果里会写明。',
-    'Leave only the flats that received a ballot ticked, then upload a photo of the signature list. A ballot counts even without this record, but the result will say so.',
+    '照签收表，只给送到了的户留着勾，再上传签收表的照片。请在截止以前办：漏登的票照样算数，但结果公告会把它们列为有争议，并写明会不会影响结果。',
+    'Leave only the flats that received a ballot ticked, then upload a photo of the signature list. Do this before voting ends. Unrecorded ballots still count, but the result notice lists them as disputed and says whether the outcome depends on them.',
   ),
-  ended: said('投票已经截止，不能再登记送达；签收表的照片还可以补传。', 'Voting has ended, so you can only add photos to the lists already recorded.'),
+  ended: said(
+    '投票已经截止。漏登的签收表还可以补传，留作备案的证据。这些票照样算数，也不耽误结果生效，但结果公告仍会把它们列为有争议。',
+    'Voting has ended. You can still add a forgotten list as evidence for the filing. Its ballots count and do not delay the result, but the result notice still lists them as disputed.',
+  ),
   building: said('登记哪一栋', 'Building to record'),
-  progress: (handed: number, total: number): Said => said(`${total} 户，已送 ${handed} 户`, `${handed} of ${total} handed out`),
+  progress: (handed: number, total: number): Said =>
+    said(`${total} 户，已送 ${handed} 户`, `${handed} of ${total} handed out`),
   list: (number: number): Said => said(`第 ${number} 号签收表`, `Signature list ${number}`),
-  record: (count: number): Said => said(`这 ${count} 户送到了，上传签收表`, `Confirm these ${count} and upload the list`),
+  record: (count: number): Said =>
+    said(`这 ${count} 户送到了，上传签收表`, `Confirm these ${count} and upload the list`),
   withoutPhoto: said('先登记，照片以后补', 'Confirm now and add the photo later'),
 };
 
@@ -230,6 +249,10 @@ export const SEALS = {
   correct: said('填错了，或有扫不上的', 'Correct this box'),
   further: said('还有别的票箱', 'Add another box'),
   from: said('从哪个票箱取出的', 'Ballot box'),
+  next: said(
+    '请往下翻：有要复核的信封先复核，再填“开箱记录”，就可以计票了。',
+    'Scroll down, review any envelopes listed there, and record the box opening to start the count.',
+  ),
   lateMark: said('（封晚了，不计入）', ' (sealed late, so not counted)'),
   balanced: said('都扫完了', 'All scanned'),
   remaining: (scanned: number, remaining: number): Said =>

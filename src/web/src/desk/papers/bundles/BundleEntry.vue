@@ -7,7 +7,7 @@ import FoldPart from '../../../base/parts/FoldPart.vue';
 import ShareMeter from '../../../base/parts/ShareMeter.vue';
 import { tell } from '../../told.ts';
 import { playVerdict } from '../sound.ts';
-import { BUNDLE_SIZE, listEntered, stateOf } from './bundle.ts';
+import { BUNDLE_SIZE, hasUsedCode, listEntered } from './bundle.ts';
 import BundleList from './BundleList.vue';
 import BundlePapers from './BundlePapers.vue';
 import type { CountDraft } from './count-draft.ts';
@@ -24,7 +24,7 @@ const { poll, areas, draft } = defineProps<{
   areas: readonly number[];
   draft: CountDraft;
 }>();
-defineEmits<{ submitted: [] }>();
+const emit = defineEmits<{ submitted: [] }>();
 
 const { items } = poll;
 const knownAreas = new Set(areas);
@@ -37,7 +37,7 @@ const isHelpOpen = ref(false);
 const enteredCount = computed(() => draft.bundles.reduce((sum, other) => sum + listEntered(other).length, 0));
 const readings = computed(() => readPaper(items, knownAreas, splitLine(items, text.value)));
 /** The code is hidden at first, or the teller could copy it from the screen instead of the cover. */
-const showsCode = computed(() => step.value.kind === 'write' || stateOf(bundle.value) !== 'unfinished');
+const showsCode = computed(() => step.value.kind === 'write' || hasUsedCode(bundle.value));
 
 const heading = computed(() => {
   if (step.value.kind === 'paper') return T.paper(position.value + 1, step.value.index + 1);
@@ -58,6 +58,12 @@ function accept(): void {
 function openPaper(bundleIndex: number, paperIndex?: number): void {
   entry.openBundle(bundleIndex);
   if (paperIndex !== undefined) entry.openPaper(paperIndex);
+}
+
+function finishSubmitting(): void {
+  // The server's comparison replaces the confirmation of the last bundle.
+  entry.openBundle(draft.bundles.length);
+  emit('submitted');
 }
 
 function clearBundle(): void {
@@ -99,15 +105,18 @@ function clearBundle(): void {
       :papers="papers"
       :areas="areas"
       :bundles="draft.bundles"
+      :has-just-agreed="confirmation !== undefined"
       @open="openPaper"
-      @submitted="$emit('submitted')"
+      @submitted="finishSubmitting"
     />
     <template v-else>
       <form class="card count-entry" @submit.prevent="accept">
         <p v-if="comparison && comparison.kind !== 'same'" class="panel warn" role="alert">
           <b v-if="comparison.kind === 'one'">{{ say(T.oneDiffers(comparison.index + 1)) }}</b>
           <b v-else>{{ say(comparison.kind === 'several' ? T.severalDiffer : T.miscopied) }}</b>
-          <template v-if="comparison.kind !== 'miscopied'">{{ say(step.kind === 'paper' ? T.checkPaper : T.askColleague) }}</template>
+          <template v-if="comparison.kind !== 'miscopied'">{{
+            say(step.kind === 'paper' ? T.checkPaper : T.askColleague)
+          }}</template>
         </p>
         <div class="field" :class="{ wrong: error }">
           <label :for="id">{{ say(step.kind === 'paper' ? T.line : T[step.kind]) }}</label>
@@ -128,7 +137,9 @@ function clearBundle(): void {
             <button type="submit" class="button main">{{ say(T.accept) }}</button>
           </div>
           <p v-if="error" class="complaint" role="alert">✗ {{ say(error) }}</p>
-          <p v-if="step.kind === 'paper'" class="hint">{{ say(T.lineHint(writeExample(items))) }}</p>
+          <p v-if="step.kind === 'paper'" class="count-example">
+            {{ say(T.example) }} <code>{{ writeExample(items) }}</code> {{ say(T.lineHint) }}
+          </p>
           <p v-else-if="step.kind === 'compare' && !comparison">{{ say(T.compareHint) }}</p>
         </div>
         <dl v-if="step.kind === 'paper'" class="count-echo">

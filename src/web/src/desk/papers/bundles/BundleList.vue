@@ -28,7 +28,10 @@ watch([list, () => position], () => revealRow(list.value, position), { flush: 'p
           type="button"
           :aria-current="position === bundles.length || undefined"
           @click="$emit('open', bundles.length)"
-        >{{ say(SUBMIT.heading) }}</button>
+          >{{
+            say(SUBMIT.heading)
+          }}</button
+        >
       </li>
     </ol>
   </nav>

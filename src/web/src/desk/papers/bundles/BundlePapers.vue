@@ -3,7 +3,7 @@
 import { useTemplateRef, watch } from 'vue';
 import { say } from '../../../base/lang.ts';
 import type { Item } from '../tally.ts';
-import { stateOf, type Bundle } from './bundle.ts';
+import { hasUsedCode, type Bundle } from './bundle.ts';
 import { computePaperCode } from './check-code.ts';
 import { revealRow } from './reveal-row.ts';
 import { BUNDLES } from './words.ts';
@@ -23,7 +23,7 @@ watch([list, () => current], () => revealRow(list.value, current), { flush: 'pos
         <button type="button" :aria-current="index === current || undefined" @click="$emit('open', index)">
           <b class="paper-number">{{ index + 1 }}</b>
           <span class="grow">{{ paper?.join(' ') }}</span>
-          <code v-if="paper && stateOf(bundle) !== 'unfinished'">{{ computePaperCode(items, paper, index) }}</code>
+          <code v-if="paper && hasUsedCode(bundle)">{{ computePaperCode(items, paper, index) }}</code>
         </button>
       </li>
     </ol>

@@ -16,17 +16,21 @@ const { poll, papers, areas, bundles } = defineProps<{
   papers: Schema<'Papers'>;
   areas: readonly number[];
   bundles: readonly Bundle[];
+  /** Whether the teller got here by matching a bundle's code, which makes earlier differences old news. */
+  hasJustAgreed: boolean;
 }>();
 const emit = defineEmits<{ open: [bundle: number, paper?: number]; submitted: [] }>();
 
 const states = computed(() => bundles.map(stateOf));
 const unsettled = computed(() =>
-  states.value.flatMap((state, index) => (state === 'unfinished' || state === 'differs' ? [index] : [])),
+  states.value.flatMap((state, index) => (state === 'written' || state === 'agreed' ? [] : [index])),
 );
 const suspects = computed(() => {
   const { surplus } = balanceAreas(areas, bundles);
   return bundles.flatMap((entered, bundle) =>
-    entered.papers.flatMap((line, paper) => (surplus.includes(readArea(line?.[0] ?? '') ?? 0) ? [{ bundle, paper }] : [])),
+    entered.papers.flatMap((line, paper) =>
+      surplus.includes(readArea(line?.[0] ?? '') ?? 0) ? [{ bundle, paper }] : [],
+    ),
   );
 });
 /** Whoever compared the codes submits first, so that the server never receives two counts that differ by a ballot. */
@@ -64,7 +68,7 @@ async function submit(): Promise<void> {
 
 <template>
   <section ref="card" class="card count-submit" tabindex="-1">
-    <div v-if="papers.differences.length > 0 && !papers.own_step" class="panel warn" role="status">
+    <div v-if="papers.differences.length > 0 && !papers.own_step && !hasJustAgreed" class="panel warn" role="status">
       <p>{{ say(T.differ) }}</p>
       <ul>
         <li v-for="{ title, name, pointer } in listDifferingLines(poll.items, papers.differences)" :key="pointer">
@@ -74,7 +78,7 @@ async function submit(): Promise<void> {
     </div>
     <p v-if="papers.own_step" class="panel good" role="status">✓ {{ say(T.submitted) }}</p>
     <template v-else-if="unsettled.length > 0">
-      <p>{{ say(T.unfinished) }}</p>
+      <p>{{ say(unsettled.every((index) => states[index] === 'needs_code') ? T.needsCode : T.unfinished) }}</p>
       <p class="actions">
         <button v-for="index in unsettled" :key="index" type="button" class="button" @click="$emit('open', index)">{{
           say(BUNDLES.name(index + 1))
@@ -93,15 +97,27 @@ async function submit(): Promise<void> {
             type="button"
             class="button"
             @click="$emit('open', bundle, paper)"
-          >{{ say(BUNDLES.paper(bundle + 1, paper + 1)) }}</button>
+            >{{
+              say(BUNDLES.paper(bundle + 1, paper + 1))
+            }}</button
+          >
         </p>
         <MissingAreas :areas="areas" :bundles="bundles" />
       </template>
       <template v-else-if="isCompared">
         <p>{{ say(T.ready) }}</p>
-        <button ref="button" type="button" class="button main" :disabled="sending" @click="submit">{{ say(T.submit) }}</button>
+        <button ref="button" type="button" class="button main" :disabled="sending" @click="submit">{{
+          say(T.submit)
+        }}</button>
       </template>
-      <button v-else type="button" :class="isShared ? 'button' : 'quiet'" :disabled="sending" @click="submit">{{ say(T.submitFirst) }}</button>
+      <p v-else class="actions">
+        <button type="button" class="button" @click="$emit('open', states.indexOf('written'))">{{
+          say(T.compareNow)
+        }}</button>
+        <button type="button" :class="isShared ? 'button' : 'quiet'" :disabled="sending" @click="submit">{{
+          say(T.submitFirst)
+        }}</button>
+      </p>
       <div v-if="problem" class="panel bad" role="alert" tabindex="-1">
         <p v-if="problem.fields.length === 0">{{ problem.message }}</p>
         <p v-for="({ pointer, detail }, index) in problem.fields" :key="index">

@@ -15,7 +15,7 @@ export interface Bundle {
   readonly otherCode?: string;
 }
 
-export type BundleState = 'unfinished' | 'written' | 'differs' | 'agreed';
+export type BundleState = 'unfinished' | 'needs_code' | 'written' | 'differs' | 'agreed';
 
 export function createBundles(paperCount: number): Bundle[] {
   return Array.from({ length: Math.ceil(paperCount / BUNDLE_SIZE) }, (_, index) => ({
@@ -33,8 +33,11 @@ export function withPapers(items: readonly Item[], bundle: Bundle, papers: Bundl
 export function stateOf({ code, writtenCode, otherCode }: Bundle): BundleState {
   if (!code) return 'unfinished';
   if (otherCode) return code === otherCode ? 'agreed' : 'differs';
-  return code === writtenCode ? 'written' : 'unfinished';
+  return code === writtenCode ? 'written' : 'needs_code';
 }
+
+/** Whether the teller has compared the bundle's code, or written it on the cover. */
+export const hasUsedCode = (bundle: Bundle): boolean => !['unfinished', 'needs_code'].includes(stateOf(bundle));
 
 /** Whether this teller has something left to do, as opposed to waiting for the other one. */
 export const needsWork = ({ code, writtenCode, otherCode }: Bundle): boolean =>

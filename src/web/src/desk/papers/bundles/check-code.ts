@@ -12,8 +12,7 @@ import { normalizeInput, readArea, readMarks, type Item, type Paper } from '../t
 const PRIME = 9973;
 
 export type Comparison =
-  | { readonly kind: 'same' | 'several' | 'miscopied' }
-  | { readonly kind: 'one'; readonly index: number };
+  { readonly kind: 'same' | 'several' | 'miscopied' } | { readonly kind: 'one'; readonly index: number };
 
 /** Hashes what a ballot means, so that the order and spelling of the marks do not matter. */
 function hashPaper(items: readonly Item[], paper: Paper, index: number): number {

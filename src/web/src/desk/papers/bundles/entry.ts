@@ -10,8 +10,7 @@ import { BUNDLES } from './words.ts';
 
 /** After a bundle's ballots, the teller either types the code from its cover, or writes their own code there. */
 export type Step =
-  | { readonly kind: 'paper'; readonly index: number }
-  | { readonly kind: 'compare' | 'write' | 'submit' };
+  { readonly kind: 'paper'; readonly index: number } | { readonly kind: 'compare' | 'write' | 'submit' };
 
 export interface Entry {
   /** The index of the current bundle. It equals the number of bundles at the last step. */
