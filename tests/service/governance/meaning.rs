@@ -7,7 +7,7 @@ use crate::governance::named_lists;
 use crate::governance::terms::{Estate, SEVEN, current, step};
 use crate::stories;
 use crate::support::pictures::PAPER;
-use crate::support::server::{Answer, Person, Server};
+use crate::support::server::{Answer, PASSWORD, Person, Server};
 use crate::upkeep::tasks::{list_kinds, read_list};
 use crate::voting::annexes::attach;
 use crate::voting::casting::world::{Open, roll};
@@ -62,9 +62,11 @@ impl<'s> Community<'s> {
 
     /// Holds a poll in which `voters` owners choose the first options, and publishes its result.
     fn hold_poll(self, server: &'s Server, items: &Value, voters: usize) -> Announced<'s> {
+        // The result would mention a teller who joined after the meeting notice.
+        let login = self.chair.add_staff(&self.id, "teller").login;
         let poll = Announced::of(server, self.chair, self.id, &self.roll_version, 0, items, &[]);
         let mut open = Open::of(server, poll);
-        let teller = open.poll.appoints("teller");
+        let teller = server.sign_in(&login, PASSWORD);
         for voter in 0..voters {
             open.votes(&teller, voter, 0, 1);
         }

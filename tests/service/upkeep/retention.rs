@@ -344,7 +344,9 @@ fn erases_only_the_named_community(server: &Server) {
         all.retain(|name, _| !SERVICE_TABLES.contains(&name.as_str()) && name != "memberships");
         all
     };
-    let before = counts();
+    let mut before = counts();
+    // Two people have joined the community that will be erased, with two events each.
+    *before.get_mut("account_events").unwrap() -= 4;
 
     // The clerk has no role of their own and appears only in the erased community's log.
     clerk.invite(&leaving, "chair");

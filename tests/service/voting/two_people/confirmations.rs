@@ -64,6 +64,7 @@ fn a_team_of_three_can_recount_after_a_teller_counted_with_a_reset_password(serv
 
     let open = &desk.open;
     let [forgetful, colleague] = &desk.tellers;
+    assert_eq!(find_question(colleague, &open.poll.path, "reset", forgetful)["is_blocking"], false);
     open.rule([&open.poll.chair, colleague], &recount());
     open.enter_totals(&open.poll.chair, &totals).ok(200);
     // The chair may have made the first count with this colleague.

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use yepiao_assembly::course::Phase;
 use yepiao_store::accounts::event::{self, Event, EventKind};
 use yepiao_store::accounts::{membership, program_token};
 use yepiao_store::base::cursor::StaffCursor;
@@ -134,7 +135,8 @@ fn find_link_question(
         subject: Some(newest.id.clone()),
         since: Some(newest.from),
         announced_from: newest.disclosed_from.filter(|_| newest.cause == LinkCause::Reset),
-        is_blocking: !poll.has_ended() && links.iter().any(|link| !link.is_disclosed(ctx.now)),
+        is_blocking: poll.phase() < Phase::Counted
+            && links.iter().any(|link| !link.is_disclosed(ctx.now)),
         ..StaffQuestion::new(kind, about)
     }))
 }

@@ -99,7 +99,9 @@ const announce = (): Promise<void> =>
     <template v-if="isOpen">
       <div v-for="row in rows" :key="row.question.id">
         <p>{{ say(row.situation) }}</p>
-        <p v-if="row.question.announced_from">{{ say(describeAnnouncement(say(moment(row.question.announced_from)))) }}</p>
+        <p v-if="row.question.announced_from">{{
+          say(describeAnnouncement(say(moment(row.question.announced_from))))
+        }}</p>
         <p v-if="row.question.can_confirm">
           <button type="button" class="button" :class="{ main: row.question.is_blocking }" @click="chosen = row">{{
             say(row.button)

@@ -12,7 +12,7 @@ interface Wording {
 }
 
 /** `time` is when the reset link or the invitation was used. */
-export function describeQuestion({ kind, name }: Question, time: string): Wording {
+export function describeQuestion({ kind, name, is_blocking: isBlocking }: Question, time: string): Wording {
   const watched = {
     button: said(`我看着${name}设了密码`, `I watched ${name} choose the password`),
     statement: said(
@@ -24,10 +24,15 @@ export function describeQuestion({ kind, name }: Question, time: string): Wordin
   switch (kind) {
     case 'reset':
       return {
-        situation: said(
-          `${name}的密码重设过。请先确认再办事，否则${name}和发链接的人只算一个人。`,
-          `${name}’s password was reset. Confirm this before they carry on, or they count as the same person as whoever created the link.`,
-        ),
+        situation: isBlocking
+          ? said(
+              `${name}的密码重设过。请先确认再办事，否则${name}和发链接的人只算一个人。`,
+              `${name}’s password was reset. Confirm this before they carry on, or they count as the same person as whoever created the link.`,
+            )
+          : said(
+              `${name}的密码重设过。要和发链接的人一起作处理决定或者重新计票，才需要确认。`,
+              `${name}’s password was reset. You only need to confirm this if they are to rule or recount together with whoever created the link.`,
+            ),
         ...watched,
       };
     case 'invitation':
