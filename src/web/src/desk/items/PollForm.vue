@@ -168,6 +168,7 @@ function add(subject: string, create = newQuestion): void {
       >
       <section v-if="adding" class="card">
         <h3>{{ say(T.addWhat) }}</h3>
+        <p class="soft">{{ say(T.whichSubjectHint) }}</p>
         <ul class="subjects">
           <li>
             <button type="button" @click="add('property_company', newChoice)">

@@ -57,8 +57,8 @@ export const SUBJECTS: Readonly<Record<string, Subject>> = {
   use_of_fund: {
     name: said('使用维修资金（修电梯、屋顶等）', 'Use the maintenance fund, for lifts or roofs'),
     example: said(
-      '例：是否用维修资金更换 3 栋电梯（约 28 万元）',
-      'For example: whether to use the fund to replace the lift in Building 3',
+      '例：是否用已有的维修资金更换 3 栋电梯。要业主再交钱的，不是这一类',
+      'For example: whether to use the fund to replace a lift. Asking owners to pay more is a different kind',
     ),
   },
   raising_of_fund: {
