@@ -18,6 +18,7 @@ import { lacksOffers } from '../items/offers.ts';
 import { linkTo } from '../link.ts';
 import GroupPostButton from '../parts/GroupPostButton.vue';
 import PageActions from '../parts/PageActions.vue';
+import { useRepeat } from '../repeat.ts';
 import RoundLink from '../result/RoundLink.vue';
 import { listTasks } from '../today/tasks.ts';
 import TaskLines from '../today/TaskLines.vue';
@@ -142,6 +143,7 @@ const nextEventAt = computed(() => {
       : undefined;
 });
 const refresh = (): Promise<unknown> => Promise.all([progressQuery.again(), loadWork()]);
+useRepeat(() => state.value === 'closed', refresh);
 
 const { sending, problem, key, send } = useForm();
 const router = useRouter();
