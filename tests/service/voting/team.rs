@@ -177,6 +177,17 @@ fn the_meeting_notice_lists_the_team_and_any_further_teller(server: &Server) {
     assert!(draft.to_string().contains(expected), "{draft}");
 }
 
+fn notices_name_colleagues_who_have_not_joined_yet(server: &Server) {
+    let poll = Announced::new(server);
+    let [link, _] = invite_team(&poll.chair, &poll.path);
+    server.accept_invitation_as(&link, "刘敏");
+
+    for kind in ["group_formed", "counting"] {
+        let (_, draft) = begun(&poll.chair, &poll.path, &json!({ "kind": kind }));
+        assert!(draft.to_string().contains("刘敏、陈志远"), "{draft}");
+    }
+}
+
 fn an_overseer_with_a_staff_role_joins_only_by_invitation(server: &Server) {
     let Stage { chair, poll, community, .. } = Stage::new(server, &[election()]);
     let id = community.rsplit('/').next().unwrap();
@@ -196,6 +207,7 @@ fn an_overseer_with_a_staff_role_joins_only_by_invitation(server: &Server) {
 }
 
 stories!(
+    notices_name_colleagues_who_have_not_joined_yet,
     an_overseer_with_a_staff_role_joins_only_by_invitation,
     one_invitation_grants_the_reviewer_teller_and_trustee_roles,
     a_restart_keeps_the_trustees_and_the_place_of_a_member_who_has_not_joined,

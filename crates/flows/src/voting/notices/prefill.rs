@@ -13,6 +13,7 @@ use crate::accounts::roles::Role;
 use crate::voting::filing::figures;
 use crate::voting::notices::result_text::describe_result;
 use crate::voting::notices::{CommunityAccess, Context, Poll, page};
+use crate::voting::team::{self, MemberState};
 use crate::voting::{nominations, polls, repeat, ties};
 
 /// Maximum number of rows to read, both for the people listed in a notice and for a poll's steps.
@@ -26,6 +27,13 @@ const fn find_owner_access(ctx: &Context<'_>) -> OwnerAccess {
     } else {
         OwnerAccess::WithoutSms
     }
+}
+
+/// Lists the colleagues who have been named to the team but have no account yet.
+fn list_invited_colleagues(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
+    let members = team::list(ctx, poll)?.into_iter();
+    let invited = members.filter(|member| member.state == MemberState::Invited);
+    Ok(invited.map(|member| member.row.name).collect())
 }
 
 /// Collects the data that prefills a notice of this kind.
@@ -61,6 +69,9 @@ pub(super) fn collect_prefill(
                 let members = staff.iter().filter(|member| member.membership.role == role);
                 members.map(|member| member.name.clone()).collect()
             });
+
+            let [_, members] = &mut prefill.group;
+            members.extend(list_invited_colleagues(ctx, poll)?);
         }
         Kind::Meeting => {
             if let Some(first_round) = &poll.follows {
@@ -78,6 +89,7 @@ pub(super) fn collect_prefill(
             prefill.tellers = appointed_staff
                 .filter(|(member, _)| member.role == Role::Teller)
                 .map(|(_, name)| name)
+                .chain(list_invited_colleagues(ctx, poll)?)
                 .collect();
 
             // Use the community's tellers instead. A poll often has no tellers until somebody
