@@ -26,6 +26,11 @@ fn a_forgotten_hand_out_is_disclosed_and_loses_no_vote(server: &Server) {
     team.end_voting(1);
     team.empty_full_box();
 
+    // A late list is kept as evidence, but cannot remove the disclosure.
+    team.post(Who::Issuer, "hand-outs", &json!({ "building": "1", "stair": "1" })).ok(201);
+    let register = team.person(Who::Chair).get(&team.path("doors/register")).text;
+    assert_eq!(register.matches("见第 1 号签收表（事后补登）").count(), 3);
+
     let disclosure = team.finish(3, &["选票照常计入（列为有争议）：3 人", "可能改变结果"]);
     assert_eq!(disclosure["items"][0]["contested"], false, "it must not hold up the result");
 }

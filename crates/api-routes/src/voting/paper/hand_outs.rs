@@ -167,9 +167,10 @@ fn show_hand_outs(
 
 /// Record that a stairwell's paper ballots were handed out.
 ///
-/// Tellers and canvassers of the poll may do this until voting ends, and can repeat it for the
-/// voters whom they left out. Upload a photo of the signed list to the returned `folder`. Whoever
-/// records a hand-out cannot receive those envelopes.
+/// Tellers and canvassers of the poll may do this, and can repeat it for the voters whom they left
+/// out. Upload a photo of the signed list to the returned `folder`. Whoever records a hand-out
+/// cannot receive those envelopes. A list that is added after voting ends goes into the filing, but
+/// the result still discloses its ballots as unrecorded.
 #[utoipa::path(
     post,
     path = "/api/v1/communities/{community}/polls/{poll}/papers/hand-outs",

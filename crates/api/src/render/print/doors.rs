@@ -73,9 +73,11 @@ fn notice_delivery_time(row: &RegisterRow) -> Option<i64> {
 /// If the voter got a paper ballot but no slip, returns when the ballot was handed over and by
 /// whom.
 fn paper_ballot_delivery(row: &RegisterRow) -> Option<&(i64, String)> {
-    row.paper_handover
-        .as_ref()
-        .filter(|_| !matches!(row.household.summary.state, State::HandedOver(_) | State::Sent))
+    row.paper_handover.as_ref().filter(|_| !has_received_slip(row))
+}
+
+fn has_received_slip(row: &RegisterRow) -> bool {
+    matches!(row.household.summary.state, State::HandedOver(_) | State::Sent)
 }
 
 /// A paper ballot is treated like a delivered slip, because the filed register must not reveal who
@@ -92,9 +94,10 @@ fn has_reached_owner(row: &RegisterRow) -> bool {
 }
 
 fn cite_list(row: &RegisterRow) -> Option<String> {
-    let citation = paper_ballot_delivery(row).and(row.signature_list)?;
+    let citation = row.signature_list.filter(|_| !has_received_slip(row))?;
+    let lateness = if row.paper_handover.is_some() { "" } else { "（事后补登）" };
     let gap = if citation.has_photo { "" } else { "（缺照片）" };
-    Some(format!("见第 {} 号签收表{gap}", citation.list))
+    Some(format!("见第 {} 号签收表{lateness}{gap}", citation.list))
 }
 
 fn delivery_method_label(row: &RegisterRow) -> &'static str {
@@ -102,7 +105,11 @@ fn delivery_method_label(row: &RegisterRow) -> &'static str {
         return "按单元发放";
     }
     if is_recorded_as_in_person(row) {
-        return if has_reached_owner(row) { outcome_label(Outcome::InPerson) } else { "送到该户" };
+        return if has_reached_owner(row) {
+            outcome_label(Outcome::InPerson)
+        } else {
+            "送到该户"
+        };
     }
     if notice_delivery_time(row).is_some() {
         "公告送达"

@@ -106,19 +106,6 @@ pub(super) const CHECK_NAMESAKES: Template = Template {
     },
 };
 
-pub(super) const REVIEW_LATE_OWNER: Template = Template {
-    kind: TaskKind::Todo(Todo::CheckRoll),
-    area: Area::Poll,
-    roles: GROUP,
-    stakes: Stakes::High,
-    wording: Wording {
-        title: ["{} 的业主登记要第二个人复核", "The registration for {} needs a second reviewer"],
-        hint: ["复核通过以后，这位业主才能投票", "The owner cannot vote until it is approved"],
-        button: ["去复核", "Review"],
-        screen: Screen::Estate("claims?claim=ID"),
-    },
-};
-
 pub(super) const CORRECT_EXTENT: Template = Template {
     kind: TaskKind::Todo(Todo::CheckRoll),
     area: Area::Poll,
@@ -385,8 +372,8 @@ pub(super) const SEAL_BOXES: Template = Template {
             "Check the ballots handed out, and have two people seal the boxes before voting ends",
         ],
         hint: [
-            "交出去了却显示“还没交给业主”的，请到“收票台”补登；截止以后不能补，票就不能计入",
-            "Record any missing handovers at the envelope desk before voting ends, or those ballots will not count",
+            "封条上写明时间。漏登的发放请在截止以前补登，否则这些票虽然算数，却会在结果里列为有争议",
+            "Write the time on each seal. Record any missing hand-outs before voting ends, or those ballots will count but be listed as disputed",
         ],
         button: ["看每一张票", "See the ballots"],
         screen: Screen::Poll("papers"),

@@ -5,6 +5,7 @@
 use std::collections::{HashMap, HashSet};
 
 use serde::{Deserialize, Serialize};
+use yepiao_assembly::course::Phase;
 use yepiao_store::Millis;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::paper::{self, Paper};
@@ -16,7 +17,7 @@ use crate::accounts::two_people::Person;
 use crate::voting::casting::requests::{self, Audience, RequestKind};
 use crate::voting::documents;
 use crate::voting::memos::{self, MemoContent};
-use crate::voting::paper::{MAX_ACTS, check_appointed, check_can_issue_papers};
+use crate::voting::paper::{MAX_ACTS, check_appointed, wrong_phase_error};
 use crate::voting::polls::Poll;
 use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
 
@@ -128,6 +129,9 @@ pub fn list_addressees(
 
 /// Records that a stairwell's papers were handed out, except to the voters with these numbers. The
 /// caller must have locked the poll.
+///
+/// After voting, staff know the turnout and could invent hand-outs. A list is then kept as evidence
+/// for the filing, but the result still discloses its ballots as unrecorded.
 pub fn record(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -137,7 +141,9 @@ pub fn record(
     except: &[i64],
 ) -> Result<HandOutList> {
     let caller = check_carrier(ctx, access, poll)?;
-    check_can_issue_papers(poll)?;
+    if !(Phase::Announced..Phase::Filed).contains(&poll.phase()) {
+        return Err(wrong_phase_error(poll));
+    }
     if !access.may_work_in(building) {
         return Err(Refusal::OtherBuilding.into());
     }
@@ -160,7 +166,7 @@ pub fn record(
         // A building's print job has each voter's first paper. Replacements go out one by one.
         let Some(row) = papers.first().filter(|_| is_due) else { continue };
 
-        if !was_received_by(ctx, poll, row, &caller)? {
+        if poll.phase() < Phase::Closed && !was_received_by(ctx, poll, row, &caller)? {
             paper::mark_handed_over(ctx.conn, &row.id, caller.account(), ctx.now)?;
         }
         requests::end(ctx, access, id, number, RequestKind::Paper, Audience::Callers)?;
