@@ -350,7 +350,7 @@ mod tests {
             let options: Vec<_> =
                 answers.iter().map(|name| json!({ "name": name, "both": weight(300) })).collect();
             json!({ "type": kind, "title": title, "options": options, "sentences": [],
-                "turnout": { "both": { "blank": weight(0), "invalid": weight(0) } },
+                "turnout": { "both": { "total": weight(720), "blank": weight(0), "invalid": weight(0) } },
                 "readings": {
                     "by_rule": {
                         "took_part": weight(480),
@@ -436,7 +436,7 @@ mod tests {
                 "assisted": weight(0)
             },
             "items": [{ "type": "choice", "title": "选聘物业公司", "majority": "ordinary", "options": options, "sentences": [],
-                "turnout": { "both": { "blank": weight(0), "invalid": weight(0) } },
+                "turnout": { "both": { "total": weight(780), "blank": weight(0), "invalid": weight(0) } },
                 "readings": {
                     "by_rule": {
                         "took_part": weight(540),
