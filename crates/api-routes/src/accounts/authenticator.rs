@@ -3,13 +3,12 @@
 use actix_web::web::Bytes;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_api::http::password_attempts::{begin_reauthentication, try_password};
 use yepiao_api::http::reply;
 use yepiao_api::{Answer, Body, Call, Router, add_routes};
 use yepiao_flows::accounts::authenticator;
 use yepiao_flows::accounts::second_factor::Credentials;
 use zeroize::Zeroizing;
-
-use crate::accounts::sessions::{begin_reauthentication, try_password};
 
 /// A new authenticator app, with the account holder's credentials.
 #[derive(Deserialize, ToSchema)]

@@ -8,7 +8,7 @@
 use actix_web::HttpResponse;
 use serde::Deserialize;
 use utoipa::ToSchema;
-use yepiao_api::http::problem::Problem;
+use yepiao_api::http::password_attempts::try_password;
 use yepiao_api::http::session::{
     COOKIE_NAME, Session, browser_cookie, browser_cookie_name, read_origin, refresh_cookie,
     session_response,
@@ -17,9 +17,8 @@ use yepiao_api::http::{reply, staff_sms};
 use yepiao_api::views::staff_codes::StaffCodeSent;
 use yepiao_api::{Answer, Body, Call, Code, Router, add_routes};
 use yepiao_flows::Refusal;
-use yepiao_flows::accounts::password::Password;
-use yepiao_flows::accounts::sign_in::{self, SecondProof, SignInAttempt};
-use yepiao_flows::accounts::{access, program_tokens, second_factor, session};
+use yepiao_flows::accounts::sign_in::{self, SecondProof};
+use yepiao_flows::accounts::{program_tokens, second_factor, session};
 use zeroize::Zeroizing;
 
 /// A login name and a password.
@@ -64,37 +63,6 @@ struct SignInCodeRequest {
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, create_session, send_sign_in_code, refresh_session, end_session);
-}
-
-/// Applies the rate limit to a request that repeats the caller's password, and returns their login.
-pub(super) async fn begin_reauthentication(call: &Call) -> Result<Zeroizing<String>, Problem> {
-    let login = call
-        .query_signed_in_value(|ctx, caller| {
-            Ok(access::authenticate(ctx, &caller.session)?.1.login)
-        })
-        .await?;
-
-    call.check_attempt_limit()?;
-    Ok(Zeroizing::new(login))
-}
-
-/// Records a sign-in attempt. Returns the attempt and whether the password is correct.
-pub(super) async fn try_password(
-    call: &Call,
-    login: Zeroizing<String>,
-    password: Zeroizing<String>,
-) -> Result<(SignInAttempt, bool), Problem> {
-    if login.chars().count() > 100 {
-        return Err(call.problem(Refusal::SignInFailed.into()));
-    }
-
-    let origin = read_origin(call);
-    let attempt = call
-        .write_anonymous_value(move |ctx| Ok(sign_in::begin(ctx, &login, origin.clone())?))
-        .await?;
-    let is_valid =
-        call.check_password(Password::new(password), attempt.password_hash.clone()).await?;
-    Ok((attempt, is_valid))
 }
 
 /// Sign in.

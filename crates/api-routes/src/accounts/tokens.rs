@@ -3,6 +3,7 @@
 use actix_web::web::Bytes;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_api::http::password_attempts::{begin_reauthentication, try_password};
 use yepiao_api::http::reply;
 use yepiao_api::{
     Answer, Body, Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result,
@@ -12,8 +13,6 @@ use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::program_tokens::{self, ListedToken};
 use yepiao_flows::accounts::second_factor::Credentials;
 use zeroize::Zeroizing;
-
-use crate::accounts::sessions::{begin_reauthentication, try_password};
 
 /// Path parameters of a token.
 #[derive(Deserialize, utoipa::IntoParams)]

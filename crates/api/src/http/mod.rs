@@ -10,6 +10,7 @@ pub mod failure;
 mod limits;
 pub(super) mod middleware;
 pub mod page;
+pub mod password_attempts;
 pub mod paths;
 pub mod problem;
 pub mod problem_types;

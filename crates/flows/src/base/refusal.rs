@@ -16,11 +16,11 @@ use yepiao_election::language::Text;
 use yepiao_election::record::MAX_VOTERS;
 use yepiao_store::Millis;
 
-use crate::base::limits::{MAX_IMPORT_DECISION_TEXT, MAX_IMPORT_DECISIONS, 
-    MAX_ANNEXES, MAX_BOARD_ENTRIES_PER_DAY, MAX_LINES_PER_VOTER,
-    MAX_LIST_SCANS, MAX_MEETINGS_PER_TERM, MAX_MEMOS, MAX_PICTURE_PIXELS, MAX_PROGRAM_TOKENS,
-    MAX_UNFINISHED_LISTS, NEW_NUMBER_WAIT_DAYS, STAIR_REMINDER_DAYS, UNDO_TAKE_DOWN_DAYS,
-    UNUSED_ANNEX_DAYS,
+use crate::base::limits::{
+    MAX_ANNEXES, MAX_BOARD_ENTRIES_PER_DAY, MAX_IMPORT_DECISION_TEXT, MAX_IMPORT_DECISIONS,
+    MAX_LINES_PER_VOTER, MAX_LIST_SCANS, MAX_MEETINGS_PER_TERM, MAX_MEMOS, MAX_PICTURE_PIXELS,
+    MAX_PROGRAM_TOKENS, MAX_UNFINISHED_LISTS, NEW_NUMBER_WAIT_DAYS, STAIR_REMINDER_DAYS,
+    UNDO_TAKE_DOWN_DAYS, UNUSED_ANNEX_DAYS,
 };
 
 /// How a refusal is reported to the caller.
@@ -147,9 +147,9 @@ refusals! {
             422,
             "authenticator_code_wrong",
             [
-                "这个码不对，或者已经用过。请等验证器换了数字再输，并看看手机的时间准不准",
-                "That code is wrong or has been used. Wait for the app's next code, and check your \
-                 phone's clock"
+                "这个码不对，或者已经用过。用备用码的，请换一个；用验证器的，请等它换了数字再输，并看看手机的时间准不准",
+                "That code is wrong or has been used. Try another recovery code, or check your \
+                 phone's clock and wait for the app's next code"
             ]
         ),
         /// An account can have only one authenticator app.
@@ -3293,20 +3293,25 @@ fn describe_step(refusal: CourseRefusal) -> Description {
 
 fn describe_roll_limit(bound: Bound) -> Text<String> {
     let [zh, en] = match bound {
-        Bound::File => {
-            [format!("超过 {} MiB", MAX_FILE >> 20), format!("is larger than {} MiB", MAX_FILE >> 20)]
-        }
+        Bound::File => [
+            format!("超过 {} MiB", MAX_FILE >> 20),
+            format!("is larger than {} MiB", MAX_FILE >> 20),
+        ],
         Bound::Unpacked => [
             format!("展开以后超过 {} MiB", MAX_UNPACKED >> 20),
             format!("takes more than {} MiB when unpacked", MAX_UNPACKED >> 20),
         ],
         Bound::Parts => [
             format!("里的表格超过 {MAX_TABLES} 个，或图片等内部文件超过 {MAX_PARTS} 个"),
-            format!("has more than {MAX_TABLES} tables or {} internal parts", with_commas(MAX_PARTS)),
+            format!(
+                "has more than {MAX_TABLES} tables or {} internal parts",
+                with_commas(MAX_PARTS)
+            ),
         ],
-        Bound::Sheets => {
-            [format!("里的工作表超过 {MAX_SHEETS} 张"), format!("has more than {MAX_SHEETS} sheets")]
-        }
+        Bound::Sheets => [
+            format!("里的工作表超过 {MAX_SHEETS} 张"),
+            format!("has more than {MAX_SHEETS} sheets"),
+        ],
         Bound::Lines => [
             format!("里有一张表超过 {} 万行", MAX_LINES / 10_000),
             format!("has more than {} rows in one sheet", with_commas(MAX_LINES)),

@@ -54,6 +54,7 @@ it('an authenticator app protects an account on a service without SMS', async ({
   await page.keyboard.press('Enter');
   await codeField.waitFor();
   expect(await page.locator('form').innerText()).not.toContain('短信');
+  expect(await page.getByLabel(/^30 天内/).isChecked()).toBe(false);
   await program.wait(30);
   await codeField.fill(computeCode(key, await program.now()));
   await page.keyboard.press('Enter');

@@ -195,7 +195,7 @@ it('weak passwords are refused or flagged, and a new browser needs a code once s
   await page.reload();
   await signIn();
   await enterCode();
-  await page.getByRole('row', { name: /用密码和验证码登录/ }).waitFor();
+  await page.getByRole('row', { name: /用密码和验证码（或备用码）登录/ }).waitFor();
   expect([complaints, await axeViolations(page)]).toEqual([[], []]);
   await close();
 });

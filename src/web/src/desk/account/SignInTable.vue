@@ -11,7 +11,7 @@ defineProps<{ rows: readonly Entry[]; withLogin?: boolean }>();
 
 const EVENTS: Readonly<Record<Entry['event'], Said>> = {
   password: said('用密码登录', 'Signed in with the password'),
-  code: said('用密码和验证码登录', 'Signed in with password and code'),
+  code: said('用密码和验证码（或备用码）登录', 'Signed in with password and code or recovery code'),
   known_browser: said('在验证过的浏览器上登录', 'Signed in on a known browser'),
   token: said('程序用令牌登录', 'Signed in with an API token'),
   code_asked: said('密码输对了，还要验证码', 'Correct password, code required'),

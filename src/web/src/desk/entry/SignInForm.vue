@@ -23,7 +23,8 @@ const password = ref(pendingSignIn?.password ?? '');
 const missing = ref(pendingSignIn?.missing);
 const phone = ref('');
 const code = ref('');
-const trustsBrowser = ref(true);
+// Teams that use an app often share one laptop, and its codes cost nothing.
+const trustsBrowser = ref(missing.value !== 'app');
 const { sending, problem, wrong, send } = useForm();
 const form = useTemplateRef<HTMLFormElement>('form');
 
@@ -63,6 +64,7 @@ const submit = (): Promise<void> =>
       const requiredProof = findMissingProof(asRefused(reason));
       if (!requiredProof || missing.value) throw reason;
       missing.value = requiredProof;
+      trustsBrowser.value = requiredProof !== 'app';
       await focus();
     }
   });
