@@ -224,9 +224,9 @@ mod tests {
         assert!(matches!(migrate(&mut conn), Err(MigrationFault::Changed(1))));
 
         conn.batch_execute(
-            "INSERT INTO schema_migrations VALUES (99, 'y'); DELETE FROM schema_migrations WHERE number = 1"
+            "INSERT INTO schema_migrations VALUES (9999, 'y'); DELETE FROM schema_migrations WHERE number = 1"
         )
             .unwrap();
-        assert!(matches!(pending_names(&mut conn), Err(MigrationFault::Newer(99))));
+        assert!(matches!(pending_names(&mut conn), Err(MigrationFault::Newer(9999))));
     }
 }
