@@ -38,7 +38,7 @@ afterAll(async () => {
 });
 
 async function enterWidow(): Promise<void> {
-  const { page } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/owner-changes`);
+  const { page } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/heirs`);
   await page.locator('main').getByLabel('房号').fill('3-2-101');
   await page.getByRole('button', { name: '找到这一户' }).click();
   await page.getByLabel('业主，一行一位').fill('何淑芬');

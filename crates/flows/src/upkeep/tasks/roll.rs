@@ -33,8 +33,11 @@ const REVIEW_LATE_OWNER: Template = Template {
 
 const REVIEW_OWNER_CHANGE: Template = Template {
     wording: Wording {
-        title: ["{} 的业主变更要第二个人复核", "The change of owner for {} needs a second reviewer"],
-        screen: Screen::Poll("owner-changes"),
+        title: [
+            "{} 的业主变更要第二个人复核",
+            "The change of owner for {} needs a second reviewer",
+        ],
+        screen: Screen::Poll("heirs"),
         ..REVIEW_LATE_OWNER.wording
     },
     ..REVIEW_LATE_OWNER
@@ -111,7 +114,8 @@ fn describe_overlap(overlap: &Overlap) -> Text<String> {
 
 fn list_review_tasks(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Task>> {
     let mut tasks = Vec::new();
-    for row in late_owner::list(ctx.conn, &poll.row.id, LateOwnerState::Waiting, MAX_NAMED.into())? {
+    for row in late_owner::list(ctx.conn, &poll.row.id, LateOwnerState::Waiting, MAX_NAMED.into())?
+    {
         let task = match late_owners::find_claim(ctx, &row)? {
             Some(claim) => REVIEW_LATE_OWNER.build().with_subject(&claim.number),
             None => REVIEW_OWNER_CHANGE.build().with_subject(&row.id),

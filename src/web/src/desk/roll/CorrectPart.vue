@@ -8,7 +8,6 @@ import { say } from '../../base/lang.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import TextField from '../../base/parts/TextField.vue';
-import { readMobile } from '../../public/objections/phone.ts';
 import { api, read } from '../client.ts';
 import DialogFrame from '../parts/DialogFrame.vue';
 import EffectsNote from '../parts/EffectsNote.vue';
@@ -16,6 +15,7 @@ import PhoneChangeNote from '../parts/PhoneChangeNote.vue';
 import { tell } from '../told.ts';
 import { W } from '../words.ts';
 import { usePlace } from '../work.ts';
+import { parseOwners } from './typed-owners.ts';
 
 const { community, unit } = defineProps<{
   community: string;
@@ -46,7 +46,10 @@ const T = {
     '已保存更正。换了业主的，还要另一位同事在“今天”点“去复核”，才能投票。',
     'Correction saved. A new owner can vote once a colleague has chosen Review under Today and approved it.',
   ),
-  reasonHint: said('写看过的证明，例如：房产证、死亡证明、结婚证', 'Name the documents that you saw, such as the title deed'),
+  reasonHint: said(
+    '写看过的证明，例如：房产证、死亡证明、结婚证',
+    'Name the documents that you saw, such as the title deed',
+  ),
   saveAnyway: said('仍然更正', 'Correct it anyway'),
   badArea: said('请写数字，最多两位小数，例如 89.56', 'Enter a number with up to two decimal places, such as 89.56'),
 };
@@ -64,23 +67,6 @@ function parseArea(text: string): number | undefined {
   const [, whole = '', part = ''] = /^([0-9]{1,6})(?:[.．]([0-9]{1,2}))?$/.exec(text.trim()) ?? [];
   return whole === '' ? undefined : Number(whole) * 100 + Number(part.padEnd(2, '0'));
 }
-
-function parseName(text: string): Schema<'OwnerCorrection'> {
-  const [, name, deathMark] = /^(.+?)\s*[(（](?:(已故|deceased)|健在|living)[)）]$/.exec(text) ?? [];
-  return name ? { name, is_deceased: deathMark !== undefined } : { name: text };
-}
-
-/** Parses one owner per line. */
-const parseOwners = (text: string): Schema<'OwnerCorrection'>[] =>
-  text
-    .split('\n')
-    .map((line) => line.split(/[,，、\t]/).map((part) => part.trim()))
-    .filter(([name]) => name)
-    // An ID number never looks like a mobile number, so the user can omit the ID column.
-    .map(([name = '', ...rest]) =>
-      rest.length === 1 && readMobile(rest.join('')) !== undefined ? [name, '', ...rest] : [name, ...rest],
-    )
-    .map(([name = '', id = '', phone = '']) => ({ ...parseName(name), ...(id && { id_number: id }), ...(phone && { phone }) }));
 
 const includesPhone = computed(() => parseOwners(owners.value).some(({ phone }) => phone));
 /** Set while the user confirms a correction that would remove owners or invalidate their responses. */
@@ -178,8 +164,16 @@ function correct(): Promise<void> | undefined {
         />
         <PhoneChangeNote v-if="includesPhone" />
       </template>
-      <label v-if="!ownersOnly" class="choice"><input v-model="leaveOut" type="checkbox" /><span>{{ say(T.leaveOut) }}</span></label>
-      <TextField v-model="reason" :label="say(T.reason)" :hint="say(T.reasonHint)" :most="1000" :wrong="wrong['reason']" />
+      <label v-if="!ownersOnly" class="choice"
+        ><input v-model="leaveOut" type="checkbox" /><span>{{ say(T.leaveOut) }}</span></label
+      >
+      <TextField
+        v-model="reason"
+        :label="say(T.reason)"
+        :hint="say(T.reasonHint)"
+        :most="1000"
+        :wrong="wrong['reason']"
+      />
       <button type="submit" class="button" :class="leaveOut ? 'danger' : 'main'" :disabled="sending">{{
         say(T.save)
       }}</button>
