@@ -37,7 +37,21 @@ let covers: string[];
 const stopwatch = new Stopwatch();
 const clerks: Clerk[] = [];
 /** Every request that the laptop makes while ballots are being entered. */
-const requests: { method: string; url: URL; body: string | null }[] = [];
+const requests: { method: string; url: URL }[] = [];
+/** The bodies of those requests, apart from signing in. */
+const bodies: string[] = [];
+
+/** Runs in the page, because Playwright cannot read the body of a cloned request. */
+function reportBodies(): void {
+  const send = window.fetch.bind(window);
+  window.fetch = async (input, init) => {
+    const request = new Request(input, init);
+    const body = await request.clone().text();
+    if (body && !request.url.includes('/api/v1/sessions'))
+      await (globalThis as unknown as { noteBody: (body: string) => Promise<void> }).noteBody(body);
+    return send(request);
+  };
+}
 
 async function startLaptop(): Promise<BrowserContext> {
   const context = await browser.newContext({ viewport: { width: 1366, height: 768 }, locale: 'zh-CN' });
@@ -95,6 +109,8 @@ beforeAll(async () => {
   await voting.open();
   [first, second] = await appointTellers(stage);
   laptop = await startLaptop();
+  await laptop.exposeFunction('noteBody', (body: string) => bodies.push(body));
+  await laptop.addInitScript(reportBodies);
 });
 
 afterAll(async () => {
@@ -129,8 +145,9 @@ it('ballots are printed by building, handed out by stairwell and scanned once', 
 
 it('the first teller sees names as she types, and loses nothing to a closed tab and a restart', async () => {
   await seeHeading('第 1 捆 第 1 张');
+  bodies.length = 0;
   laptop.on('request', (request) => {
-    requests.push({ method: request.method(), url: new URL(request.url()), body: request.postData() });
+    requests.push({ method: request.method(), url: new URL(request.url()) });
   });
   const lines = ballots.map(toLine);
   // The first mistake: she misses a tick on ballot 7 of bundle 2.
@@ -210,13 +227,12 @@ it('the first teller corrects her entry, and the totals match an independent sum
 });
 
 it('nothing but the grand totals has left the browser', () => {
-  const bodies = requests.flatMap(({ url, body }) =>
-    body && !url.pathname.startsWith('/api/v1/sessions') ? [JSON.parse(body) as unknown] : [],
-  );
   const totals = { pile: { valid: PAPER_COUNT, void: 0, duplicate: 0, unused: 0 }, questions: sumBallots(ballots) };
-  expect(bodies).toEqual([totals, totals]);
+  expect(bodies.map((body) => JSON.parse(body) as unknown)).toEqual([totals, totals]);
 
-  const pollRequests = requests.filter(({ url }) => url.pathname.startsWith(`${stage.path}/papers`));
+  const pollRequests = requests.filter(({ method, url: { pathname } }) =>
+    method === 'GET' ? pathname.startsWith(`${stage.path}/papers`) : !pathname.startsWith('/api/v1/sessions'),
+  );
   const routes = pollRequests.map(
     ({ method, url }) => `${method} ${url.pathname.slice(stage.path.length)}${url.search}`,
   );

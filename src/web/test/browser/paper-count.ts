@@ -1,5 +1,6 @@
 /** Helpers for two tellers who issue, collect and count paper ballots in the browser. */
 import type { Locator, Page } from 'playwright-core';
+import { expect } from 'vitest';
 import { openTab } from './desk.ts';
 import { findLink, pressButton, printSheet, SCAN } from './story.ts';
 
@@ -56,7 +57,8 @@ export async function handOver(teller: Page, stairs: readonly string[]): Promise
   for (const stair of stairs) {
     const group = teller.getByRole('group', { name: stair, exact: true });
     await teller.locator('.paper-row').first().waitFor();
-    if (!(await group.isVisible())) await teller.getByLabel('登记哪一栋').selectOption({ label: stair.replace(/\d+单元$/, '') });
+    if (!(await group.isVisible()))
+      await teller.getByLabel('登记哪一栋').selectOption({ label: stair.replace(/\d+单元$/, '') });
 
     await group.getByLabel(/上传签收表/).setInputFiles(SCAN);
     await group.getByRole('button', { name: /文件 1/ }).waitFor();
@@ -93,9 +95,10 @@ export async function recordOpening(teller: Page): Promise<void> {
 /** Starts from Today. `second`, who issued no ballots, scans the envelopes and records the opening. */
 export async function emptyBox(first: Page, second: Page, serials: readonly string[]): Promise<void> {
   await confirmBoxes(first, second, serials.length);
-  for (const serial of serials) {
-    await enter(second, [serial]);
-    await second.locator('.verdict.good', { hasText: serial }).waitFor();
+  for (const handful of splitIntoBundles(serials)) {
+    await enter(second, handful);
+    await second.locator('.verdict.good', { hasText: handful[handful.length - 1] ?? '' }).waitFor();
+    expect(await second.locator('.scan-history .complaint').count()).toBe(0);
   }
 
   await uploadScan(second, '开箱照片');
@@ -129,7 +132,8 @@ export async function enterFirst(teller: Page, lines: readonly string[]): Promis
 export async function countTwice(first: Page, second: Page, lines: readonly string[]): Promise<void> {
   const covers = await enterFirst(first, lines);
   await second.locator('.count-entry').waitFor();
-  for (const [index, bundle] of splitIntoBundles(lines).entries()) await enter(second, [...bundle, covers[index] ?? '']);
+  for (const [index, bundle] of splitIntoBundles(lines).entries())
+    await enter(second, [...bundle, covers[index] ?? '']);
 
   await pressButton(second, '交上我的计票');
   await pressButton(first, '交上我的计票');

@@ -129,6 +129,7 @@ it('a clean result has a single line of disclosure, and needs no ruling', async 
   await confirmWarnings(chair);
   await dialog.getByRole('button', { name: '公布结果' }).click();
   await chair.getByText('已完成：公布结果').waitFor();
+  await chair.getByRole('button', { name: /定稿$/ }).waitFor();
 
   await stage.chair.signIn();
   await voting.noticeHangs('result');
@@ -204,19 +205,18 @@ it('Today leads the chair to a notice of the corrected result', async () => {
   await chair.locator('main a[href*="/notices/write/"][href*="result"]').first().click();
   await chair.getByRole('button', { name: /定稿$/ }).click();
   const confirm = chair.getByRole('dialog').getByRole('button', { name: '定稿' });
-  await confirm.or(chair.locator('.sheet-paper')).waitFor();
-  if (await confirm.isVisible()) {
-    await confirm.click();
-    await chair.getByRole('button', { name: /^打印/ }).click();
-  }
+  await confirm.or(chair.getByText('还没有照片的位置')).waitFor();
+  if (await confirm.isVisible()) await confirm.click();
 
+  await chair.getByRole('button', { name: /^打印/ }).click();
   const notice = await chair.locator('.sheet-paper .notice', { hasText: '（更正）' }).first().innerText();
   await shoot(chair, 'notice-corrected');
   expect(notice).toContain('两行抄反了');
   expect(notice).toMatch(new RegExp(`${winner}得到 8 人[^。]*，当选`));
 
   const notices = await openAs(stage.chair, 'notices');
-  await notices.getByText('旧结果，后来更正或撤销过').waitFor();
+  // Both the posted notice and the unused draft that publishing opened are out of date.
+  await expect.poll(() => notices.getByText('旧结果，后来更正或撤销过').count()).toBe(2);
 });
 
 it('an order is only a warning until the operator confirms it, and the election can then be repeated', async () => {
