@@ -76,7 +76,7 @@ export const CANDIDACY_HINTS: Readonly<Record<Candidacy['step'], Said>> = {
   ),
   publish: said(
     '核对名单，然后公布。演示里不用等报名截止，看到提醒，打个勾就行。',
-    'Check the list and publish it. A name in Latin letters has no stroke order, so type any reason for its position in the list. You can accept the warning that nominations are still open.',
+    'Check the list and publish it. You can accept the warning that nominations are still open.',
   ),
   done: said(
     '候选人公布了，业主都能看到。这一部分到此完成。',

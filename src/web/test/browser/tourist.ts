@@ -46,7 +46,7 @@ export class Tourist {
     await this.#register(name);
     await this.#nominate();
     await this.#review();
-    await this.#publish(name);
+    await this.#publish();
 
     await this.press(/看公布的名单|See the public list/);
     await this.#page.locator('.candidates h2', { hasText: name }).waitFor();
@@ -79,10 +79,8 @@ export class Tourist {
     await this.press(/^(?:符合，通过|Yes, accept)/);
   }
 
-  async #publish(name: string): Promise<void> {
+  async #publish(): Promise<void> {
     await this.press(/去公布名单|Publish the list/);
-    // A name without Chinese characters has no stroke order, so the chair has to explain its place.
-    if (!/\p{Script=Han}/u.test(name)) await this.#page.getByLabel(/Reason for this order/).fill('Latin names go last');
     await this.#readHint(/核对名单|Check the list/, 'publish');
 
     await this.press(/核对名单，准备公布|Check the list, then/);
