@@ -8,7 +8,18 @@ import { equals, lessOf, readWeight, ZERO, type Weight } from '../outcome/weight
 import { readIncident, type Incident } from './incident.ts';
 
 const TAG = 'yepiao/disclosure/v1 ';
-const DOUBTS = ['voided', 'reverted', 'lost', 'replaced', 'challenged', 'excluded', 'rejected', 'unreturned', 'doubled', 'unrecorded'] as const;
+const DOUBTS = [
+  'voided',
+  'reverted',
+  'lost',
+  'replaced',
+  'challenged',
+  'excluded',
+  'rejected',
+  'unreturned',
+  'doubled',
+  'unrecorded',
+] as const;
 const PERIODS = ['roll', 'candidates', 'notice', 'vote_window', 'result_comment'] as const;
 
 /** Why a voter's ballot may have been wrongly counted or wrongly left out. */
@@ -36,10 +47,18 @@ export interface Facts {
   readonly corrections: number;
 }
 
-export const NO_FACTS: Facts = { doubts: {}, periods: [], incidents: [], miscount: false, stands: undefined, corrections: 0 };
+export const NO_FACTS: Facts = {
+  doubts: {},
+  periods: [],
+  incidents: [],
+  miscount: false,
+  stands: undefined,
+  corrections: 0,
+};
 
 /** Whether a doubt can hold up a result. If unreturned papers could, any owner could delay it by keeping a ballot. */
-export const isBlocking = (doubt: Doubt): boolean => ['voided', 'reverted', 'lost', 'challenged', 'excluded'].includes(doubt);
+export const isBlocking = (doubt: Doubt): boolean =>
+  ['voided', 'reverted', 'lost', 'challenged', 'excluded'].includes(doubt);
 
 /** Whether a period was shortened before voting ended. */
 export const mayHaveLoweredTurnout = ({ periods }: Facts): boolean =>

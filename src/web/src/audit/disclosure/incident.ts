@@ -2,8 +2,31 @@
 import type { Reader } from '../../crypto/json.ts';
 import { oneOf } from '../json.ts';
 
-const WARNINGS = ['staff_invited', 'staff_reset', 'boxes_unchecked', 'boxes_delayed', 'box_sealed_late', 'box_raised', 'box_lowered', 'box_retimed', 'seal_broken', 'unlisted'] as const;
-const NOTES = ['weights_kept', 'rejection_reversed', 'double_settled', 'envelope_unsigned', 'envelope_not_the_voter', 'envelope_torn', 'envelope_spoiled', 'envelope_faulty', 'envelope_late', 'envelope_superseded', 'envelope_duplicate'] as const;
+const WARNINGS = [
+  'staff_invited',
+  'staff_reset',
+  'boxes_unchecked',
+  'boxes_delayed',
+  'box_sealed_late',
+  'box_raised',
+  'box_lowered',
+  'box_retimed',
+  'seal_broken',
+  'unlisted',
+] as const;
+const NOTES = [
+  'weights_kept',
+  'rejection_reversed',
+  'double_settled',
+  'envelope_unsigned',
+  'envelope_not_the_voter',
+  'envelope_torn',
+  'envelope_spoiled',
+  'envelope_faulty',
+  'envelope_late',
+  'envelope_superseded',
+  'envelope_duplicate',
+] as const;
 const ROUTINE = ['owners_changed', 'opened_late', 'staff_added', 'service_trustee'] as const;
 const MAX_COUNT = 0xffff_ffff;
 

@@ -78,8 +78,14 @@ const DOUBT_NAMES: Readonly<Record<Doubt, Said>> = {
   excluded: said('异议成立，涉及的业主没有选票计入', 'Owners named in an upheld objection who have no counted ballot'),
   rejected: said('交回的信封不合要求，没有计入', 'Envelopes rejected and not counted'),
   unreturned: said('领了纸质选票，没有交回', 'Paper ballots handed out and not returned'),
-  doubled: said('交回了不止一个信封，只计入其中一个（列为有争议）', 'Voters with several envelopes, of which one is counted (treated as disputed)'),
-  unrecorded: said('工作人员漏登了发放，选票照常计入（列为有争议）', 'Paper ballots counted without a recorded hand-out (treated as disputed)'),
+  doubled: said(
+    '交回了不止一个信封，只计入其中一个（列为有争议）',
+    'Voters with several envelopes, of which one is counted (treated as disputed)',
+  ),
+  unrecorded: said(
+    '工作人员漏登了发放，选票照常计入（列为有争议）',
+    'Paper ballots counted without a recorded hand-out (treated as disputed)',
+  ),
 };
 
 const PERIOD_NAMES: Readonly<Record<ShortPeriod['period'], Said>> = {
