@@ -159,6 +159,16 @@ paths:
                         time_zone:
                           type: string
                           description: IANA name of the time zone.
+                        unsupported_place:
+                          type: string
+                          description: The community's place, if Yepiao has no rule set for it.
+                          enum:
+                          - guangzhou
+                          - hangzhou
+                          - nanjing
+                          - shenzhen
+                          - sichuan
+                          - wuhan
                         wipe_at:
                           type: string
                           format: date-time
@@ -1094,6 +1104,168 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         default:
           $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/check-requests/confirm":
+    post:
+      tags:
+      - voting
+      summary: Confirm an owner's identity, without naming a poll.
+      operationId: voting_confirm_owner
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CheckSerial"
+        required: true
+      responses:
+        "200":
+          description: The owner on the roll
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OwnerToCheck"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/check-requests/decline":
+    post:
+      tags:
+      - voting
+      summary: Decline a request to be checked, without naming a poll.
+      operationId: voting_decline_owner
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CheckSerial"
+        required: true
+      responses:
+        "200":
+          description: The owner on the roll
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OwnerToCheck"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/check-requests/look":
+    post:
+      tags:
+      - voting
+      summary: See which owner is asking to be checked, without naming a poll.
+      description: |-
+        Between polls, any teller, canvasser or supervisor may check owners. While a poll accepts checks,
+        this route applies that poll's rules.
+      operationId: voting_look_up_owner
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/CheckSerial"
+        required: true
+      responses:
+        "200":
+          description: The owner on the roll
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OwnerToCheck"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
   "/api/v1/communities/{community}/claims":
     get:
       tags:
@@ -1589,9 +1761,8 @@ paths:
       - claims
       summary: Decide whether an owner who registered after the announcement may vote.
       description: |-
-        This applies to a confirmed claim with a title document, if the flat's owner is unknown on the
-        poll's roll. The caller must be the chair or a member, and not the person who confirmed the
-        claim. An approval is published in the poll's `late_owners`, and changes no weight.
+        The caller must be the chair or a member, and not the person who confirmed the claim. An approval
+        is published in the poll's `late_owners`, and changes no weight.
       operationId: claims_review_late_owner
       parameters:
       - name: community
@@ -1852,7 +2023,7 @@ paths:
           maxLength: 100
       - name: state
         in: query
-        description: "Only rows in this state: `valid`, `ended`, `all`."
+        description: "Only rows in this state: `valid`, `ended`, `hindered`, `all`."
         required: false
         schema:
           type: string
@@ -5642,6 +5813,7 @@ paths:
             - [`too_late`](/problems/too_late), for example: It is too late for this step.
             - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3).
             - [`newer_roll`](/problems/newer_roll): A new roll has been imported since this one was published
+            - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first
             - [`not_nominated`](/problems/not_nominated), for example: To elect a committee, first open nominations and publish the candidates.
             - [`candidates_changed`](/problems/candidates_changed): The candidates have changed since they were published: finish the reviews and publish them again
             - [`nothing_asked`](/problems/nothing_asked): There is nothing to vote on yet. Add a question first
@@ -6471,7 +6643,8 @@ paths:
       - name: folder
         in: path
         description: |-
-          The folder's name: `boxes`, `offline`, `answer`, an authorisation's `folder`, or the `key`
+          The folder's name: `boxes`, `offline`, `answer`, the `folder` of an authorisation or a
+          signature list, or the `key`
           of a checklist item.
         required: true
         schema:
@@ -6518,7 +6691,8 @@ paths:
       - name: folder
         in: path
         description: |-
-          The folder's name: `boxes`, `offline`, `answer`, an authorisation's `folder`, or the `key`
+          The folder's name: `boxes`, `offline`, `answer`, the `folder` of an authorisation or a
+          signature list, or the `key`
           of a checklist item.
         required: true
         schema:
@@ -8884,6 +9058,8 @@ paths:
             - [`not_in_group`](/problems/not_in_group): Only the chair and members can review nominations
             - [`nominated_already`](/problems/nominated_already): This person has already been nominated and must withdraw before applying again. If that nomination is forged, tell the reviewers
             - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first.
+            - [`accounts_linked`](/problems/accounts_linked): Two accounts count as one person after a password reset. Ask another colleague to do this step, or to open Today and confirm the reset under Colleague confirmations. A confirmation does not apply to earlier acts
+            - [`staff_namesake`](/problems/staff_namesake): A nominee has your name, and nominees cannot work on their own election. If it is somebody else, ask a colleague to review that nomination and confirm this under Colleague confirmations
             - [`reviewed_twice`](/problems/reviewed_twice): You have already reviewed this nomination. A second member must review it too
             - [`reviewer_partial`](/problems/reviewer_partial): You cannot review this nomination if you are a candidate or recommended the nominee. Ask another member
             - [`review_decided`](/problems/review_decided): This review is already complete
@@ -10747,6 +10923,116 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         default:
           $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/owner-changes/look":
+    post:
+      tags:
+      - claims
+      summary: List the changes of owners that wait for approval.
+      description: |-
+        After the announcement, every claim, correction or import that changes a unit's names creates
+        one. The access is recorded in the audit log.
+      operationId: claims_list_owner_changes
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      responses:
+        "200":
+          description: The waiting changes
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/OwnerChanges"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/owner-changes/review":
+    post:
+      tags:
+      - claims
+      summary: Decide whether a change of owners applies to a poll.
+      description: |-
+        The caller must be the chair or a member, and not the person who changed the roll. An approval
+        is published in the poll's `late_owners`. It changes neither weights nor ballots already cast.
+      operationId: claims_review_owner_change
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/OwnerChangeReview"
+        required: true
+      responses:
+        "204":
+          description: Recorded
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
   "/api/v1/communities/{community}/polls/{poll}/papers":
     get:
       tags:
@@ -10989,8 +11275,9 @@ paths:
       - papers
       summary: Record the opening of ballot boxes.
       description: |-
-        The poll's tellers may do this after voting ends. It cannot be changed, and no envelope can be
-        recorded afterwards.
+        The poll's tellers and the chair may do this after voting ends. It cannot be changed, and no
+        envelope can be recorded afterwards. It therefore fails with `boxes_unbalanced` or
+        `envelopes_unsettled` while envelopes are not accounted for.
       operationId: papers_record_box_opening
       parameters:
       - name: community
@@ -11047,9 +11334,10 @@ paths:
       - papers
       summary: Confirm when a box was sealed.
       description: |-
-        The poll's tellers may do this after voting ends, while the count is waiting for envelopes. Once
-        two tellers have entered the same details, the box's envelopes can be recorded with
-        `…/papers/return`. Until then, entering different details replaces the earlier ones.
+        The poll's tellers and the chair may do this after voting ends, while the count is waiting for
+        envelopes. Once two people have entered the same details, the box's envelopes can be recorded
+        with `…/papers/return`. Until then, entering different details replaces the earlier ones. To
+        correct a confirmed box, two people send the same new details with the same `reason`.
       operationId: papers_confirm_box
       parameters:
       - name: community
@@ -11100,6 +11388,58 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         default:
           $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/papers/draft-key":
+    post:
+      tags:
+      - papers
+      summary: Get the key for your unfinished count.
+      description: |-
+        A client can use the key to encrypt the ballots that it stores locally. Each person who may count
+        has their own key, which the first request creates. Sealing the tally sheet deletes all keys.
+      operationId: papers_create_draft_key
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      responses:
+        "200":
+          description: The key
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PaperDraftKey"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
   "/api/v1/communities/{community}/polls/{poll}/papers/forms":
     post:
       tags:
@@ -11110,6 +11450,122 @@ paths:
         on the envelope. The ballot below it shows only the questions and the area. Only the poll's
         tellers may do this.
       operationId: papers_forms
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: lists
+        in: query
+        description: Whether to print a signature list before each stairwell's ballots.
+        required: false
+        schema:
+          type: boolean
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/VotersAsked"
+        required: true
+      responses:
+        "200":
+          description: HTML
+          content:
+            text/html:
+              schema:
+                type: string
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/papers/hand-outs":
+    get:
+      tags:
+      - papers
+      summary: Show which of a building's paper ballots have been handed out.
+      description: Only tellers and canvassers of the poll may do this. Canvassers see only their own buildings.
+      operationId: papers_show_hand_outs
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: building
+        in: query
+        description: One of the response's `buildings`. Defaults to the first.
+        required: false
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The building's stairwells
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/HandOuts"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+    post:
+      tags:
+      - papers
+      summary: Record that a stairwell's paper ballots were handed out.
+      description: |-
+        Tellers and canvassers of the poll may do this, and can repeat it for the voters whom they left
+        out. Upload a photo of the signed list to the returned `folder`. Whoever records a hand-out
+        cannot receive those envelopes. A list that is added after voting ends goes into the filing, but
+        the result still discloses its ballots as unrecorded.
+      operationId: papers_record_hand_out
       parameters:
       - name: community
         in: path
@@ -11136,15 +11592,15 @@ paths:
         content:
           application/json:
             schema:
-              $ref: "#/components/schemas/VotersAsked"
+              $ref: "#/components/schemas/NewHandOut"
         required: true
       responses:
-        "200":
-          description: HTML
+        "201":
+          description: Recorded
           content:
-            text/html:
+            application/json:
               schema:
-                type: string
+                $ref: "#/components/schemas/HandOutList"
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -11476,7 +11932,8 @@ paths:
       description: |-
         Only tellers of the poll may do this, and only before voting ends. The paper form is at
         `…/sheets/offline_form`. After this request, envelopes can still be entered after voting ends,
-        until the boxes are opened or 48 hours have passed. During that time the count does not start,
+        until the boxes are opened or, in a poll without boxes, 48 hours have passed.
+        During that time the count does not start,
         and the log shows only hashes.
       operationId: papers_prepare_offline
       parameters:
@@ -11632,7 +12089,7 @@ paths:
       description: |-
         A valid envelope that arrived in time is recorded in the public log. If the voter also voted
         electronically, the response says which vote counts. Only tellers of the poll may do this, but
-        not the teller who handed out the paper ballot.
+        not the teller who handed out the paper ballot. The chair may also record envelopes from a box.
 
         If an objection to the voter's earlier envelope was upheld, the new one replaces it. This works
         once, while voting is open, and only if the voter brings the envelope in person.
@@ -11686,6 +12143,105 @@ paths:
           $ref: "#/components/responses/UnsupportedMediaType"
         "422":
           $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/papers/reversals":
+    post:
+      tags:
+      - papers
+      summary: Accept an envelope that somebody else rejected.
+      description: |-
+        The poll's tellers and the chair may do this until the log closes. The result names whoever
+        reversed a rejection.
+      operationId: papers_reverse_rejection
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewReversal"
+        required: true
+      responses:
+        "200":
+          description: What to do with the envelope
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/PaperReceived"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/papers/review":
+    get:
+      tags:
+      - papers
+      summary: Show the rejected envelopes, and the voters with several valid ones.
+      description: The poll's tellers and the chair may do this. Both lists are empty once the log is closed.
+      operationId: papers_show_envelope_review
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The envelopes, by voter
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/EnvelopeReview"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -11840,6 +12396,64 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/PaperSealed"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/papers/settlements":
+    post:
+      tags:
+      - papers
+      summary: Choose which of a voter's envelopes counts.
+      description: |-
+        The choice takes effect when two people have sent the same serial. The poll's tellers and the
+        chair may do this until the log closes, except for whoever issued the replacement.
+      operationId: papers_choose_envelope
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/ThePaper"
+        required: true
+      responses:
+        "204":
+          description: Recorded
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -14336,6 +14950,107 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         default:
           $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/staff-questions":
+    get:
+      tags:
+      - polls
+      summary: List what colleagues can confirm about a poll's staff.
+      description: |-
+        Use this after the errors `accounts_linked`, `witness_password_reset`, `same_person`,
+        `staff_namesake` and `needed_for_ruling`.
+      operationId: polls_show_staff_questions
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      responses:
+        "200":
+          description: The open questions
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StaffQuestions"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  "/api/v1/communities/{community}/polls/{poll}/staff-questions/confirm":
+    post:
+      tags:
+      - polls
+      summary: Confirm something about a colleague.
+      description: |-
+        You must not be linked to their account or have an interest in the outcome. Confirming a `reset`
+        or an `invitation` revokes the account's API tokens, and does not change its earlier acts.
+      operationId: polls_confirm_staff_question
+      parameters:
+      - name: community
+        in: path
+        description: The community's id.
+        required: true
+        schema:
+          type: string
+      - name: poll
+        in: path
+        description: The poll's id.
+        required: true
+        schema:
+          type: string
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/StaffConfirmation"
+        required: true
+      responses:
+        "200":
+          description: The remaining questions
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/StaffQuestions"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "404":
+          $ref: "#/components/responses/NotFound"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
   "/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}":
     put:
       tags:
@@ -14596,8 +15311,9 @@ paths:
         `office` for the subdistrict office or residents' committee, or `owners`.
 
         `key_holders` selects the trustees: `team` for any two of the three, `chair` for the chair alone
-        in a paper-only poll, or `others` if you appoint them separately. Only the chair may do this,
-        until the opening is prepared.
+        in a paper-only poll, or `others` if you appoint them separately or will prepare the opening
+        with `service_key`. Only the chair may do this, until the opening is prepared or, if the
+        service holds the key, until voting opens.
       operationId: polls_name_team
       parameters:
       - name: community
@@ -16533,7 +17249,7 @@ paths:
         "413":
           description: |-
             - The body is too large (`too_large`).
-            - [`roll_file_too_large`](/problems/roll_file_too_large): This file is too large. The limits are 16 MiB, 64 sheets and 100,000 rows per sheet. Keep only the sheet with the roll
+            - [`roll_file_too_large`](/problems/roll_file_too_large): This file is larger than 16 MiB. Copy only the roll into a new workbook and upload that
           headers:
             Yepiao-Request:
               schema:
@@ -16662,9 +17378,9 @@ paths:
       - imports
       summary: Upload a file with a roll and start an import.
       description: |-
-        Accepts `.xlsx`, `.xls`, `.et`, and `.csv` in UTF-8, GB18030 or UTF-16, regardless of the file
-        name. The roll does not change yet: resolve the flagged rows with `…/decisions`, then finish
-        with `…/take`. Only the chair and members may do this.
+        Accepts `.xlsx`, `.xls`, `.et`, `.docx`, HTML, and `.csv` in UTF-8, GB18030 or UTF-16, regardless
+        of the file name. The roll does not change yet: resolve the flagged rows with `…/decisions`, then
+        finish with `…/take`. Only the chair and members may do this.
       operationId: imports_begin
       parameters:
       - name: community
@@ -16673,6 +17389,14 @@ paths:
         required: true
         schema:
           type: string
+      - name: ask_doubts
+        in: query
+        description: |-
+          Whether ambiguous names and struck-out rows need a decision. By default, they are accepted
+          and reported in the preview's `notes`.
+        required: false
+        schema:
+          type: boolean
       - name: Idempotency-Key
         in: header
         description: Repeating the request with the same key within a day returns the same reply and changes nothing.
@@ -16742,7 +17466,7 @@ paths:
         "413":
           description: |-
             - The body is too large (`too_large`).
-            - [`roll_file_too_large`](/problems/roll_file_too_large): This file is too large. The limits are 16 MiB, 64 sheets and 100,000 rows per sheet. Keep only the sheet with the roll
+            - [`roll_file_too_large`](/problems/roll_file_too_large): This file is larger than 16 MiB. Copy only the roll into a new workbook and upload that
           headers:
             Yepiao-Request:
               schema:
@@ -18367,7 +19091,8 @@ paths:
       - units
       summary: Correct a unit of the roll without uploading a file.
       description: |-
-        Creates a new roll version. Polls whose meeting is already announced keep their roll, and other
+        Creates a new roll version. Polls whose meeting is already announced keep their weights, and
+        accept new names once a second person has approved them. Other
         polls get the correction when they are announced. If a phone number changes, the service logs
         the change, notifies the old number and revokes that owner's passes. Only the chair and members
         may do this.
@@ -21221,6 +21946,99 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         default:
           $ref: "#/components/responses/OtherError"
+  /api/v1/me/authenticator:
+    post:
+      tags:
+      - me
+      summary: Add an authenticator app to the caller's account.
+      description: |-
+        The app must use RFC 6238 with SHA-1, six digits and 30-second steps. From now on, signing in
+        from a new browser requires its code, even after a password reset. All other sessions end, but
+        API tokens stay valid.
+      operationId: me_add_authenticator
+      parameters:
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/NewAuthenticator"
+        required: true
+      responses:
+        "201":
+          description: The recovery codes
+          content:
+            application/json:
+              schema:
+                $ref: "#/components/schemas/AddedAuthenticator"
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
+  /api/v1/me/authenticator/remove:
+    post:
+      tags:
+      - me
+      summary: Remove the caller's authenticator app.
+      description: |-
+        If both the app and the recovery codes are lost, the operator can run
+        `yepiao admin remove-authenticator` instead.
+      operationId: me_remove_authenticator
+      parameters:
+      - name: Idempotency-Key
+        in: header
+        description: Repeating the request with the same key within a day returns the same reply and changes nothing.
+        required: false
+        schema:
+          type: string
+          maxLength: 100
+          minLength: 1
+          pattern: ^[!-~]+$
+      requestBody:
+        content:
+          application/json:
+            schema:
+              $ref: "#/components/schemas/AuthenticatorRemoval"
+        required: true
+      responses:
+        "204":
+          description: Removed
+        "400":
+          $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
+        "403":
+          $ref: "#/components/responses/Forbidden"
+        "413":
+          $ref: "#/components/responses/ContentTooLarge"
+        "415":
+          $ref: "#/components/responses/UnsupportedMediaType"
+        "422":
+          $ref: "#/components/responses/UnprocessableContent"
+        "429":
+          $ref: "#/components/responses/TooManyRequests"
+        default:
+          $ref: "#/components/responses/OtherError"
   /api/v1/me/codes:
     post:
       tags:
@@ -22695,7 +23513,7 @@ paths:
         "401":
           description: |-
             - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
-            - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Request a new code
+            - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Confirm your identity again
           headers:
             Yepiao-Request:
               schema:
@@ -23508,7 +24326,7 @@ paths:
         "401":
           description: |-
             - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
-            - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Request a new code
+            - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Confirm your identity again
           headers:
             Yepiao-Request:
               schema:
@@ -24164,13 +24982,22 @@ paths:
       tags:
       - petitions
       summary: Exchange the cookies `yepiao_initiator_…` for an initiator's pass.
-      description: The pass is valid for twelve hours, and only for the petitions that this browser has opened.
+      description: |-
+        The pass is valid for twelve hours, and only for the petitions that this browser has opened.
+        An initiator who was checked in person and has signed out can send the pass from a new check
+        in the same browser instead.
       operationId: petitions_resume_initiator
       parameters:
       - name: community
         in: path
         description: The community's id.
         required: true
+        schema:
+          type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The owner's pass from a fresh in-person check
+        required: false
         schema:
           type: string
       responses:
@@ -24180,6 +25007,8 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/RememberedInitiator"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
         "404":
           $ref: "#/components/responses/NotFound"
         "429":
@@ -24188,6 +25017,7 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - {}
+      - secret: []
     delete:
       tags:
       - petitions
@@ -25280,7 +26110,8 @@ paths:
       - public
       summary: Remove your mobile numbers from the roll, as an owner.
       description: |-
-        This requires a pass obtained with an SMS code, and revokes all of the owner's passes. Polls and
+        This requires a pass from an SMS code or a fresh in-person check, and ends every sign-in that
+        was made with the number. Polls and
         petitions keep their frozen copies of the numbers, and importing a roll file that lists a number
         restores it. Nothing happens if the roll has no number for this owner.
       operationId: public_remove_owner_phone
@@ -25437,6 +26268,12 @@ paths:
         required: true
         schema:
           type: string
+      - name: Yepiao-Secret
+        in: header
+        description: The owner's pass from a fresh in-person check
+        required: false
+        schema:
+          type: string
       - name: Idempotency-Key
         in: header
         description: Repeating the request with the same key within a day returns the same reply and changes nothing.
@@ -25461,6 +26298,8 @@ paths:
                 $ref: "#/components/schemas/OpenedPetition"
         "400":
           $ref: "#/components/responses/BadRequest"
+        "401":
+          $ref: "#/components/responses/Unauthorized"
         "404":
           $ref: "#/components/responses/NotFound"
         "413":
@@ -25475,6 +26314,7 @@ paths:
           $ref: "#/components/responses/OtherError"
       security:
       - {}
+      - secret: []
   "/api/v1/public/communities/{community}/petitions/{petition}":
     get:
       tags:
@@ -27204,6 +28044,8 @@ paths:
             - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member
             - [`witness_only`](/problems/witness_only): Companies, the developer and owners with no ID number on the roll must show their documents to a staff member
             - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved
+            - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance
+            - [`owner_change_pending`](/problems/owner_change_pending): The change of owners has been entered. A second staff member must approve it under “Changes of owner” before the new owner can vote
             - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
             - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
           headers:
@@ -27325,6 +28167,8 @@ paths:
             - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member
             - [`witness_only`](/problems/witness_only): Companies, the developer and owners with no ID number on the roll must show their documents to a staff member
             - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved
+            - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance
+            - [`owner_change_pending`](/problems/owner_change_pending): The change of owners has been entered. A second staff member must approve it under “Changes of owner” before the new owner can vote
             - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
             - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
           headers:
@@ -28974,7 +29818,7 @@ paths:
         "401":
           description: |-
             - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
-            - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Request a new code
+            - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Confirm your identity again
           headers:
             Yepiao-Request:
               schema:
@@ -28986,7 +29830,7 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "403":
           description: |-
-            - [`owner_code_needed`](/problems/owner_code_needed): Please request a new code to confirm your identity
+            - [`owner_code_needed`](/problems/owner_code_needed): Please confirm your identity again
             - [`former_owner`](/problems/former_owner): You are not listed as an owner of this flat. If that is wrong, register as an owner or contact the committee
           headers:
             Yepiao-Request:
@@ -29284,7 +30128,7 @@ paths:
         "401":
           description: |-
             - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
-            - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Request a new code
+            - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Confirm your identity again
           headers:
             Yepiao-Request:
               schema:
@@ -29296,7 +30140,7 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "403":
           description: |-
-            - [`owner_code_needed`](/problems/owner_code_needed): Please request a new code to confirm your identity
+            - [`owner_code_needed`](/problems/owner_code_needed): Please confirm your identity again
             - [`former_owner`](/problems/former_owner): You are not listed as an owner of this flat. If that is wrong, register as an owner or contact the committee
           headers:
             Yepiao-Request:
@@ -31002,6 +31846,9 @@ paths:
         that case, request a code and repeat the request with it. API clients send their token as the
         password and do not need a code.
 
+        An account with an authenticator app gets 403 `authenticator_code_required` instead, whether or
+        not SMS codes are enabled.
+
         **Authentication:** `password` in the request body.
       operationId: sessions_open
       requestBody:
@@ -31043,6 +31890,7 @@ paths:
           description: |-
             - [`sign_in_code_required`](/problems/sign_in_code_required): Enter the code sent to you by SMS. API clients should use an API token instead, which you can create under “My account”
             - [`phone_required`](/problems/phone_required): To receive codes, first add a mainland China mobile number to your account
+            - [`authenticator_code_required`](/problems/authenticator_code_required): Enter the 6-digit code from your authenticator app, or a recovery code
           headers:
             Yepiao-Request:
               schema:
@@ -31070,6 +31918,7 @@ paths:
         "422":
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
+            - [`authenticator_code_wrong`](/problems/authenticator_code_wrong): That code is wrong or has been used. Try another recovery code, or check your phone's clock and wait for the app's next code
             - [`code_wrong`](/problems/code_wrong): That code is wrong. Check it and try again
           headers:
             Yepiao-Request:
@@ -32047,6 +32896,21 @@ components:
           type: string
           description: IANA name of the time zone.
           default: Asia/Shanghai
+        unsupported_place:
+          oneOf:
+          - type: string
+            description: |-
+              The community's place, if Yepiao has no rule set for it. Polls and results then carry a
+              warning. It is ignored unless `rules` is `national`. Omit it to keep the current value, or
+              send `null` to clear it.
+            enum:
+            - guangzhou
+            - hangzhou
+            - nanjing
+            - shenzhen
+            - sichuan
+            - wuhan
+          - type: "null"
         wipe_at:
           $ref: "#/components/schemas/IgnoredField"
       additionalProperties: false
@@ -32205,6 +33069,10 @@ components:
           type: integer
           format: int64
           description: How many other sessions the account has.
+        recovery_codes_left:
+          type: integer
+          description: The number of unused recovery codes. Present only if the account has an authenticator app.
+          minimum: 0
     AccountWarnings:
       type: object
       description: The accounts that triggered the tasks `many_looks` and `accounts_outlived`.
@@ -32246,6 +33114,17 @@ components:
           - string
           - "null"
           description: The corrected column, for the action `fix`. The new text is not returned.
+    AddedAuthenticator:
+      type: object
+      description: The recovery codes of a new authenticator app. They cannot be shown again.
+      required:
+      - recovery_codes
+      properties:
+        recovery_codes:
+          type: array
+          items:
+            type: string
+          description: Each of these can be used once instead of a code from the app.
     Address:
       type: object
       description: The address of a unit.
@@ -32300,6 +33179,11 @@ components:
       - checked_at
       - expires_at
       properties:
+        ballots:
+          type: array
+          items:
+            $ref: "#/components/schemas/CheckedBallot"
+          description: For a valid check, one entry for each running poll that covers the owner and accepts checks.
         checked_at:
           type: string
           format: date-time
@@ -32526,6 +33410,23 @@ components:
           example: K7P4-92XD
           maxLength: 64
       additionalProperties: false
+    AuthenticatorRemoval:
+      type: object
+      description: The credentials needed to remove an authenticator app.
+      required:
+      - password
+      - code
+      properties:
+        code:
+          type: string
+          description: A code from the app, or a recovery code.
+          maxLength: 40
+        password:
+          type: string
+          format: password
+          description: The account's password.
+          maxLength: 1024
+      additionalProperties: false
     BTreeMap:
       type: object
       additionalProperties:
@@ -32547,6 +33448,31 @@ components:
         to:
           $ref: "#/components/schemas/EarlierState"
       additionalProperties: false
+    BallotBox:
+      type: object
+      description: A ballot box. Its `seal` is confirmed by two people, and a `proposal` is waiting for the second.
+      required:
+      - box
+      - state
+      - scanned
+      properties:
+        box:
+          type: string
+        proposal:
+          $ref: "#/components/schemas/BoxStatement"
+        scanned:
+          type: integer
+          format: int32
+          description: The envelopes scanned from the box, including rejected and previously recorded ones.
+          minimum: 0
+        seal:
+          $ref: "#/components/schemas/BoxStatement"
+        state:
+          type: string
+          enum:
+          - unconfirmed
+          - scanning
+          - balanced
     BallotsIn:
       type: object
       description: The number of valid, blank and invalid ballots.
@@ -33036,6 +33962,36 @@ components:
           type: integer
           description: The number of the box's envelopes that were recorded as valid so far.
           minimum: 0
+    BoxStatement:
+      type: object
+      description: What one or two people stated about a box.
+      required:
+      - sealed_at
+      - envelopes
+      - late
+      - tellers
+      - mine
+      properties:
+        envelopes:
+          type: integer
+          format: int32
+          minimum: 0
+        late:
+          type: boolean
+          description: Whether the box was sealed after voting ended.
+        mine:
+          type: boolean
+          description: Whether the caller stated this first.
+        reason:
+          type: string
+          description: The reason, if this is a correction.
+        sealed_at:
+          type: string
+          format: date-time
+        tellers:
+          type: array
+          items:
+            type: string
     Boxes:
       type: object
       description: The boxes of a poll.
@@ -33046,6 +34002,14 @@ components:
       - seals
       - photos
       properties:
+        balanced:
+          type: boolean
+          description: Whether voting has ended and nothing prevents recording the opening.
+        boxes:
+          type: array
+          items:
+            $ref: "#/components/schemas/BallotBox"
+          description: Every box, including those that nobody has confirmed yet.
         emptied_afterwards:
           type: boolean
           description: |-
@@ -33071,6 +34035,10 @@ components:
           description: |-
             Whether envelopes can still be recorded after voting ends. This is no longer possible once
             the first box is opened.
+        unsettled:
+          type: integer
+          description: The number of voters with several envelopes, between which two people must still choose.
+          minimum: 0
     Building:
       type: object
       description: A building with its number of units.
@@ -33238,7 +34206,9 @@ components:
           type: array
           items:
             $ref: "#/components/schemas/StrokeGroup"
-          description: The accepted candidates, sorted by the stroke count of their names.
+          description: |-
+            The accepted candidates, sorted by the stroke count of their names. Names without Chinese
+            characters come last, in alphabetical order.
         lots:
           type: array
           items:
@@ -33268,7 +34238,7 @@ components:
             type: string
           description: |-
             All nomination numbers in a manually chosen order. Use this if `rule` is `strokes` and
-            cannot order some candidates.
+            cannot order some candidates. Any two names that it can compare must stay in stroke order.
           maxItems: 1000
         reason:
           type:
@@ -33448,6 +34418,9 @@ components:
             The error code that casting a ballot would return now. Missing if a ballot would be
             accepted.
           example: voted_already
+        is_owner_change_pending:
+          type: boolean
+          description: Whether a change of the flat's owners is waiting for a second staff member's approval.
         lacks_phone:
           type: boolean
           description: |-
@@ -33598,7 +34571,9 @@ components:
           $ref: "#/components/schemas/PollContact"
         is_available:
           type: boolean
-          description: False until the community has published the roll of a poll.
+          description: |-
+            False if the community has no roll, or has neither a running poll nor anybody who can check
+            owners.
         opens_ballot:
           type: boolean
           description: Whether a check lets the owner vote in the current poll, as well as sign in.
@@ -33614,6 +34589,11 @@ components:
         owner:
           type: string
           description: The owner's `id` in `GET …/owner/resume`. Missing while the request is waiting.
+        pass:
+          type: string
+          description: |-
+            A pass that counts as fresh for an hour after the check, like one obtained with an SMS code.
+            Send it in the header `Yepiao-Secret`.
     CheckRequest:
       type: object
       description: A request that is waiting for a witness.
@@ -33669,6 +34649,21 @@ components:
           example: 5820 4719 3366
           maxLength: 64
       additionalProperties: false
+    CheckedBallot:
+      type: object
+      description: Whether a check opens the owner's ballot in a poll.
+      required:
+      - poll
+      properties:
+        advice:
+          $ref: "#/components/schemas/Words"
+          description: What the owner can do about the hindrance.
+        hindrance:
+          type: string
+          description: The error code that using the check would return. Missing if it opens the ballot.
+        poll:
+          type: string
+          description: The poll's id.
     CheckedPasses:
       type: object
       description: |-
@@ -33944,6 +34939,13 @@ components:
           - unit_unknown
           - repeated
           - nothing_to_change
+        second_review:
+          type: string
+          description: Whether the claimant may vote in a running poll that was announced before the claim.
+          enum:
+          - waiting
+          - approved
+          - declined
         state:
           type: string
           enum:
@@ -34378,6 +35380,16 @@ components:
         time_zone:
           type: string
           description: IANA name of the time zone.
+        unsupported_place:
+          type: string
+          description: The community's place, if Yepiao has no rule set for it.
+          enum:
+          - guangzhou
+          - hangzhou
+          - nanjing
+          - shenzhen
+          - sichuan
+          - wuhan
         wipe_at:
           type: string
           format: date-time
@@ -35019,7 +36031,7 @@ components:
         is_owner_unknown:
           type: boolean
           description: |-
-            Whether the owner is unknown and has to register before voting. If so, `name` is a
+            Whether an unknown owner or an heir has to register before voting. If so, `name` is a
             placeholder.
         name:
           type: string
@@ -35114,6 +36126,60 @@ components:
           - expired
         wants:
           $ref: "#/components/schemas/VoterWants"
+    DoubleEnvelope:
+      type: object
+      description: One of a voter's valid envelopes.
+      required:
+      - serial
+      - issued_by
+      - issued_at
+      - replacement
+      - counts
+      properties:
+        counts:
+          type: boolean
+          description: Whether this is the envelope that currently counts.
+        issued_at:
+          type: string
+          format: date-time
+        issued_by:
+          type: string
+          description: The name of the teller who issued the ballot.
+        replacement:
+          type: boolean
+          description: Whether it was issued after another of these envelopes.
+        serial:
+          type: string
+    DoubleReturn:
+      type: object
+      description: A voter in whose name several valid envelopes came back.
+      required:
+      - number
+      - room
+      - address
+      - envelopes
+      - settled_by
+      properties:
+        address:
+          $ref: "#/components/schemas/Address"
+          description: The same flat as `room`, as a structured address.
+        envelopes:
+          type: array
+          items:
+            $ref: "#/components/schemas/DoubleEnvelope"
+        number:
+          type: integer
+          format: int64
+          description: The voter's number on the roll.
+        proposal:
+          $ref: "#/components/schemas/EnvelopeChoice"
+        room:
+          type: string
+        settled_by:
+          type: array
+          items:
+            type: string
+          description: The two people who decided which envelope counts. Empty until they have done so.
     DoubtedCandidate:
       type: object
       description: An accepted nomination that conflicts with the latest roll.
@@ -35324,6 +36390,22 @@ components:
         is_new:
           type: boolean
           description: False if the owner had signed already.
+    EnvelopeChoice:
+      type: object
+      description: A choice of envelope that is waiting for a second person.
+      required:
+      - serial
+      - by
+      - mine
+      properties:
+        by:
+          type: string
+          description: The name of the person who chose it.
+        mine:
+          type: boolean
+          description: Whether the caller chose it.
+        serial:
+          type: string
     EnvelopeEntered:
       oneOf:
       - type: object
@@ -35359,6 +36441,21 @@ components:
             enum:
             - decided
       description: The result of entering an envelope.
+    EnvelopeReview:
+      type: object
+      description: The envelopes that need a second look.
+      required:
+      - rejected
+      - doubles
+      properties:
+        doubles:
+          type: array
+          items:
+            $ref: "#/components/schemas/DoubleReturn"
+        rejected:
+          type: array
+          items:
+            $ref: "#/components/schemas/RejectedEnvelope"
     EnvelopeSeen:
       type: string
       description: "The teller's judgement. `not_the_voter`: returned by somebody not entitled to do so; `torn`: opened; `spoiled`: the voter wants another paper. Where the voter has a proxy or guardian, a sound envelope is `by_voter` or `by_agent`, by who signed it."
@@ -35738,6 +36835,9 @@ components:
           items:
             type: string
           description: The owners' full names. The list can be empty if the voter is the developer.
+        owner_note:
+          $ref: "#/components/schemas/Words"
+          description: A warning for the witness if the flat's owners have changed, or a change is waiting.
         representative:
           type: string
           description: The person whom the owners have chosen to vote for them.
@@ -35948,6 +37048,94 @@ components:
         unit:
           type: string
           description: The unit's address, formatted for display.
+    HandOutFlat:
+      type: object
+      description: A voter who was issued a paper ballot.
+      required:
+      - number
+      - room
+      - handed
+      properties:
+        handed:
+          type: boolean
+          description: Whether the hand-out is recorded.
+        number:
+          type: integer
+          format: int64
+          description: The voter's number on the roll.
+        room:
+          type: string
+          description: The flat's number within the stairwell.
+    HandOutList:
+      type: object
+      description: A confirmed signature list.
+      required:
+      - number
+      - folder
+      - flats
+      - by
+      - at
+      - photos
+      properties:
+        at:
+          type: string
+          format: date-time
+        by:
+          type: string
+          description: The name of the person who confirmed the list.
+        flats:
+          type: integer
+          description: The number of voters whose hand-out the list records.
+          minimum: 0
+        folder:
+          type: string
+          description: The folder under `…/documents` for photos of the signed list.
+        number:
+          type: integer
+          description: The number by which the delivery register cites the list.
+          minimum: 0
+        photos:
+          type: integer
+          description: The number of photos in the folder.
+          minimum: 0
+    HandOutStairwell:
+      type: object
+      description: A stairwell in which paper ballots were issued.
+      required:
+      - building
+      - stair
+      - flats
+      - lists
+      properties:
+        building:
+          type: string
+        flats:
+          type: array
+          items:
+            $ref: "#/components/schemas/HandOutFlat"
+        lists:
+          type: array
+          items:
+            $ref: "#/components/schemas/HandOutList"
+        stair:
+          type: string
+          description: Empty if the building has no stairwells.
+    HandOuts:
+      type: object
+      description: The progress of the hand-out in one building.
+      required:
+      - buildings
+      - stairwells
+      properties:
+        buildings:
+          type: array
+          items:
+            type: string
+          description: All of the caller's buildings in which paper ballots were issued.
+        stairwells:
+          type: array
+          items:
+            $ref: "#/components/schemas/HandOutStairwell"
     HandedHow:
       type: string
       description: "`in_person`: to the voter (本人); `household`: to an adult of the household (同住成年家属); `letterbox`: into the letterbox or under the door; `post`: by post."
@@ -36422,11 +37610,16 @@ components:
               - `odd_place`: the address does not look like a flat.
               - `one_number`: several owners share one ID number.
               - `number_twice`: one ID number appears with different names.
+              - `name_comma`, `name_lines`, `name_picture`: a name contains a comma, a line break or a
+                picture. These occur only if the file was uploaded with `ask_doubts`.
             enum:
             - outdated
             - odd_place
             - one_number
             - number_twice
+            - name_comma
+            - name_lines
+            - name_picture
           - type: "null"
         word:
           type: string
@@ -37103,7 +38296,7 @@ components:
           $ref: "#/components/schemas/BoardPeriod"
     LateOwner:
       type: object
-      description: A flat whose owner was unknown at the announcement, and was later allowed to vote.
+      description: A flat whose owners were identified or changed after the announcement.
       required:
       - unit
       - checked_by
@@ -37118,6 +38311,11 @@ components:
           items:
             type: string
           description: The two staff members who checked the title document.
+        involves_other_flats:
+          type: boolean
+          description: |-
+            Whether an old or new owner's name is also listed for another flat. Votes are neither split
+            nor merged after the announcement.
         unit:
           $ref: "#/components/schemas/Address"
           description: The flat.
@@ -39090,6 +40288,9 @@ components:
         phone_note:
           $ref: "#/components/schemas/Words"
           description: An explanation of the local restrictions on phone voting, if there are any.
+        place_warning:
+          $ref: "#/components/schemas/Words"
+          description: A warning for a recorded vote if Yepiao does not apply the community's local rules.
         published_at:
           type: string
           format: date-time
@@ -39375,6 +40576,35 @@ components:
             result waits for a ruling.
           maxItems: 1000
       additionalProperties: false
+    NewAuthenticator:
+      type: object
+      description: A new authenticator app, with the account holder's credentials.
+      required:
+      - key
+      - app_code
+      - password
+      properties:
+        app_code:
+          type: string
+          description: The code that the app shows now.
+          maxLength: 40
+        code:
+          type:
+          - string
+          - "null"
+          description: The code from `POST /api/v1/me/codes`. Required if SMS codes are enabled.
+          maxLength: 40
+        key:
+          type: string
+          description: "The key that you gave the app: 160 random bits in upper-case Base32."
+          maxLength: 32
+          minLength: 32
+        password:
+          type: string
+          format: password
+          description: The account's password.
+          maxLength: 1024
+      additionalProperties: false
     NewBallot:
       type: object
       description: An encrypted and signed ballot.
@@ -39496,13 +40726,22 @@ components:
         envelopes:
           type: integer
           format: int32
-          description: The number of envelopes in the box. At most this many envelopes from the box can be counted.
+          description: The number of envelopes in the box. Exactly this many must be scanned from it.
           maximum: 4294967295
-          minimum: 1
+          minimum: 0
+        late:
+          type: boolean
+          description: Confirms that the box was sealed after voting ended, so that its envelopes are void.
+        reason:
+          type:
+          - string
+          - "null"
+          description: The reason for correcting a confirmed box. It is published with the result.
+          maxLength: 100
         sealed_at:
           type: string
           format: date-time
-          description: When the box was sealed. Must not be after the end of voting.
+          description: When the box was sealed. It can be after the end of voting only if `late` is set.
       additionalProperties: false
     NewCauseDecision:
       type: object
@@ -39804,6 +41043,27 @@ components:
           type: string
           description: The id of the poll that approved the project. Its result must be final.
       additionalProperties: false
+    NewHandOut:
+      type: object
+      description: A stairwell whose paper ballots were handed out.
+      required:
+      - building
+      - stair
+      properties:
+        building:
+          type: string
+          maxLength: 40
+        except:
+          type: array
+          items:
+            type: integer
+            format: int64
+          description: The numbers of the voters in this stairwell who did not receive their ballot.
+        stair:
+          type: string
+          description: Empty if the building has no stairwells.
+          maxLength: 40
+      additionalProperties: false
     NewInvitation:
       type: object
       description: An invitation to a role.
@@ -39842,13 +41102,24 @@ components:
       properties:
         again:
           type: boolean
-          description: Whether voters who already have a paper ballot get a new one, which voids the old one.
+          description: |-
+            Whether voters who already have a paper ballot get a new one. The old one stays valid, and
+            the first to come back counts.
+        box_names:
+          type: array
+          items:
+            type: string
+          description: |-
+            The names of ballot boxes, each of at most 64 characters. They imply `boxes`, are added to
+            any earlier names and are printed on the labels. The count cannot begin until two people
+            have confirmed each box and all of its envelopes are scanned.
+          maxItems: 100
         boxes:
           type: boolean
           description: |-
             Whether envelopes can be returned to ballot boxes that are emptied only after voting ends.
-            If so, and paper ballots are still outstanding when voting ends, the count waits up to 48
-            hours for the box opening to be recorded.
+            If so, and paper ballots are still outstanding when voting ends, the count waits for the
+            box opening to be recorded.
         building:
           type:
           - string
@@ -40384,6 +41655,8 @@ components:
           $ref: "#/components/schemas/IgnoredField"
         phone_note:
           $ref: "#/components/schemas/IgnoredField"
+        place_warning:
+          $ref: "#/components/schemas/IgnoredField"
         purpose:
           type: string
           description: The kind of list. `petition` is not allowed, because only owners can open one.
@@ -40499,6 +41772,7 @@ components:
           description: |-
             The digest of the frozen notice to correct, if `kind` is `correction`. If a ruling has yet
             to be announced, it defaults to the result notice, and the draft states the ruling.
+            Otherwise, leave it out to announce the password resets that no colleague has confirmed.
         delivery:
           type:
           - boolean
@@ -40687,6 +41961,11 @@ components:
           format: date-time
           description: The latest time to which the voting may be extended. If omitted, it cannot be extended.
           maxLength: 40
+        service_key:
+          type: boolean
+          description: |-
+            Makes the service the only trustee, so that nobody needs a key file. This is allowed only in
+            a paper-only poll. It replaces any appointed trustees, unless they have begun their keys.
       additionalProperties: false
     NewOwnLine:
       type: object
@@ -40804,11 +42083,10 @@ components:
       required:
       - kind
       - owner
-      - challenge
-      - code
       properties:
         challenge:
           type: string
+          description: Omit this and `code` if you send the pass from a fresh in-person check.
           maxLength: 100
         code:
           type: string
@@ -40868,7 +42146,9 @@ components:
           type:
           - string
           - "null"
-          description: The code from `POST /api/v1/me/codes`. Required if two-factor authentication is enabled.
+          description: |-
+            A code from the account's authenticator app, if it has one. Otherwise, if SMS codes are
+            enabled, the code from `POST /api/v1/me/codes`.
           maxLength: 40
         name:
           type: string
@@ -40934,6 +42214,20 @@ components:
           type: string
           maxLength: 500
           minLength: 1
+      additionalProperties: false
+    NewReversal:
+      type: object
+      description: A rejected envelope with its new verdict, which must be `sound`, `by_voter` or `by_agent`.
+      required:
+      - serial
+      - envelope
+      properties:
+        envelope:
+          $ref: "#/components/schemas/EnvelopeSeen"
+        serial:
+          type: string
+          example: K7P4-92XD
+          maxLength: 64
       additionalProperties: false
     NewReview:
       type: object
@@ -41303,6 +42597,8 @@ components:
       required:
       - name
       properties:
+        in_doubt:
+          $ref: "#/components/schemas/IgnoredField"
         name:
           type: string
           maxLength: 40
@@ -42567,6 +43863,9 @@ components:
         prepared_at:
           type: string
           format: date-time
+        service_key:
+          type: boolean
+          description: Whether the service is the poll's trustee.
     OptionCounted:
       type: object
       description: Votes for one answer, by how they were cast.
@@ -43392,6 +44691,52 @@ components:
             description: The unit's share, in fen.
             minimum: 0
       description: The share of one of a voter's units.
+    OwnerChange:
+      type: object
+      description: A change to the names on one unit.
+      required:
+      - id
+      - unit
+      - entered_by
+      - review
+      properties:
+        claim_number:
+          type: string
+          description: The number of the claim that holds the owner's documents.
+        entered_by:
+          type: string
+          description: The name of the staff member who changed the roll.
+        id:
+          type: string
+        review:
+          $ref: "#/components/schemas/SecondReview"
+        unit:
+          $ref: "#/components/schemas/Address"
+    OwnerChangeReview:
+      type: object
+      description: The second person's decision on a change of owners.
+      required:
+      - change
+      - verdict
+      properties:
+        change:
+          type: string
+          description: The change's id.
+          maxLength: 80
+        verdict:
+          $ref: "#/components/schemas/SecondVerdict"
+      additionalProperties: false
+    OwnerChanges:
+      type: object
+      description: The changes of owners that wait for a second person.
+      required:
+      - changes
+      properties:
+        changes:
+          type: array
+          items:
+            $ref: "#/components/schemas/OwnerChange"
+          description: The oldest 20.
     OwnerCodeRequest:
       type: object
       description: Flat and name of an owner who requests a code.
@@ -43448,6 +44793,11 @@ components:
             The ID number as written on the document. If omitted, the right holder with this name keeps
             their ID number. Only a keyed digest and the last four characters are stored.
           maxLength: 40
+        is_deceased:
+          type:
+          - boolean
+          - "null"
+          description: Whether the owner has died. No ballot is accepted in their name. Omit it to keep the mark.
         name:
           type: string
           maxLength: 60
@@ -43745,9 +45095,9 @@ components:
           - boolean
           - "null"
           description: |-
-            Whether to also revoke the authenticated owner's passes and cookies in every browser,
-            including access to petitions that were started with their number. This requires a pass
-            obtained with an SMS code.
+            Whether to also revoke the authenticated owner's passes and cookies in every browser. This
+            requires a pass from an SMS code or a fresh in-person check. A pass from a code also revokes
+            access to the petitions that were started with that number.
         id:
           type:
           - string
@@ -43765,6 +45115,9 @@ components:
       properties:
         name:
           type: string
+        owner_note:
+          $ref: "#/components/schemas/Words"
+          description: Why the owner cannot vote in a running poll yet, even after this check.
         unit:
           $ref: "#/components/schemas/Address"
     OwnersMatterCue:
@@ -44018,6 +45371,15 @@ components:
           $ref: "#/components/schemas/PaperWeight"
           description: Paper ballots with a valid answer, including abstentions (弃权).
       additionalProperties: false
+    PaperDraftKey:
+      type: object
+      description: The key for one teller's unfinished count.
+      required:
+      - key
+      properties:
+        key:
+          type: string
+          description: 32 random bytes in hexadecimal.
     PaperIssued:
       type: object
       description: A paper ballot issued to a voter.
@@ -44158,6 +45520,12 @@ components:
           type: integer
           format: int64
           description: The voter's number on the roll.
+        owner_note:
+          $ref: "#/components/schemas/Words"
+          description: A warning that the flat's owner has changed.
+        recorded_before:
+          type: boolean
+          description: True if an envelope from a box was already recorded during voting. It keeps its verdict.
         replaces_ballot:
           type: boolean
           description: Whether the paper ballot is counted instead of the voter's electronic ballot.
@@ -44166,6 +45534,11 @@ components:
         said:
           $ref: "#/components/schemas/SaidToTeller"
           description: What the teller has to do with the envelope.
+        scanned:
+          type: integer
+          format: int32
+          description: How many envelopes have now been scanned from the box.
+          minimum: 0
     PaperRestart:
       type: object
       description: A restart of the count before its sheet was sealed.
@@ -44308,6 +45681,20 @@ components:
           description: |-
             The tellers who have entered totals in this round. The totals stay hidden until both tellers
             agree.
+        own_outstanding:
+          type: integer
+          format: int64
+          description: |-
+            How many unreturned ballots the caller gave out, and therefore cannot receive. Only
+            `GET …/papers` includes it, and only if there are any.
+        own_step:
+          type: string
+          description: |-
+            The caller's last step in this round: `entered` the totals, or `uploaded` the signed sheet.
+            Only `GET …/papers` includes it.
+          enum:
+          - entered
+          - uploaded
         reasons:
           type: object
           description: The number of invalid returned paper ballots for each reason.
@@ -44694,6 +46081,9 @@ components:
           type: string
           format: date-time
           description: When the owner signed.
+        checked_in_person:
+          type: boolean
+          description: True if the signer was checked in person instead of entering an SMS code.
         entered_again:
           type: boolean
           description: |-
@@ -45210,6 +46600,9 @@ components:
             Number of objections to this poll, on any topic, that the preparatory group has not answered
             yet.
           minimum: 0
+        place_warning:
+          $ref: "#/components/schemas/Words"
+          description: A warning to show beside the result if Yepiao does not apply the community's local rules.
         poll:
           type: string
           description: The poll's id.
@@ -46061,6 +47454,9 @@ components:
       properties:
         building:
           type: string
+        in_doubt:
+          type: boolean
+          description: Whether the member cannot be found on the newest roll, so that their seat must be checked.
         name:
           type: string
         office:
@@ -46552,6 +47948,51 @@ components:
           type: string
           format: date-time
           description: When the reference in the URL expires.
+    RejectedEnvelope:
+      type: object
+      description: An envelope that was recorded as void.
+      required:
+      - serial
+      - number
+      - room
+      - address
+      - because
+      - by
+      - mine
+      - reversible
+      properties:
+        address:
+          $ref: "#/components/schemas/Address"
+          description: The same flat as `room`, as a structured address.
+        because:
+          type: string
+          enum:
+          - unsigned
+          - not_the_voter
+          - torn
+          - spoiled
+          - other
+          - late
+          - replaced
+          - voted_electronically
+          - voted_on_paper
+        by:
+          type: string
+          description: The name of the person who rejected the envelope.
+        mine:
+          type: boolean
+          description: Whether the caller rejected it, and so cannot reverse the rejection.
+        number:
+          type: integer
+          format: int64
+          description: The voter's number on the roll.
+        reversible:
+          type: boolean
+          description: False if the envelope is late, or if its voter disowned and replaced it.
+        room:
+          type: string
+        serial:
+          type: string
     Rejection:
       type: object
       description: A request to reject a claim.
@@ -46801,7 +48242,7 @@ components:
       properties:
         clean:
           type: boolean
-          description: Whether there is nothing to disclose. `lines` then has one sentence that says so.
+          description: Whether there is nothing to disclose. The first of the `lines` then says so.
         could_change:
           type: boolean
           description: Whether the outcome of any item is uncertain.
@@ -47839,24 +49280,34 @@ components:
       additionalProperties: false
     SecondReview:
       type: object
-      description: Whether the claimant may vote in polls that were announced while the owner was unknown.
+      description: Whether a change of owners applies to a poll that had already been announced.
       required:
       - state
       - is_confirmed_by_caller
       properties:
+        added:
+          type: array
+          items:
+            type: string
+          description: The full names of the owners who are added.
         is_confirmed_by_caller:
           type: boolean
-          description: Whether the caller confirmed the claim, and therefore cannot review it.
+          description: Whether the caller made the change, and therefore cannot review it.
+        removed:
+          type: array
+          items:
+            type: string
+          description: The full names of the owners who are removed.
         state:
           type: string
-          description: The claimant can vote once this is `approved`.
+          description: The change applies once this is `approved`.
           enum:
           - waiting
           - approved
           - declined
     SecondVerdict:
       type: string
-      description: "`approve` lets the claimant vote. `decline` raises an objection in their name."
+      description: "`approve` lets the new owner vote. `decline` raises an objection in their name."
       enum:
       - approve
       - decline
@@ -48311,7 +49762,9 @@ components:
           type:
           - string
           - "null"
-          description: The code from `POST /api/v1/sessions/codes`, or one issued by the operator.
+          description: |-
+            The code from `POST /api/v1/sessions/codes`, or one issued by the operator. An account with
+            an authenticator app needs a code from the app or a recovery code instead.
           maxLength: 40
         login:
           type: string
@@ -48674,6 +50127,17 @@ components:
           type: string
           format: date-time
           description: The earliest time at which you can request another code.
+    StaffConfirmation:
+      type: object
+      description: The question that you answer with yes.
+      required:
+      - question
+      properties:
+        question:
+          type: string
+          description: The question's `id`.
+          maxLength: 200
+      additionalProperties: false
     StaffPetitions:
       type: object
       description: The petitions that the caller may see.
@@ -48691,6 +50155,73 @@ components:
           description: |-
             Whether the caller may read the signers' names. Only supervisors who are not on the
             committee may.
+    StaffQuestion:
+      type: object
+      description: Something that a colleague can confirm about a staff member.
+      required:
+      - id
+      - kind
+      - account
+      - name
+      - is_blocking
+      - confirmers
+      - can_confirm
+      properties:
+        account:
+          type: string
+        announced_from:
+          type:
+          - string
+          - "null"
+          format: date-time
+          description: When a posted notice lets the account work without a confirmation, except in rulings.
+        can_confirm:
+          type: boolean
+          description: Whether you are one of them.
+        confirmers:
+          type: array
+          items:
+            type: string
+          description: The names of the people who can confirm.
+        id:
+          type: string
+        is_blocking:
+          type: boolean
+          description: Whether the question currently prevents any step other than a ruling.
+        kind:
+          type: string
+          description: |-
+            What you confirm:
+
+            - `reset`, `invitation`: you watched this person choose their own password.
+            - `namesake`: this person is not the nominee with the same name.
+            - `allow_reset`, `allow_removal`: the chair may reset this person's password, or remove them,
+              in the next 24 hours.
+          enum:
+          - reset
+          - invitation
+          - namesake
+          - allow_reset
+          - allow_removal
+        name:
+          type: string
+          description: The name under which the account acts in this poll.
+        since:
+          type:
+          - string
+          - "null"
+          format: date-time
+          description: When the reset link or invitation was used.
+    StaffQuestions:
+      type: object
+      description: The open questions about a poll's staff.
+      required:
+      - questions
+      properties:
+        questions:
+          type: array
+          items:
+            $ref: "#/components/schemas/StaffQuestion"
     StairReminder:
       type: object
       description: A reminder for the voters of one stairwell (单元).
@@ -48947,7 +50478,8 @@ components:
           description: |-
             `text_missing`, `text_unadapted`, `notice_unwritten`, `notice_unposted`, `periods_overlap`,
             `nomination_runs`, `namesakes`, `unreachable`, `seats_changed`, `petition_limit`,
-            `namesakes_unanswered`, `few_voters`,
+            `namesakes_unanswered`, `few_voters`, `long_holiday`, `holidays_missing`,
+            `unsupported_place`,
             `candidate_trustee`, `fewer_than_seats`, `no_choice`, `posting_tight`, `voting_short`,
             `group_limit`, `no_https`, `single_trustee`, `no_spare_trustee`, `undelivered`, `unreached`,
             `officers_missing`, `official_platform`, `named_votes` or `sms_signature`. More may be
@@ -49339,6 +50871,13 @@ components:
           description: |-
             Whether the area of parking spaces is counted. Defaults to the setting in the community's
             rule set.
+        require_heirs:
+          type:
+          - boolean
+          - "null"
+          description: |-
+            Whether to refuse secret ballots in the name of an owner whose death was confirmed, so that
+            the heirs must register first. By default, staff are only warned.
       additionalProperties: false
     Task:
       type: object
@@ -49695,6 +51234,8 @@ components:
           description: |-
             The id of the person's account, which must already have the role `chair` or `member`. If
             omitted, the linked account stays the same.
+        in_doubt:
+          $ref: "#/components/schemas/IgnoredField"
         name:
           type: string
           maxLength: 40
@@ -50074,6 +51615,13 @@ components:
       properties:
         building:
           type: string
+        can_swap_with:
+          type: array
+          items:
+            type: string
+          description: |-
+            The nomination numbers of the candidates whom a manual `order` may list either before or
+            after this one. Missing if the strokes decide every comparison.
         name:
           type: string
         number:
@@ -50373,6 +51921,9 @@ components:
           type:
           - string
           - "null"
+        is_deceased:
+          type: boolean
+          description: Whether the owner has died.
         kind:
           type: string
           description: The kind of ID number. Missing if there is no ID number.

@@ -71,6 +71,7 @@ pub(super) fn describe_undone_changes(since: Option<i64>, lang: Language) -> Str
              \x20 · 通知单：挂失、作废的又能投票了，补发的不能用。请重新补发\n\
              \x20 · 人员：移除、解除职务的人又有了权限，改过的密码回到了原来的。请重新移除、重设\n\
              \x20 · 登录：程序令牌、换过的手机号、登录验证码的开关，都回到了备份的时候。请在“系统 → 登录安全”里核对，不该有的令牌再作废一次\n\
+             \x20 · 当面核验：撤销过的又有效了，新做的不见了。请重新撤销，并通知业主重新核验\n\
              \x20 · 异议：“我没投过”、其他异议和答复不见了。请通知业主重新提出\n\
              \x20 · 其他：信封、委托、作废的选票、业主登记、名册更正、表决的步骤。请重新登记\n\
              \x20 · 撤下的内容：公告、正文、意见、答复又公开了，里面可能有个人信息。请马上重新撤下\n\
@@ -87,6 +88,8 @@ pub(super) fn describe_undone_changes(since: Option<i64>, lang: Language) -> Str
              and reset them again\n\
              \x20 · sign-ins: revoked tokens work again; phone numbers and the sign-in code \
              setting have reverted. Check under System → Sign-ins\n\
+             \x20 · ID checks: revoked checks work again, and recent ones are gone; revoke or \
+             repeat them\n\
              \x20 · objections: \"I did not vote\", other objections and their answers are gone; \
              ask owners to raise them again\n\
              \x20 · envelopes, proxies, voided ballots, owner registrations, roll corrections, \

@@ -114,7 +114,12 @@ describe('the staff console menu', () => {
 
   it('shows a teller only the voting tabs that apply today', () => {
     const listTabs = (state: string): string[] | undefined =>
-      buildMenu({ ...CHAIR, roles: ['member', 'teller'], lacksPublicAddress: true, poll: { id: 'p1', state, isPaperOnly: true } })
+      buildMenu({
+        ...CHAIR,
+        roles: ['member', 'teller'],
+        lacksPublicAddress: true,
+        poll: { id: 'p1', state, isPaperOnly: true },
+      })
         .find(({ name }) => name.zh === '投票')
         ?.tabs.map(({ name }) => name.zh);
 

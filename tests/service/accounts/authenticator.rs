@@ -179,7 +179,8 @@ fn codes_from_oathtool_are_accepted() {
     let run_oathtool = || {
         let now = format!("--now=@{}", server.now().as_second());
         let arguments = ["--totp", "--base32", now.as_str(), EVERY_CHARACTER];
-        String::from_utf8(Command::new("oathtool").args(arguments).output().unwrap().stdout).unwrap()
+        String::from_utf8(Command::new("oathtool").args(arguments).output().unwrap().stdout)
+            .unwrap()
     };
 
     let first_code = run_oathtool();

@@ -197,9 +197,7 @@ fn assert_no_leaks(server: Server) {
 
     // Candidates consent to having their names published, but names must still stay out of URLs and
     // logs.
-    personal.extend(
-        OWNERS.iter().map(|(_, name, _)| ("owner", *name)),
-    );
+    personal.extend(OWNERS.iter().map(|(_, name, _)| ("owner", *name)));
     let asked = server.asked();
     assert!(asked.len() > 60 && asked.iter().any(|path| path.contains("place=")), "{asked:?}");
     for path in &asked {

@@ -9,6 +9,7 @@ pub(crate) mod namesakes;
 pub(crate) mod one_roll;
 pub(crate) mod own_claims;
 pub(crate) mod phone_changes;
+pub(crate) mod roll_doubts;
 pub(crate) mod roll_questions;
 pub(crate) mod rolls;
 pub(crate) mod rolls_brought;

@@ -8,7 +8,7 @@ pub(crate) mod desk;
 pub(crate) mod durability;
 pub(crate) mod first_start;
 pub(crate) mod keys;
-mod laptop;
+pub(crate) mod laptop;
 pub(crate) mod machines;
 pub(crate) mod moving;
 pub(crate) mod rehearsal;

@@ -40,7 +40,8 @@ fn take_over_tellers(desk: &mut Desk<'_>) {
     for teller in &mut desk.tellers {
         let path = format!("/api/v1/communities/{}/staff/{}/reset", poll.community, teller.id);
         let reset = poll.chair.request("POST", &path).send().ok(201);
-        let body = json!({ "secret": secret(reset["link"].as_str().unwrap()), "password": PASSWORD });
+        let body =
+            json!({ "secret": secret(reset["link"].as_str().unwrap()), "password": PASSWORD });
         desk.server.post("/api/v1/invitations/reset", &body).ok(204);
         *teller = desk.server.sign_in(&teller.login, PASSWORD);
     }

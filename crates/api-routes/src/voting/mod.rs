@@ -10,6 +10,7 @@ pub(super) mod mandates;
 pub(super) mod nominations;
 pub(super) mod notices;
 pub(super) mod opening;
+pub(super) mod owner_changes;
 pub(super) mod paper;
 pub(super) mod polls;
 pub(super) mod rulings;

@@ -88,7 +88,7 @@ pub struct RollVoter {
     is_owner_unknown: bool,
 }
 
-/// A flat whose owner was unknown at the announcement, and was later allowed to vote.
+/// A flat whose owners were identified or changed after the announcement.
 #[derive(Serialize, ToSchema)]
 pub struct LateOwner {
     /// The flat.
@@ -98,11 +98,23 @@ pub struct LateOwner {
     /// When the second staff member gave their approval.
     #[schema(format = DateTime)]
     approved_at: String,
+    /// Whether an old or new owner's name is also listed for another flat. Votes are neither split
+    /// nor merged after the announcement.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    involves_other_flats: bool,
 }
 
 impl From<Disclosure> for LateOwner {
-    fn from(Disclosure { unit, checked_by, approved_at }: Disclosure) -> Self {
-        Self { unit: unit.into(), checked_by, approved_at: crate::to_rfc3339(approved_at) }
+    fn from(
+        Disclosure { unit, checked_by, approved_at, involves_other_flats }: Disclosure,
+    ) -> Self {
+        Self {
+            unit: unit.into(),
+            checked_by,
+            approved_at: crate::to_rfc3339(approved_at),
+            involves_other_flats,
+        }
     }
 }
 

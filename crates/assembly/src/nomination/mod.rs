@@ -191,6 +191,12 @@ impl Nomination {
         Ok(changed)
     }
 
+    /// Removes the reference to a photo that has been deleted.
+    #[doc(hidden)]
+    pub fn remove_photo(&mut self) {
+        self.form.photo = None;
+    }
+
     /// Updates the name and flat after a change to the roll. The reviews stay valid, because the
     /// nominee is the same person.
     #[doc(hidden)]

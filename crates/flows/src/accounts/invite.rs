@@ -371,7 +371,12 @@ pub fn create_reset(
     {
         return Err(Refusal::NotSuperior.into());
     }
-    reactions::before_account_locked_out(ctx, &access.caller().account, account_id, LockOut::Reset)?;
+    reactions::before_account_locked_out(
+        ctx,
+        &access.caller().account,
+        account_id,
+        LockOut::Reset,
+    )?;
 
     let link = create_reset_link(ctx, account_id, Some(access.caller()))?;
     audit::record_in_community(ctx, access, Action::ResetMade, account_id, &[])?;

@@ -15,7 +15,7 @@ use crate::accounts::invite::InvitationState;
 use crate::accounts::password::Password;
 use crate::accounts::roles::handles_votes;
 use crate::accounts::staff::LockOut;
-use crate::accounts::{history, committee, invite, second_factor, session};
+use crate::accounts::{committee, history, invite, second_factor, session};
 use crate::base::{fields, token};
 use crate::{Context, Error, Refusal, Result, StorageLocation, reactions};
 

@@ -10,7 +10,7 @@ use zeroize::Zeroizing;
 use crate::accounts::access::Caller;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::join::PHONE_COLUMN;
-use crate::accounts::{history, committee, second_factor, staff};
+use crate::accounts::{committee, history, second_factor, staff};
 use crate::base::fields::{self, MAX_NAME_LEN, accept_all};
 use crate::{Context, Refusal, Result, StorageLocation};
 

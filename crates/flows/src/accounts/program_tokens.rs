@@ -51,7 +51,8 @@ pub fn create(
     if i64::try_from(existing_tokens.len())? >= MAX_PROGRAM_TOKENS {
         return Ok(Err(Refusal::TooManyTokens));
     }
-    if let Err(refusal) = second_factor::check_if_required(ctx, &caller.account, credentials.code)? {
+    if let Err(refusal) = second_factor::check_if_required(ctx, &caller.account, credentials.code)?
+    {
         return Ok(Err(refusal));
     }
 

@@ -75,7 +75,11 @@ pub(super) fn check_if_required(
     account: &str,
     code: Option<&str>,
 ) -> Result<Result<(), Refusal>> {
-    if is_required(ctx, account)? { check_sign_in_code(ctx, account, code, None) } else { Ok(Ok(())) }
+    if is_required(ctx, account)? {
+        check_sign_in_code(ctx, account, code, None)
+    } else {
+        Ok(Ok(()))
+    }
 }
 
 /// The account's phone, if it can get a code.

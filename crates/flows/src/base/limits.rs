@@ -38,3 +38,8 @@ pub(crate) const MAX_UNFINISHED_LISTS: usize = 30;
 pub(crate) const MAX_LINES_PER_VOTER: usize = 30;
 /// Maximum number of scans of one named list.
 pub(crate) const MAX_LIST_SCANS: i64 = 500;
+
+/// The maximum number of decisions about one import. This allows four for each of 50,000 rows.
+pub(crate) const MAX_IMPORT_DECISIONS: usize = 200_000;
+/// The maximum size of the corrections and reasons in one import's decisions, in bytes.
+pub(crate) const MAX_IMPORT_DECISION_TEXT: usize = 48 << 20;

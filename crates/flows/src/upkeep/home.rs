@@ -18,6 +18,7 @@ use crate::governance::lists::{self, NamedList};
 use crate::owners::pass::{self, Owner};
 use crate::owners::rolls::{self, Unit, lookup};
 use crate::owners::{claims, identity_checks, phone_changes};
+use crate::voting::casting::ballot_access;
 use crate::voting::casting::factor::mask_phone;
 use crate::voting::casting::request_states::{self, RequestProgress};
 use crate::voting::disclosure::own_ballots::{self, BallotNote};
@@ -77,6 +78,9 @@ pub fn load(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Hom
     pass::check_on_roll(ctx, community, owner)?;
     let units = list_units(ctx, community, owner)?;
     let addresses: Vec<&UnitAddress> = units.iter().map(|unit| &unit.address).collect();
+    let mut checks = identity_checks::list_own(ctx, community, owner)?;
+    ballot_access::add_to_checks(ctx, community, &mut checks)?;
+
     Ok(Home {
         phone: rolls::find_sms_number(ctx, community, &owner.holder)?
             .map(|number| mask_phone(&number)),
@@ -87,7 +91,7 @@ pub fn load(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Hom
         issues: issues::own::list_own(ctx, community, owner)?,
         objections: own_objections::list_own(ctx, community, owner)?,
         requests: request_states::list_own(ctx, community, owner)?,
-        checks: identity_checks::list_own(ctx, community, owner)?,
+        checks,
         claims: claims::list_own(ctx, community, owner)?,
         nominations: nominations::list_own(ctx, community, owner)?,
         units,

@@ -317,8 +317,11 @@ fn build_announce_step(
 /// console prompts for them.
 pub(crate) fn list_missing_preparations(preparations: &Preparations, poll: &Poll) -> Vec<Refusal> {
     let is_in = |polls: &[String]| polls.contains(&poll.row.id);
-    let has_keys =
-        preparations.trustees.iter().find(|(id, _)| *id == poll.row.id).map(|(_, has_keys)| *has_keys);
+    let has_keys = preparations
+        .trustees
+        .iter()
+        .find(|(id, _)| *id == poll.row.id)
+        .map(|(_, has_keys)| *has_keys);
     let has_voters = is_in(&preparations.with_voters);
     let missing = [
         (has_keys.is_none() && !poll.is_paper_only()).then_some(Refusal::TrusteesUnnamed),

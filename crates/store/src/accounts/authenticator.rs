@@ -16,7 +16,9 @@ pub fn find(conn: &mut Connection, account: &str) -> Result<Option<String>> {
 }
 
 pub fn update(conn: &mut Connection, account: &str, sealed: &str) -> Result<()> {
-    diesel::update(authenticators::table.find(account)).set(dsl::sealed.eq(sealed)).execute(conn)?;
+    diesel::update(authenticators::table.find(account))
+        .set(dsl::sealed.eq(sealed))
+        .execute(conn)?;
     Ok(())
 }
 

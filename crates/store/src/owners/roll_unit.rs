@@ -248,6 +248,14 @@ pub fn find_in_version(
     Ok(rows.select(UnitRow::as_select()).first(conn).optional()?)
 }
 
+/// Returns the rows that the version with this number added or ended.
+pub fn list_changed(conn: &mut Connection, community: &str, number: i64) -> Result<Vec<UnitRow>> {
+    let rows = roll_units::table
+        .filter(roll_units::community_id.eq(community))
+        .filter(roll_units::since.eq(number).or(roll_units::until.eq(number)));
+    Ok(rows.select(UnitRow::as_select()).load(conn)?)
+}
+
 /// The rows of any version with these sort keys.
 pub fn list_by_places(
     conn: &mut Connection,

@@ -3,11 +3,12 @@
 
 use crate::base::prelude::*;
 use crate::base::schema::{
-    accounts, authenticators, check_requests, claims, door_photos, door_visits, erasure_holds, file_contents,
-    identity_checks, issues, late_owners, list_lines, list_shares, list_tables, mandates, meetings, memos,
-    messages, nominations, objections, papers, petition_phones, petition_tallies, petitions,
-    poll_keys, poll_voters, roll_contacts, roll_imports, roll_overlaps, roll_units, rolls,
-    sign_ins, slips, sms_reports, take_downs, terms, voter_requests,
+    accounts, authenticators, check_requests, claims, door_photos, door_visits, erasure_holds,
+    file_contents, identity_checks, issues, late_owners, list_lines, list_shares, list_tables,
+    mandates, meetings, memos, messages, nominations, objections, papers, petition_phones,
+    petition_tallies, petitions, poll_keys, poll_voters, roll_contacts, roll_imports,
+    roll_overlaps, roll_units, rolls, sign_ins, slips, sms_reports, take_downs, terms,
+    voter_requests,
 };
 use crate::{Connection, Result};
 

@@ -6,14 +6,14 @@ use std::collections::HashSet;
 use crate::base::guards;
 use crate::base::prelude::*;
 use crate::base::schema::{
-    account_events, announced_packages, audit_entries, ballots, board_entries, board_marks, box_scans, budget_limits,
-    candidate_draws, candidate_orders, candidate_strikes, cast_sessions, chains, check_requests,
-    claims, closing_signatures, codes, communities, community_rules, company_staff, counts,
-    door_photos, door_visits, duty_ticks, envelope_entries, envelope_notes, erasure_holds,
-    erasures, file_contents, files, held_receipts, identity_checks, invitations, issues,
-    late_owners, list_comments, list_lines, list_shares, list_tables, log_leaves, log_tiles, logs,
-    lost_receipts, mandates, meetings, memberships, memos, messages, named_lists, nominations,
-    notices, number_floors, objections, openings, paper_counts, paper_tallies, papers,
+    account_events, announced_packages, audit_entries, ballots, board_entries, board_marks,
+    box_scans, budget_limits, candidate_draws, candidate_orders, candidate_strikes, cast_sessions,
+    chains, check_requests, claims, closing_signatures, codes, communities, community_rules,
+    company_staff, counts, door_photos, door_visits, duty_ticks, envelope_entries, envelope_notes,
+    erasure_holds, erasures, file_contents, files, held_receipts, identity_checks, invitations,
+    issues, late_owners, list_comments, list_lines, list_shares, list_tables, log_leaves,
+    log_tiles, logs, lost_receipts, mandates, meetings, memberships, memos, messages, named_lists,
+    nominations, notices, number_floors, objections, openings, paper_counts, paper_tallies, papers,
     participation, petition_readings, petitions, photo_rules, poll_agendas, poll_contacts,
     poll_keys, poll_offices, poll_origins, poll_staff, poll_steps, poll_timers, poll_voters, polls,
     polls_without_checks, postings, published_rolls, raisers, releases, restored_logs, results,
@@ -44,7 +44,11 @@ pub fn delete_rehearsal(conn: &mut Connection, id: &str) -> Result<bool> {
 /// triggers must be disabled.
 fn delete_personal_rows(conn: &mut Connection, ids: &[String]) -> Result<()> {
     // Tables with foreign keys are listed before the tables they reference.
-    delete!(conn, poll_id = ids, [box_scans, envelope_entries, envelope_notes, mandates, memos, papers]);
+    delete!(
+        conn,
+        poll_id = ids,
+        [box_scans, envelope_entries, envelope_notes, mandates, memos, papers]
+    );
     let slip_ids = slips::table.filter(slips::poll_id.eq_any(ids)).select(slips::id);
     diesel::delete(releases::table.filter(releases::slip_id.eq_any(slip_ids))).execute(conn)?;
     delete!(

@@ -73,6 +73,14 @@ pub fn delete_by_poll(conn: &mut Connection, poll: &str) -> Result<()> {
     Ok(())
 }
 
+pub fn delete_by_voter(conn: &mut Connection, poll: &str, number: i64) -> Result<()> {
+    let rows = cast_sessions::table
+        .filter(cast_sessions::poll_id.eq(poll))
+        .filter(cast_sessions::number.eq(number));
+    diesel::delete(rows).execute(conn)?;
+    Ok(())
+}
+
 pub fn add(conn: &mut Connection, session: &CastSession) -> Result<()> {
     diesel::insert_into(cast_sessions::table).values(session).execute(conn)?;
     Ok(())

@@ -64,6 +64,15 @@ pub fn by_secret(conn: &mut Connection, number: &str, digest: &str) -> Result<Op
     Ok(row.select(Nomination::as_select()).first(conn).optional()?)
 }
 
+/// Lists the later copies of a nomination, newest first. They share its secret.
+pub fn list_copies(conn: &mut Connection, original: &Nomination) -> Result<Vec<Nomination>> {
+    let rows = nominations::table
+        .filter(nominations::secret_digest.eq(&original.secret_digest))
+        .filter(nominations::id.gt(&original.id))
+        .order(nominations::id.desc());
+    Ok(rows.select(Nomination::as_select()).load(conn)?)
+}
+
 pub fn by_number(conn: &mut Connection, number: &str) -> Result<Option<Nomination>> {
     Ok(nominations::table
         .filter(nominations::number.eq(number))

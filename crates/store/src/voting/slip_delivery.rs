@@ -158,7 +158,9 @@ pub fn list_voters_with_paper(
 pub fn list_by_voters(conn: &mut Connection, poll: &str, numbers: &[i64]) -> Result<Vec<Delivery>> {
     let mut all = Vec::new();
     for numbers in numbers.chunks(BATCH_SIZE) {
-        let rows = slip_deliveries::table.filter(slip_deliveries::poll_id.eq(poll)).select(Delivery::as_select());
+        let rows = slip_deliveries::table
+            .filter(slip_deliveries::poll_id.eq(poll))
+            .select(Delivery::as_select());
         let found: Vec<Delivery> = load_where_in!(conn, rows, slip_deliveries::number, numbers);
         all.extend(found);
     }

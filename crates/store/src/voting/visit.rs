@@ -167,7 +167,8 @@ pub fn set_photo_rule(conn: &mut Connection, poll: &str, rule: PhotoRule) -> Res
 pub fn list_by_voters(conn: &mut Connection, poll: &str, numbers: &[i64]) -> Result<Vec<Visit>> {
     let mut all = Vec::new();
     for numbers in numbers.chunks(BATCH_SIZE) {
-        let rows = door_visits::table.filter(door_visits::poll_id.eq(poll)).select(Visit::as_select());
+        let rows =
+            door_visits::table.filter(door_visits::poll_id.eq(poll)).select(Visit::as_select());
         let found: Vec<Visit> = load_where_in!(conn, rows, door_visits::number, numbers);
         all.extend(found);
     }

@@ -311,7 +311,12 @@ pub fn find_numbers(
             .filter(poll_voters::building.eq_any(distinct(|unit| unit.building.clone())))
             .filter(poll_voters::stair.eq_any(distinct(|unit| unit.stair.clone())))
             .filter(poll_voters::room.eq_any(distinct(|unit| unit.room.clone())))
-            .select((poll_voters::building, poll_voters::stair, poll_voters::room, poll_voters::number))
+            .select((
+                poll_voters::building,
+                poll_voters::stair,
+                poll_voters::room,
+                poll_voters::number,
+            ))
             .load(conn)?;
 
         for (building, stair, room, number) in rows {

@@ -283,6 +283,61 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/check-requests/confirm": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Confirm an owner's identity, without naming a poll. */
+        post: operations["voting_confirm_owner"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/check-requests/decline": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Decline a request to be checked, without naming a poll. */
+        post: operations["voting_decline_owner"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/check-requests/look": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * See which owner is asking to be checked, without naming a poll.
+         * @description Between polls, any teller, canvasser or supervisor may check owners. While a poll accepts checks,
+         *     this route applies that poll's rules.
+         */
+        post: operations["voting_look_up_owner"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/communities/{community}/claims": {
         parameters: {
             query?: never;
@@ -394,9 +449,8 @@ export interface paths {
         put?: never;
         /**
          * Decide whether an owner who registered after the announcement may vote.
-         * @description This applies to a confirmed claim with a title document, if the flat's owner is unknown on the
-         *     poll's roll. The caller must be the chair or a member, and not the person who confirmed the
-         *     claim. An approval is published in the poll's `late_owners`, and changes no weight.
+         * @description The caller must be the chair or a member, and not the person who confirmed the claim. An approval
+         *     is published in the poll's `late_owners`, and changes no weight.
          */
         post: operations["claims_review_late_owner"];
         delete?: never;
@@ -2737,6 +2791,48 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/polls/{poll}/owner-changes/look": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * List the changes of owners that wait for approval.
+         * @description After the announcement, every claim, correction or import that changes a unit's names creates
+         *     one. The access is recorded in the audit log.
+         */
+        post: operations["claims_list_owner_changes"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/owner-changes/review": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Decide whether a change of owners applies to a poll.
+         * @description The caller must be the chair or a member, and not the person who changed the roll. An approval
+         *     is published in the poll's `late_owners`. It changes neither weights nor ballots already cast.
+         */
+        post: operations["claims_review_owner_change"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/communities/{community}/polls/{poll}/papers": {
         parameters: {
             query?: never;
@@ -2820,8 +2916,9 @@ export interface paths {
         put?: never;
         /**
          * Record the opening of ballot boxes.
-         * @description The poll's tellers may do this after voting ends. It cannot be changed, and no envelope can be
-         *     recorded afterwards.
+         * @description The poll's tellers and the chair may do this after voting ends. It cannot be changed, and no
+         *     envelope can be recorded afterwards. It therefore fails with `boxes_unbalanced` or
+         *     `envelopes_unsettled` while envelopes are not accounted for.
          */
         post: operations["papers_record_box_opening"];
         delete?: never;
@@ -2841,11 +2938,33 @@ export interface paths {
         put?: never;
         /**
          * Confirm when a box was sealed.
-         * @description The poll's tellers may do this after voting ends, while the count is waiting for envelopes. Once
-         *     two tellers have entered the same details, the box's envelopes can be recorded with
-         *     `…/papers/return`. Until then, entering different details replaces the earlier ones.
+         * @description The poll's tellers and the chair may do this after voting ends, while the count is waiting for
+         *     envelopes. Once two people have entered the same details, the box's envelopes can be recorded
+         *     with `…/papers/return`. Until then, entering different details replaces the earlier ones. To
+         *     correct a confirmed box, two people send the same new details with the same `reason`.
          */
         post: operations["papers_confirm_box"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/papers/draft-key": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Get the key for your unfinished count.
+         * @description A client can use the key to encrypt the ballots that it stores locally. Each person who may count
+         *     has their own key, which the first request creates. Sealing the tally sheet deletes all keys.
+         */
+        post: operations["papers_create_draft_key"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2868,6 +2987,33 @@ export interface paths {
          *     tellers may do this.
          */
         post: operations["papers_forms"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/papers/hand-outs": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Show which of a building's paper ballots have been handed out.
+         * @description Only tellers and canvassers of the poll may do this. Canvassers see only their own buildings.
+         */
+        get: operations["papers_show_hand_outs"];
+        put?: never;
+        /**
+         * Record that a stairwell's paper ballots were handed out.
+         * @description Tellers and canvassers of the poll may do this, and can repeat it for the voters whom they left
+         *     out. Upload a photo of the signed list to the returned `folder`. Whoever records a hand-out
+         *     cannot receive those envelopes. A list that is added after voting ends goes into the filing, but
+         *     the result still discloses its ballots as unrecorded.
+         */
+        post: operations["papers_record_hand_out"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2953,7 +3099,8 @@ export interface paths {
          * Prepare for a network outage.
          * @description Only tellers of the poll may do this, and only before voting ends. The paper form is at
          *     `…/sheets/offline_form`. After this request, envelopes can still be entered after voting ends,
-         *     until the boxes are opened or 48 hours have passed. During that time the count does not start,
+         *     until the boxes are opened or, in a poll without boxes, 48 hours have passed.
+         *     During that time the count does not start,
          *     and the log shows only hashes.
          */
         put: operations["papers_prepare_offline"];
@@ -3019,12 +3166,53 @@ export interface paths {
          * Record a returned envelope.
          * @description A valid envelope that arrived in time is recorded in the public log. If the voter also voted
          *     electronically, the response says which vote counts. Only tellers of the poll may do this, but
-         *     not the teller who handed out the paper ballot.
+         *     not the teller who handed out the paper ballot. The chair may also record envelopes from a box.
          *
          *     If an objection to the voter's earlier envelope was upheld, the new one replaces it. This works
          *     once, while voting is open, and only if the voter brings the envelope in person.
          */
         post: operations["papers_receive"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/papers/reversals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Accept an envelope that somebody else rejected.
+         * @description The poll's tellers and the chair may do this until the log closes. The result names whoever
+         *     reversed a rejection.
+         */
+        post: operations["papers_reverse_rejection"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/papers/review": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Show the rejected envelopes, and the voters with several valid ones.
+         * @description The poll's tellers and the chair may do this. Both lists are empty once the log is closed.
+         */
+        get: operations["papers_show_envelope_review"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -3073,6 +3261,27 @@ export interface paths {
          *     Sealing a recount signs the corrected result and restarts the objection period.
          */
         post: operations["papers_seal"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/papers/settlements": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Choose which of a voter's envelopes counts.
+         * @description The choice takes effect when two people have sent the same serial. The poll's tellers and the
+         *     chair may do this until the log closes, except for whoever issued the replacement.
+         */
+        post: operations["papers_choose_envelope"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3681,6 +3890,48 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v1/communities/{community}/polls/{poll}/staff-questions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List what colleagues can confirm about a poll's staff.
+         * @description Use this after the errors `accounts_linked`, `witness_password_reset`, `same_person`,
+         *     `staff_namesake` and `needed_for_ruling`.
+         */
+        get: operations["polls_show_staff_questions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/communities/{community}/polls/{poll}/staff-questions/confirm": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Confirm something about a colleague.
+         * @description You must not be linked to their account or have an interest in the outcome. Confirming a `reset`
+         *     or an `invitation` revokes the account's API tokens, and does not change its earlier acts.
+         */
+        post: operations["polls_confirm_staff_question"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v1/communities/{community}/polls/{poll}/staff/{account}/roles/{role}": {
         parameters: {
             query?: never;
@@ -3739,8 +3990,9 @@ export interface paths {
          *     `office` for the subdistrict office or residents' committee, or `owners`.
          *
          *     `key_holders` selects the trustees: `team` for any two of the three, `chair` for the chair alone
-         *     in a paper-only poll, or `others` if you appoint them separately. Only the chair may do this,
-         *     until the opening is prepared.
+         *     in a paper-only poll, or `others` if you appoint them separately or will prepare the opening
+         *     with `service_key`. Only the chair may do this, until the opening is prepared or, if the
+         *     service holds the key, until voting opens.
          */
         post: operations["polls_name_team"];
         delete?: never;
@@ -4362,9 +4614,9 @@ export interface paths {
         put?: never;
         /**
          * Upload a file with a roll and start an import.
-         * @description Accepts `.xlsx`, `.xls`, `.et`, and `.csv` in UTF-8, GB18030 or UTF-16, regardless of the file
-         *     name. The roll does not change yet: resolve the flagged rows with `…/decisions`, then finish
-         *     with `…/take`. Only the chair and members may do this.
+         * @description Accepts `.xlsx`, `.xls`, `.et`, `.docx`, HTML, and `.csv` in UTF-8, GB18030 or UTF-16, regardless
+         *     of the file name. The roll does not change yet: resolve the flagged rows with `…/decisions`, then
+         *     finish with `…/take`. Only the chair and members may do this.
          */
         post: operations["imports_begin"];
         delete?: never;
@@ -4775,7 +5027,8 @@ export interface paths {
         put?: never;
         /**
          * Correct a unit of the roll without uploading a file.
-         * @description Creates a new roll version. Polls whose meeting is already announced keep their roll, and other
+         * @description Creates a new roll version. Polls whose meeting is already announced keep their weights, and
+         *     accept new names once a second person has approved them. Other
          *     polls get the correction when they are announced. If a phone number changes, the service logs
          *     the change, notifies the old number and revokes that owner's passes. Only the chair and members
          *     may do this.
@@ -5663,6 +5916,49 @@ export interface paths {
         get: operations["me_show"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/me/authenticator": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add an authenticator app to the caller's account.
+         * @description The app must use RFC 6238 with SHA-1, six digits and 30-second steps. From now on, signing in
+         *     from a new browser requires its code, even after a password reset. All other sessions end, but
+         *     API tokens stay valid.
+         */
+        post: operations["me_add_authenticator"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v1/me/authenticator/remove": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Remove the caller's authenticator app.
+         * @description If both the app and the recovery codes are lost, the operator can run
+         *     `yepiao admin remove-authenticator` instead.
+         */
+        post: operations["me_remove_authenticator"];
         delete?: never;
         options?: never;
         head?: never;
@@ -6633,6 +6929,8 @@ export interface paths {
         /**
          * Exchange the cookies `yepiao_initiator_…` for an initiator's pass.
          * @description The pass is valid for twelve hours, and only for the petitions that this browser has opened.
+         *     An initiator who was checked in person and has signed out can send the pass from a new check
+         *     in the same browser instead.
          */
         get: operations["petitions_resume_initiator"];
         put?: never;
@@ -7068,7 +7366,8 @@ export interface paths {
         post?: never;
         /**
          * Remove your mobile numbers from the roll, as an owner.
-         * @description This requires a pass obtained with an SMS code, and revokes all of the owner's passes. Polls and
+         * @description This requires a pass from an SMS code or a fresh in-person check, and ends every sign-in that
+         *     was made with the number. Polls and
          *     petitions keep their frozen copies of the numbers, and importing a roll file that lists a number
          *     restores it. Nothing happens if the roll has no number for this owner.
          */
@@ -8890,6 +9189,9 @@ export interface paths {
          *     that case, request a code and repeat the request with it. API clients send their token as the
          *     password and do not need a code.
          *
+         *     An account with an authenticator app gets 403 `authenticator_code_required` instead, whether or
+         *     not SMS codes are enabled.
+         *
          *     **Authentication:** `password` in the request body.
          */
         post: operations["sessions_open"];
@@ -9328,6 +9630,7 @@ export interface components {
              * @default Asia/Shanghai
              */
             time_zone: string;
+            unsupported_place?: ("guangzhou" | "hangzhou" | "nanjing" | "shenzhen" | "sichuan" | "wuhan") | null;
             wipe_at?: components["schemas"]["IgnoredField"];
         };
         /** @description A poll's texts and questions. */
@@ -9407,6 +9710,8 @@ export interface components {
              * @description How many other sessions the account has.
              */
             other_sessions: number;
+            /** @description The number of unused recovery codes. Present only if the account has an authenticator app. */
+            recovery_codes_left?: number;
         };
         /** @description The accounts that triggered the tasks `many_looks` and `accounts_outlived`. */
         AccountWarnings: {
@@ -9426,6 +9731,11 @@ export interface components {
             code?: string | null;
             /** @description The corrected column, for the action `fix`. The new text is not returned. */
             column?: string | null;
+        };
+        /** @description The recovery codes of a new authenticator app. They cannot be shown again. */
+        AddedAuthenticator: {
+            /** @description Each of these can be used once instead of a code from the app. */
+            recovery_codes: string[];
         };
         /** @description The address of a unit. */
         Address: {
@@ -9453,6 +9763,8 @@ export interface components {
         };
         /** @description A witness's confirmation that they saw an owner with their identity document. */
         AdvanceCheck: {
+            /** @description For a valid check, one entry for each running poll that covers the owner and accepts checks. */
+            ballots?: components["schemas"]["CheckedBallot"][];
             /** Format: date-time */
             checked_at: string;
             /**
@@ -9584,6 +9896,16 @@ export interface components {
             /** @example K7P4-92XD */
             serial: string;
         };
+        /** @description The credentials needed to remove an authenticator app. */
+        AuthenticatorRemoval: {
+            /** @description A code from the app, or a recovery code. */
+            code: string;
+            /**
+             * Format: password
+             * @description The account's password.
+             */
+            password: string;
+        };
         BTreeMap: {
             [key: string]: string;
         };
@@ -9592,6 +9914,19 @@ export interface components {
             /** @description The reason for returning to an earlier state. It is published. */
             reason: string;
             to: components["schemas"]["EarlierState"];
+        };
+        /** @description A ballot box. Its `seal` is confirmed by two people, and a `proposal` is waiting for the second. */
+        BallotBox: {
+            box: string;
+            proposal?: components["schemas"]["BoxStatement"];
+            /**
+             * Format: int32
+             * @description The envelopes scanned from the box, including rejected and previously recorded ones.
+             */
+            scanned: number;
+            seal?: components["schemas"]["BoxStatement"];
+            /** @enum {string} */
+            state: "unconfirmed" | "scanning" | "balanced";
         };
         /** @description The number of valid, blank and invalid ballots. */
         BallotsIn: {
@@ -9859,8 +10194,26 @@ export interface components {
             /** @description The number of the box's envelopes that were recorded as valid so far. */
             valid: number;
         };
+        /** @description What one or two people stated about a box. */
+        BoxStatement: {
+            /** Format: int32 */
+            envelopes: number;
+            /** @description Whether the box was sealed after voting ended. */
+            late: boolean;
+            /** @description Whether the caller stated this first. */
+            mine: boolean;
+            /** @description The reason, if this is a correction. */
+            reason?: string;
+            /** Format: date-time */
+            sealed_at: string;
+            tellers: string[];
+        };
         /** @description The boxes of a poll. */
         Boxes: {
+            /** @description Whether voting has ended and nothing prevents recording the opening. */
+            balanced?: boolean;
+            /** @description Every box, including those that nobody has confirmed yet. */
+            boxes?: components["schemas"]["BallotBox"][];
             /**
              * @description Whether some boxes are emptied only after voting ends. This is the case if paper ballots
              *     were issued with `boxes: true`.
@@ -9879,6 +10232,8 @@ export interface components {
              *     the first box is opened.
              */
             takes_entries: boolean;
+            /** @description The number of voters with several envelopes, between which two people must still choose. */
+            unsettled?: number;
         };
         /** @description A building with its number of units. */
         Building: {
@@ -9966,7 +10321,10 @@ export interface components {
              *     published or announced.
              */
             doubts: components["schemas"]["DoubtedCandidate"][];
-            /** @description The accepted candidates, sorted by the stroke count of their names. */
+            /**
+             * @description The accepted candidates, sorted by the stroke count of their names. Names without Chinese
+             *     characters come last, in alphabetical order.
+             */
             groups: components["schemas"]["StrokeGroup"][];
             /** @description All random draws, oldest first. */
             lots: components["schemas"]["Lot"][];
@@ -9982,7 +10340,7 @@ export interface components {
         CandidatePublication: {
             /**
              * @description All nomination numbers in a manually chosen order. Use this if `rule` is `strokes` and
-             *     cannot order some candidates.
+             *     cannot order some candidates. Any two names that it can compare must stay in stroke order.
              */
             order?: string[] | null;
             /** @description The reason for the manually chosen `order`. It is published. */
@@ -10098,6 +10456,8 @@ export interface components {
              * @example voted_already
              */
             hindrance?: string;
+            /** @description Whether a change of the flat's owners is waiting for a second staff member's approval. */
+            is_owner_change_pending?: boolean;
             /**
              * @description True if the poll's roll has no mobile number for the voter, otherwise missing. Requesting
              *     a code then fails with `voter_has_no_phone`, even if `levels` includes `sms`.
@@ -10188,7 +10548,10 @@ export interface components {
         /** @description Where owners can be checked in person. */
         CheckOffer: {
             contact?: components["schemas"]["PollContact"];
-            /** @description False until the community has published the roll of a poll. */
+            /**
+             * @description False if the community has no roll, or has neither a running poll nor anybody who can check
+             *     owners.
+             */
             is_available: boolean;
             /** @description Whether a check lets the owner vote in the current poll, as well as sign in. */
             opens_ballot: boolean;
@@ -10199,6 +10562,11 @@ export interface components {
         CheckProgress: {
             /** @description The owner's `id` in `GET …/owner/resume`. Missing while the request is waiting. */
             owner?: string;
+            /**
+             * @description A pass that counts as fresh for an hour after the check, like one obtained with an SMS code.
+             *     Send it in the header `Yepiao-Secret`.
+             */
+            pass?: string;
         };
         /** @description A request that is waiting for a witness. */
         CheckRequest: {
@@ -10227,6 +10595,15 @@ export interface components {
              * @example 5820 4719 3366
              */
             serial: string;
+        };
+        /** @description Whether a check opens the owner's ballot in a poll. */
+        CheckedBallot: {
+            /** @description What the owner can do about the hindrance. */
+            advice?: components["schemas"]["Words"];
+            /** @description The error code that using the check would return. Missing if it opens the ballot. */
+            hindrance?: string;
+            /** @description The poll's id. */
+            poll: string;
         };
         /**
          * @description A voting session, with the tokens of the owners whose identity was checked in person on this
@@ -10373,6 +10750,11 @@ export interface components {
              * @enum {string}
              */
             reason?: "not_proven" | "unreadable" | "other_holder" | "unit_unknown" | "repeated" | "nothing_to_change";
+            /**
+             * @description Whether the claimant may vote in a running poll that was announced before the claim.
+             * @enum {string}
+             */
+            second_review?: "waiting" | "approved" | "declined";
             /** @enum {string} */
             state: "open" | "confirmed" | "rejected" | "withdrawn";
             unit: components["schemas"]["Unit"];
@@ -10603,6 +10985,11 @@ export interface components {
             rules: string;
             /** @description IANA name of the time zone. */
             time_zone: string;
+            /**
+             * @description The community's place, if Yepiao has no rule set for it.
+             * @enum {string}
+             */
+            unsupported_place?: "guangzhou" | "hangzhou" | "nanjing" | "shenzhen" | "sichuan" | "wuhan";
             /**
              * Format: date-time
              * @description When the rehearsal will be deleted.
@@ -10949,7 +11336,7 @@ export interface components {
             /** @description The name of the person who delivered the slip. */
             deliverer?: string;
             /**
-             * @description Whether the owner is unknown and has to register before voting. If so, `name` is a
+             * @description Whether an unknown owner or an heir has to register before voting. If so, `name` is a
              *     placeholder.
              */
             is_owner_unknown?: boolean;
@@ -11007,6 +11394,33 @@ export interface components {
             /** @enum {string} */
             state: "waiting" | "ready" | "delivered" | "sent" | "closed" | "expired";
             wants: components["schemas"]["VoterWants"];
+        };
+        /** @description One of a voter's valid envelopes. */
+        DoubleEnvelope: {
+            /** @description Whether this is the envelope that currently counts. */
+            counts: boolean;
+            /** Format: date-time */
+            issued_at: string;
+            /** @description The name of the teller who issued the ballot. */
+            issued_by: string;
+            /** @description Whether it was issued after another of these envelopes. */
+            replacement: boolean;
+            serial: string;
+        };
+        /** @description A voter in whose name several valid envelopes came back. */
+        DoubleReturn: {
+            /** @description The same flat as `room`, as a structured address. */
+            address: components["schemas"]["Address"];
+            envelopes: components["schemas"]["DoubleEnvelope"][];
+            /**
+             * Format: int64
+             * @description The voter's number on the roll.
+             */
+            number: number;
+            proposal?: components["schemas"]["EnvelopeChoice"];
+            room: string;
+            /** @description The two people who decided which envelope counts. Empty until they have done so. */
+            settled_by: string[];
         };
         /** @description An accepted nomination that conflicts with the latest roll. */
         DoubtedCandidate: {
@@ -11123,6 +11537,14 @@ export interface components {
             /** @description False if the owner had signed already. */
             is_new: boolean;
         };
+        /** @description A choice of envelope that is waiting for a second person. */
+        EnvelopeChoice: {
+            /** @description The name of the person who chose it. */
+            by: string;
+            /** @description Whether the caller chose it. */
+            mine: boolean;
+            serial: string;
+        };
         /** @description The result of entering an envelope. */
         EnvelopeEntered: {
             /** @enum {string} */
@@ -11134,6 +11556,11 @@ export interface components {
             received: components["schemas"]["PaperReceived"];
             /** @enum {string} */
             state: "decided";
+        };
+        /** @description The envelopes that need a second look. */
+        EnvelopeReview: {
+            doubles: components["schemas"]["DoubleReturn"][];
+            rejected: components["schemas"]["RejectedEnvelope"][];
         };
         /**
          * @description The teller's judgement. `not_the_voter`: returned by somebody not entitled to do so; `torn`: opened; `spoiled`: the voter wants another paper. Where the voter has a proxy or guardian, a sound envelope is `by_voter` or `by_agent`, by who signed it.
@@ -11329,6 +11756,8 @@ export interface components {
             is_developer: boolean;
             /** @description The owners' full names. The list can be empty if the voter is the developer. */
             names: string[];
+            /** @description A warning for the witness if the flat's owners have changed, or a change is waiting. */
+            owner_note?: components["schemas"]["Words"];
             /** @description The person whom the owners have chosen to vote for them. */
             representative?: string;
             /** @description The flat on the slip. */
@@ -11438,6 +11867,47 @@ export interface components {
             statements: components["schemas"]["StatementAnswers"];
             /** @description The unit's address, formatted for display. */
             unit: string;
+        };
+        /** @description A voter who was issued a paper ballot. */
+        HandOutFlat: {
+            /** @description Whether the hand-out is recorded. */
+            handed: boolean;
+            /**
+             * Format: int64
+             * @description The voter's number on the roll.
+             */
+            number: number;
+            /** @description The flat's number within the stairwell. */
+            room: string;
+        };
+        /** @description A confirmed signature list. */
+        HandOutList: {
+            /** Format: date-time */
+            at: string;
+            /** @description The name of the person who confirmed the list. */
+            by: string;
+            /** @description The number of voters whose hand-out the list records. */
+            flats: number;
+            /** @description The folder under `…/documents` for photos of the signed list. */
+            folder: string;
+            /** @description The number by which the delivery register cites the list. */
+            number: number;
+            /** @description The number of photos in the folder. */
+            photos: number;
+        };
+        /** @description A stairwell in which paper ballots were issued. */
+        HandOutStairwell: {
+            building: string;
+            flats: components["schemas"]["HandOutFlat"][];
+            lists: components["schemas"]["HandOutList"][];
+            /** @description Empty if the building has no stairwells. */
+            stair: string;
+        };
+        /** @description The progress of the hand-out in one building. */
+        HandOuts: {
+            /** @description All of the caller's buildings in which paper ballots were issued. */
+            buildings: string[];
+            stairwells: components["schemas"]["HandOutStairwell"][];
         };
         /**
          * @description `in_person`: to the voter (本人); `household`: to an adult of the household (同住成年家属); `letterbox`: into the letterbox or under the door; `post`: by post.
@@ -11679,7 +12149,7 @@ export interface components {
             may_be_confirmed: boolean;
             /** @description The number of rows that have this problem. */
             rows: number;
-            topic?: ("outdated" | "odd_place" | "one_number" | "number_twice") | null;
+            topic?: ("outdated" | "odd_place" | "one_number" | "number_twice" | "name_comma" | "name_lines" | "name_picture") | null;
             /** @description The text that all affected cells contain, such as `空置`. Missing if the cells differ. */
             word?: string;
         };
@@ -12042,7 +12512,7 @@ export interface components {
             entry: string;
             period: components["schemas"]["BoardPeriod"];
         };
-        /** @description A flat whose owner was unknown at the announcement, and was later allowed to vote. */
+        /** @description A flat whose owners were identified or changed after the announcement. */
         LateOwner: {
             /**
              * Format: date-time
@@ -12051,6 +12521,11 @@ export interface components {
             approved_at: string;
             /** @description The two staff members who checked the title document. */
             checked_by: string[];
+            /**
+             * @description Whether an old or new owner's name is also listed for another flat. Votes are neither split
+             *     nor merged after the announcement.
+             */
+            involves_other_flats?: boolean;
             /** @description The flat. */
             unit: components["schemas"]["Address"];
         };
@@ -13148,6 +13623,8 @@ export interface components {
             paragraphs: string[];
             /** @description An explanation of the local restrictions on phone voting, if there are any. */
             phone_note?: components["schemas"]["Words"];
+            /** @description A warning for a recorded vote if Yepiao does not apply the community's local rules. */
+            place_warning?: components["schemas"]["Words"];
             /** Format: date-time */
             published_at?: string;
             /** @enum {string} */
@@ -13301,6 +13778,20 @@ export interface components {
              */
             voters?: number[] | null;
         };
+        /** @description A new authenticator app, with the account holder's credentials. */
+        NewAuthenticator: {
+            /** @description The code that the app shows now. */
+            app_code: string;
+            /** @description The code from `POST /api/v1/me/codes`. Required if SMS codes are enabled. */
+            code?: string | null;
+            /** @description The key that you gave the app: 160 random bits in upper-case Base32. */
+            key: string;
+            /**
+             * Format: password
+             * @description The account's password.
+             */
+            password: string;
+        };
         /** @description An encrypted and signed ballot. */
         NewBallot: {
             /** @description The ballot's JSON. It is sent as a string because the signature covers its exact bytes. */
@@ -13349,12 +13840,16 @@ export interface components {
             box: string;
             /**
              * Format: int32
-             * @description The number of envelopes in the box. At most this many envelopes from the box can be counted.
+             * @description The number of envelopes in the box. Exactly this many must be scanned from it.
              */
             envelopes: number;
+            /** @description Confirms that the box was sealed after voting ended, so that its envelopes are void. */
+            late?: boolean;
+            /** @description The reason for correcting a confirmed box. It is published with the result. */
+            reason?: string | null;
             /**
              * Format: date-time
-             * @description When the box was sealed. Must not be after the end of voting.
+             * @description When the box was sealed. It can be after the end of voting only if `late` is set.
              */
             sealed_at: string;
         };
@@ -13533,6 +14028,14 @@ export interface components {
             /** @description The id of the poll that approved the project. Its result must be final. */
             poll: string;
         };
+        /** @description A stairwell whose paper ballots were handed out. */
+        NewHandOut: {
+            building: string;
+            /** @description The numbers of the voters in this stairwell who did not receive their ballot. */
+            except?: number[];
+            /** @description Empty if the building has no stairwells. */
+            stair: string;
+        };
         /** @description An invitation to a role. */
         NewInvitation: {
             /** @description The buildings to assign if the role is `canvasser`. */
@@ -13555,12 +14058,21 @@ export interface components {
         };
         /** @description The recipients of paper ballots, given either as a list of voters or as a building. */
         NewIssue: {
-            /** @description Whether voters who already have a paper ballot get a new one, which voids the old one. */
+            /**
+             * @description Whether voters who already have a paper ballot get a new one. The old one stays valid, and
+             *     the first to come back counts.
+             */
             again?: boolean;
             /**
+             * @description The names of ballot boxes, each of at most 64 characters. They imply `boxes`, are added to
+             *     any earlier names and are printed on the labels. The count cannot begin until two people
+             *     have confirmed each box and all of its envelopes are scanned.
+             */
+            box_names?: string[];
+            /**
              * @description Whether envelopes can be returned to ballot boxes that are emptied only after voting ends.
-             *     If so, and paper ballots are still outstanding when voting ends, the count waits up to 48
-             *     hours for the box opening to be recorded.
+             *     If so, and paper ballots are still outstanding when voting ends, the count waits for the
+             *     box opening to be recorded.
              */
             boxes?: boolean;
             /**
@@ -13820,6 +14332,7 @@ export interface components {
             extent?: components["schemas"]["ExtentPart"][];
             head_count?: components["schemas"]["IgnoredField"];
             phone_note?: components["schemas"]["IgnoredField"];
+            place_warning?: components["schemas"]["IgnoredField"];
             /**
              * @description The kind of list. `petition` is not allowed, because only owners can open one.
              * @enum {string}
@@ -13871,6 +14384,7 @@ export interface components {
             /**
              * @description The digest of the frozen notice to correct, if `kind` is `correction`. If a ruling has yet
              *     to be announced, it defaults to the result notice, and the draft states the ruling.
+             *     Otherwise, leave it out to announce the password resets that no colleague has confirmed.
              */
             corrects?: string | null;
             /**
@@ -13992,6 +14506,11 @@ export interface components {
              * @description The latest time to which the voting may be extended. If omitted, it cannot be extended.
              */
             extend_until?: string | null;
+            /**
+             * @description Makes the service the only trustee, so that nobody needs a key file. This is allowed only in
+             *     a paper-only poll. It replaces any appointed trustees, unless they have begun their keys.
+             */
+            service_key?: boolean;
         };
         /** @description An owner's response to a list. */
         NewOwnLine: {
@@ -14044,9 +14563,10 @@ export interface components {
         };
         /** @description A new petition and its initiator. */
         NewPetition: {
-            challenge: string;
+            /** @description Omit this and `code` if you send the pass from a fresh in-person check. */
+            challenge?: string;
             /** @description The six-digit code from the SMS. */
-            code: string;
+            code?: string;
             entitled?: components["schemas"]["StatedOwners"] | null;
             /**
              * @description `meeting` asks for an extraordinary assembly (临时会议), `recall` for a recall (罢免), and
@@ -14074,7 +14594,10 @@ export interface components {
         };
         /** @description A request to create a token, with the account holder's credentials. */
         NewProgramToken: {
-            /** @description The code from `POST /api/v1/me/codes`. Required if two-factor authentication is enabled. */
+            /**
+             * @description A code from the account's authenticator app, if it has one. Otherwise, if SMS codes are
+             *     enabled, the code from `POST /api/v1/me/codes`.
+             */
             code?: string | null;
             /** @description The name of the API client that will use the token. */
             name: string;
@@ -14111,6 +14634,12 @@ export interface components {
              */
             owners_matter?: boolean | null;
             text: string;
+        };
+        /** @description A rejected envelope with its new verdict, which must be `sound`, `by_voter` or `by_agent`. */
+        NewReversal: {
+            envelope: components["schemas"]["EnvelopeSeen"];
+            /** @example K7P4-92XD */
+            serial: string;
         };
         /** @description A new review. */
         NewReview: {
@@ -14288,6 +14817,7 @@ export interface components {
             member?: string | null;
         };
         NewTermMember: {
+            in_doubt?: components["schemas"]["IgnoredField"];
             name: string;
             office?: ("director" | "deputy" | "member") | null;
             seated_on?: components["schemas"]["IgnoredField"];
@@ -14941,6 +15471,8 @@ export interface components {
             phi: string;
             /** Format: date-time */
             prepared_at: string;
+            /** @description Whether the service is the poll's trustee. */
+            service_key?: boolean;
         };
         /** @description Votes for one answer, by how they were cast. */
         OptionCounted: {
@@ -15355,6 +15887,27 @@ export interface components {
              */
             amount: number;
         };
+        /** @description A change to the names on one unit. */
+        OwnerChange: {
+            /** @description The number of the claim that holds the owner's documents. */
+            claim_number?: string;
+            /** @description The name of the staff member who changed the roll. */
+            entered_by: string;
+            id: string;
+            review: components["schemas"]["SecondReview"];
+            unit: components["schemas"]["Address"];
+        };
+        /** @description The second person's decision on a change of owners. */
+        OwnerChangeReview: {
+            /** @description The change's id. */
+            change: string;
+            verdict: components["schemas"]["SecondVerdict"];
+        };
+        /** @description The changes of owners that wait for a second person. */
+        OwnerChanges: {
+            /** @description The oldest 20. */
+            changes: components["schemas"]["OwnerChange"][];
+        };
         /** @description Flat and name of an owner who requests a code. */
         OwnerCodeRequest: {
             /**
@@ -15392,6 +15945,8 @@ export interface components {
              *     their ID number. Only a keyed digest and the last four characters are stored.
              */
             id_number?: string | null;
+            /** @description Whether the owner has died. No ballot is accepted in their name. Omit it to keep the mark. */
+            is_deceased?: boolean | null;
             name: string;
             /**
              * @description The phone number. If it is omitted, the known phone numbers are kept. If it is empty, the
@@ -15545,9 +16100,9 @@ export interface components {
         /** @description A request to sign out. */
         OwnerSignOut: {
             /**
-             * @description Whether to also revoke the authenticated owner's passes and cookies in every browser,
-             *     including access to petitions that were started with their number. This requires a pass
-             *     obtained with an SMS code.
+             * @description Whether to also revoke the authenticated owner's passes and cookies in every browser. This
+             *     requires a pass from an SMS code or a fresh in-person check. A pass from a code also revokes
+             *     access to the petitions that were started with that number.
              */
             everywhere?: boolean | null;
             /**
@@ -15559,6 +16114,8 @@ export interface components {
         /** @description The flat and full name, as written on the newest roll. */
         OwnerToCheck: {
             name: string;
+            /** @description Why the owner cannot vote in a running poll yet, even after this check. */
+            owner_note?: components["schemas"]["Words"];
             unit: components["schemas"]["Address"];
         };
         /**
@@ -15667,6 +16224,11 @@ export interface components {
             /** @description Paper ballots with a valid answer, including abstentions (弃权). */
             valid: components["schemas"]["PaperWeight"];
         };
+        /** @description The key for one teller's unfinished count. */
+        PaperDraftKey: {
+            /** @description 32 random bytes in hexadecimal. */
+            key: string;
+        };
         /** @description A paper ballot issued to a voter. */
         PaperIssued: {
             /** @description The same flat as `room`, as a structured address. */
@@ -15747,11 +16309,20 @@ export interface components {
              * @description The voter's number on the roll.
              */
             number: number;
+            /** @description A warning that the flat's owner has changed. */
+            owner_note?: components["schemas"]["Words"];
+            /** @description True if an envelope from a box was already recorded during voting. It keeps its verdict. */
+            recorded_before?: boolean;
             /** @description Whether the paper ballot is counted instead of the voter's electronic ballot. */
             replaces_ballot: boolean;
             room: string;
             /** @description What the teller has to do with the envelope. */
             said: components["schemas"]["SaidToTeller"];
+            /**
+             * Format: int32
+             * @description How many envelopes have now been scanned from the box.
+             */
+            scanned?: number;
         };
         /** @description A restart of the count before its sheet was sealed. */
         PaperRestart: {
@@ -15818,6 +16389,18 @@ export interface components {
              *     agree.
              */
             entered: components["schemas"]["PaperTeller"][];
+            /**
+             * Format: int64
+             * @description How many unreturned ballots the caller gave out, and therefore cannot receive. Only
+             *     `GET …/papers` includes it, and only if there are any.
+             */
+            own_outstanding?: number;
+            /**
+             * @description The caller's last step in this round: `entered` the totals, or `uploaded` the signed sheet.
+             *     Only `GET …/papers` includes it.
+             * @enum {string}
+             */
+            own_step?: "entered" | "uploaded";
             /** @description The number of invalid returned paper ballots for each reason. */
             reasons: {
                 [key: string]: number;
@@ -16069,6 +16652,8 @@ export interface components {
              * @description When the owner signed.
              */
             at: string;
+            /** @description True if the signer was checked in person instead of entering an SMS code. */
+            checked_in_person?: boolean;
             /**
              * @description Whether the initiator re-entered the signature after it was withdrawn from a recently
              *     changed phone number.
@@ -16367,6 +16952,8 @@ export interface components {
              *     yet.
              */
             objections_unanswered: number;
+            /** @description A warning to show beside the result if Yepiao does not apply the community's local rules. */
+            place_warning?: components["schemas"]["Words"];
             /** @description The poll's id. */
             poll: string;
             /**
@@ -16855,6 +17442,8 @@ export interface components {
         };
         PublicMember: {
             building?: string;
+            /** @description Whether the member cannot be found on the newest roll, so that their seat must be checked. */
+            in_doubt?: boolean;
             name: string;
             /** @enum {string} */
             office: "director" | "deputy" | "member";
@@ -17136,6 +17725,26 @@ export interface components {
              */
             expires_at: string;
         };
+        /** @description An envelope that was recorded as void. */
+        RejectedEnvelope: {
+            /** @description The same flat as `room`, as a structured address. */
+            address: components["schemas"]["Address"];
+            /** @enum {string} */
+            because: "unsigned" | "not_the_voter" | "torn" | "spoiled" | "other" | "late" | "replaced" | "voted_electronically" | "voted_on_paper";
+            /** @description The name of the person who rejected the envelope. */
+            by: string;
+            /** @description Whether the caller rejected it, and so cannot reverse the rejection. */
+            mine: boolean;
+            /**
+             * Format: int64
+             * @description The voter's number on the roll.
+             */
+            number: number;
+            /** @description False if the envelope is late, or if its voter disowned and replaced it. */
+            reversible: boolean;
+            room: string;
+            serial: string;
+        };
         /** @description A request to reject a claim. */
         Rejection: {
             /** @description The answer for the claimant. */
@@ -17253,7 +17862,7 @@ export interface components {
          *     could change the outcome.
          */
         ResultDisclosure: {
-            /** @description Whether there is nothing to disclose. `lines` then has one sentence that says so. */
+            /** @description Whether there is nothing to disclose. The first of the `lines` then says so. */
             clean: boolean;
             /** @description Whether the outcome of any item is uncertain. */
             could_change: boolean;
@@ -17774,18 +18383,22 @@ export interface components {
             code?: string | null;
             is_on: boolean;
         };
-        /** @description Whether the claimant may vote in polls that were announced while the owner was unknown. */
+        /** @description Whether a change of owners applies to a poll that had already been announced. */
         SecondReview: {
-            /** @description Whether the caller confirmed the claim, and therefore cannot review it. */
+            /** @description The full names of the owners who are added. */
+            added?: string[];
+            /** @description Whether the caller made the change, and therefore cannot review it. */
             is_confirmed_by_caller: boolean;
+            /** @description The full names of the owners who are removed. */
+            removed?: string[];
             /**
-             * @description The claimant can vote once this is `approved`.
+             * @description The change applies once this is `approved`.
              * @enum {string}
              */
             state: "waiting" | "approved" | "declined";
         };
         /**
-         * @description `approve` lets the claimant vote. `decline` raises an objection in their name.
+         * @description `approve` lets the new owner vote. `decline` raises an objection in their name.
          * @enum {string}
          */
         SecondVerdict: "approve" | "decline";
@@ -18054,7 +18667,10 @@ export interface components {
         };
         /** @description A login name and a password. */
         SignIn: {
-            /** @description The code from `POST /api/v1/sessions/codes`, or one issued by the operator. */
+            /**
+             * @description The code from `POST /api/v1/sessions/codes`, or one issued by the operator. An account with
+             *     an authenticator app needs a code from the app or a recovery code instead.
+             */
             code?: string | null;
             /** @description The login name. It is case-insensitive. */
             login: string;
@@ -18274,6 +18890,11 @@ export interface components {
              */
             resend_at: string;
         };
+        /** @description The question that you answer with yes. */
+        StaffConfirmation: {
+            /** @description The question's `id`. */
+            question: string;
+        };
         /** @description The petitions that the caller may see. */
         StaffPetitions: {
             /** @description Newest first. */
@@ -18283,6 +18904,43 @@ export interface components {
              *     committee may.
              */
             may_read_names: boolean;
+        };
+        /** @description Something that a colleague can confirm about a staff member. */
+        StaffQuestion: {
+            account: string;
+            /**
+             * Format: date-time
+             * @description When a posted notice lets the account work without a confirmation, except in rulings.
+             */
+            announced_from?: string | null;
+            /** @description Whether you are one of them. */
+            can_confirm: boolean;
+            /** @description The names of the people who can confirm. */
+            confirmers: string[];
+            id: string;
+            /** @description Whether the question currently prevents any step other than a ruling. */
+            is_blocking: boolean;
+            /**
+             * @description What you confirm:
+             *
+             *     - `reset`, `invitation`: you watched this person choose their own password.
+             *     - `namesake`: this person is not the nominee with the same name.
+             *     - `allow_reset`, `allow_removal`: the chair may reset this person's password, or remove them,
+             *       in the next 24 hours.
+             * @enum {string}
+             */
+            kind: "reset" | "invitation" | "namesake" | "allow_reset" | "allow_removal";
+            /** @description The name under which the account acts in this poll. */
+            name: string;
+            /**
+             * Format: date-time
+             * @description When the reset link or invitation was used.
+             */
+            since?: string | null;
+        };
+        /** @description The open questions about a poll's staff. */
+        StaffQuestions: {
+            questions: components["schemas"]["StaffQuestion"][];
         };
         /** @description A reminder for the voters of one stairwell (单元). */
         StairReminder: {
@@ -18404,7 +19062,8 @@ export interface components {
             /**
              * @description `text_missing`, `text_unadapted`, `notice_unwritten`, `notice_unposted`, `periods_overlap`,
              *     `nomination_runs`, `namesakes`, `unreachable`, `seats_changed`, `petition_limit`,
-             *     `namesakes_unanswered`, `few_voters`,
+             *     `namesakes_unanswered`, `few_voters`, `long_holiday`, `holidays_missing`,
+             *     `unsupported_place`,
              *     `candidate_trustee`, `fewer_than_seats`, `no_choice`, `posting_tight`, `voting_short`,
              *     `group_limit`, `no_https`, `single_trustee`, `no_spare_trustee`, `undelivered`, `unreached`,
              *     `officers_missing`, `official_platform`, `named_votes` or `sms_signature`. More may be
@@ -18613,6 +19272,11 @@ export interface components {
              *     rule set.
              */
             parking_as_area?: boolean | null;
+            /**
+             * @description Whether to refuse secret ballots in the name of an owner whose death was confirmed, so that
+             *     the heirs must register first. By default, staff are only warned.
+             */
+            require_heirs?: boolean | null;
         };
         /** @description A pending task. */
         Task: {
@@ -18787,6 +19451,7 @@ export interface components {
              *     omitted, the linked account stays the same.
              */
             account?: string | null;
+            in_doubt?: components["schemas"]["IgnoredField"];
             name: string;
             seated_on?: components["schemas"]["IgnoredField"];
             unit?: components["schemas"]["Unit"] | null;
@@ -18986,6 +19651,11 @@ export interface components {
         /** @description A candidate in the proposed list. */
         ToBePublished: {
             building: string;
+            /**
+             * @description The nomination numbers of the candidates whom a manual `order` may list either before or
+             *     after this one. Missing if the strokes decide every comparison.
+             */
+            can_swap_with?: string[];
             name: string;
             /** @description The nomination's number. */
             number: string;
@@ -19173,6 +19843,8 @@ export interface components {
         /** @description A right holder. */
         UnitOwner: {
             guardian?: string | null;
+            /** @description Whether the owner has died. */
+            is_deceased?: boolean;
             /**
              * @description The kind of ID number. Missing if there is no ID number.
              * @enum {string}
@@ -19810,6 +20482,11 @@ export interface operations {
                             rules: string;
                             /** @description IANA name of the time zone. */
                             time_zone: string;
+                            /**
+                             * @description The community's place, if Yepiao has no rule set for it.
+                             * @enum {string}
+                             */
+                            unsupported_place?: "guangzhou" | "hangzhou" | "nanjing" | "shenzhen" | "sichuan" | "wuhan";
                             /**
                              * Format: date-time
                              * @description When the rehearsal will be deleted.
@@ -20466,6 +21143,123 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
+    voting_confirm_owner: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CheckSerial"];
+            };
+        };
+        responses: {
+            /** @description The owner on the roll */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnerToCheck"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    voting_decline_owner: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CheckSerial"];
+            };
+        };
+        responses: {
+            /** @description The owner on the roll */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnerToCheck"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    voting_look_up_owner: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CheckSerial"];
+            };
+        };
+        responses: {
+            /** @description The owner on the roll */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnerToCheck"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
     claims_list: {
         parameters: {
             query?: {
@@ -20994,7 +21788,7 @@ export interface operations {
             query?: {
                 /** @description The text to search for: an address in any format (`3-2-501`, `3栋2单元501`, `501`), the beginning of a name, or a number. */
                 q?: string;
-                /** @description Only rows in this state: `valid`, `ended`, `all`. */
+                /** @description Only rows in this state: `valid`, `ended`, `hindered`, `all`. */
                 state?: string;
                 /** @description The sort order: `newest`, `unit`. The default is `newest`. */
                 order?: string;
@@ -23752,6 +24546,7 @@ export interface operations {
              * @description - [`too_late`](/problems/too_late), for example: It is too late for this step.
              *     - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3).
              *     - [`newer_roll`](/problems/newer_roll): A new roll has been imported since this one was published
+             *     - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first
              *     - [`not_nominated`](/problems/not_nominated), for example: To elect a committee, first open nominations and publish the candidates.
              *     - [`candidates_changed`](/problems/candidates_changed): The candidates have changed since they were published: finish the reviews and publish them again
              *     - [`nothing_asked`](/problems/nothing_asked): There is nothing to vote on yet. Add a question first
@@ -24307,7 +25102,8 @@ export interface operations {
                 /** @description The poll's id. */
                 poll: string;
                 /**
-                 * @description The folder's name: `boxes`, `offline`, `answer`, an authorisation's `folder`, or the `key`
+                 * @description The folder's name: `boxes`, `offline`, `answer`, the `folder` of an authorisation or a
+                 *     signature list, or the `key`
                  *     of a checklist item.
                  */
                 folder: string;
@@ -24345,7 +25141,8 @@ export interface operations {
                 /** @description The poll's id. */
                 poll: string;
                 /**
-                 * @description The folder's name: `boxes`, `offline`, `answer`, an authorisation's `folder`, or the `key`
+                 * @description The folder's name: `boxes`, `offline`, `answer`, the `folder` of an authorisation or a
+                 *     signature list, or the `key`
                  *     of a checklist item.
                  */
                 folder: string;
@@ -25862,6 +26659,8 @@ export interface operations {
              *     - [`not_in_group`](/problems/not_in_group): Only the chair and members can review nominations
              *     - [`nominated_already`](/problems/nominated_already): This person has already been nominated and must withdraw before applying again. If that nomination is forged, tell the reviewers
              *     - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first.
+             *     - [`accounts_linked`](/problems/accounts_linked): Two accounts count as one person after a password reset. Ask another colleague to do this step, or to open Today and confirm the reset under Colleague confirmations. A confirmation does not apply to earlier acts
+             *     - [`staff_namesake`](/problems/staff_namesake): A nominee has your name, and nominees cannot work on their own election. If it is somebody else, ask a colleague to review that nomination and confirm this under Colleague confirmations
              *     - [`reviewed_twice`](/problems/reviewed_twice): You have already reviewed this nomination. A second member must review it too
              *     - [`reviewer_partial`](/problems/reviewer_partial): You cannot review this nomination if you are a candidate or recommended the nominee. Ask another member
              *     - [`review_decided`](/problems/review_decided): This review is already complete
@@ -27337,6 +28136,80 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
+    claims_list_owner_changes: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The waiting changes */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OwnerChanges"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    claims_review_owner_change: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["OwnerChangeReview"];
+            };
+        };
+        responses: {
+            /** @description Recorded */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
     papers_show: {
         parameters: {
             query?: never;
@@ -27587,9 +28460,47 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
-    papers_forms: {
+    papers_create_draft_key: {
         parameters: {
             query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The key */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PaperDraftKey"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    papers_forms: {
+        parameters: {
+            query?: {
+                /** @description Whether to print a signature list before each stairwell's ballots. */
+                lists?: boolean;
+            };
             header?: {
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -27615,6 +28526,82 @@ export interface operations {
                 };
                 content: {
                     "text/html": string;
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    papers_show_hand_outs: {
+        parameters: {
+            query?: {
+                /** @description One of the response's `buildings`. Defaults to the first. */
+                building?: string;
+            };
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The building's stairwells */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HandOuts"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    papers_record_hand_out: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewHandOut"];
+            };
+        };
+        responses: {
+            /** @description Recorded */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HandOutList"];
                 };
             };
             400: components["responses"]["BadRequest"];
@@ -27963,6 +28950,77 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
+    papers_reverse_rejection: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewReversal"];
+            };
+        };
+        responses: {
+            /** @description What to do with the envelope */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PaperReceived"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    papers_show_envelope_review: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The envelopes, by voter */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EnvelopeReview"];
+                };
+            };
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
     papers_show_scan: {
         parameters: {
             query?: never;
@@ -28064,6 +29122,45 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["PaperSealed"];
                 };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    papers_choose_envelope: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ThePaper"];
+            };
+        };
+        responses: {
+            /** @description Recorded */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
@@ -29962,6 +31059,77 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
+    polls_show_staff_questions: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The open questions */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StaffQuestions"];
+                };
+            };
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    polls_confirm_staff_question: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path: {
+                /** @description The community's id. */
+                community: string;
+                /** @description The poll's id. */
+                poll: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StaffConfirmation"];
+            };
+        };
+        responses: {
+            /** @description The remaining questions */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StaffQuestions"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            404: components["responses"]["NotFound"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
     polls_name: {
         parameters: {
             query?: never;
@@ -31507,7 +32675,7 @@ export interface operations {
             };
             /**
              * @description - The body is too large (`too_large`).
-             *     - [`roll_file_too_large`](/problems/roll_file_too_large): This file is too large. The limits are 16 MiB, 64 sheets and 100,000 rows per sheet. Keep only the sheet with the roll
+             *     - [`roll_file_too_large`](/problems/roll_file_too_large): This file is larger than 16 MiB. Copy only the roll into a new workbook and upload that
              */
             413: {
                 headers: {
@@ -31593,7 +32761,13 @@ export interface operations {
     };
     imports_begin: {
         parameters: {
-            query?: never;
+            query?: {
+                /**
+                 * @description Whether ambiguous names and struck-out rows need a decision. By default, they are accepted
+                 *     and reported in the preview's `notes`.
+                 */
+                ask_doubts?: boolean;
+            };
             header?: {
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
@@ -31659,7 +32833,7 @@ export interface operations {
             };
             /**
              * @description - The body is too large (`too_large`).
-             *     - [`roll_file_too_large`](/problems/roll_file_too_large): This file is too large. The limits are 16 MiB, 64 sheets and 100,000 rows per sheet. Keep only the sheet with the roll
+             *     - [`roll_file_too_large`](/problems/roll_file_too_large): This file is larger than 16 MiB. Copy only the roll into a new workbook and upload that
              */
             413: {
                 headers: {
@@ -34694,6 +35868,74 @@ export interface operations {
             default: components["responses"]["OtherError"];
         };
     };
+    me_add_authenticator: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewAuthenticator"];
+            };
+        };
+        responses: {
+            /** @description The recovery codes */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AddedAuthenticator"];
+                };
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
+    me_remove_authenticator: {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AuthenticatorRemoval"];
+            };
+        };
+        responses: {
+            /** @description Removed */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
+            403: components["responses"]["Forbidden"];
+            413: components["responses"]["ContentTooLarge"];
+            415: components["responses"]["UnsupportedMediaType"];
+            422: components["responses"]["UnprocessableContent"];
+            429: components["responses"]["TooManyRequests"];
+            default: components["responses"]["OtherError"];
+        };
+    };
     me_send_own_code: {
         parameters: {
             query?: never;
@@ -35731,7 +36973,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             /**
              * @description - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
-             *     - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Request a new code
+             *     - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Confirm your identity again
              */
             401: {
                 headers: {
@@ -36334,7 +37576,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             /**
              * @description - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
-             *     - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Request a new code
+             *     - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Confirm your identity again
              */
             401: {
                 headers: {
@@ -36810,7 +38052,10 @@ export interface operations {
     petitions_resume_initiator: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description The owner's pass from a fresh in-person check */
+                "Yepiao-Secret"?: string;
+            };
             path: {
                 /** @description The community's id. */
                 community: string;
@@ -36828,6 +38073,7 @@ export interface operations {
                     "application/json": components["schemas"]["RememberedInitiator"];
                 };
             };
+            401: components["responses"]["Unauthorized"];
             404: components["responses"]["NotFound"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
@@ -37728,6 +38974,8 @@ export interface operations {
         parameters: {
             query?: never;
             header?: {
+                /** @description The owner's pass from a fresh in-person check */
+                "Yepiao-Secret"?: string;
                 /** @description Repeating the request with the same key within a day returns the same reply and changes nothing. */
                 "Idempotency-Key"?: string;
             };
@@ -37753,6 +39001,7 @@ export interface operations {
                 };
             };
             400: components["responses"]["BadRequest"];
+            401: components["responses"]["Unauthorized"];
             404: components["responses"]["NotFound"];
             413: components["responses"]["ContentTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
@@ -39153,6 +40402,8 @@ export interface operations {
              *     - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member
              *     - [`witness_only`](/problems/witness_only): Companies, the developer and owners with no ID number on the roll must show their documents to a staff member
              *     - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved
+             *     - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance
+             *     - [`owner_change_pending`](/problems/owner_change_pending): The change of owners has been entered. A second staff member must approve it under “Changes of owner” before the new owner can vote
              *     - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
              *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
              */
@@ -39271,6 +40522,8 @@ export interface operations {
              * @description - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member
              *     - [`witness_only`](/problems/witness_only): Companies, the developer and owners with no ID number on the roll must show their documents to a staff member
              *     - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved
+             *     - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance
+             *     - [`owner_change_pending`](/problems/owner_change_pending): The change of owners has been entered. A second staff member must approve it under “Changes of owner” before the new owner can vote
              *     - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
              *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
              */
@@ -40566,7 +41819,7 @@ export interface operations {
             };
             /**
              * @description - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
-             *     - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Request a new code
+             *     - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Confirm your identity again
              */
             401: {
                 headers: {
@@ -40579,7 +41832,7 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`owner_code_needed`](/problems/owner_code_needed): Please request a new code to confirm your identity
+             * @description - [`owner_code_needed`](/problems/owner_code_needed): Please confirm your identity again
              *     - [`former_owner`](/problems/former_owner): You are not listed as an owner of this flat. If that is wrong, register as an owner or contact the committee
              */
             403: {
@@ -40791,7 +42044,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             /**
              * @description - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
-             *     - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Request a new code
+             *     - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Confirm your identity again
              */
             401: {
                 headers: {
@@ -40804,7 +42057,7 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`owner_code_needed`](/problems/owner_code_needed): Please request a new code to confirm your identity
+             * @description - [`owner_code_needed`](/problems/owner_code_needed): Please confirm your identity again
              *     - [`former_owner`](/problems/former_owner): You are not listed as an owner of this flat. If that is wrong, register as an owner or contact the committee
              */
             403: {
@@ -42465,6 +43718,7 @@ export interface operations {
             /**
              * @description - [`sign_in_code_required`](/problems/sign_in_code_required): Enter the code sent to you by SMS. API clients should use an API token instead, which you can create under “My account”
              *     - [`phone_required`](/problems/phone_required): To receive codes, first add a mainland China mobile number to your account
+             *     - [`authenticator_code_required`](/problems/authenticator_code_required): Enter the 6-digit code from your authenticator app, or a recovery code
              */
             403: {
                 headers: {
@@ -42491,6 +43745,7 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
+             *     - [`authenticator_code_wrong`](/problems/authenticator_code_wrong): That code is wrong or has been used. Try another recovery code, or check your phone's clock and wait for the app's next code
              *     - [`code_wrong`](/problems/code_wrong): That code is wrong. Check it and try again
              */
             422: {

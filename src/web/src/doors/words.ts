@@ -69,8 +69,8 @@ export const T = {
   quick: said('交给本人，已签存根', 'To the owner, stub signed'),
   other: said('代收、信箱、手机签字', 'Other delivery options'),
   ownerUnknown: said(
-    '名册上不知道这套房是谁的，租户不能投票。请住户转告业主：凭产权证明办理业主登记，通过以后才能投。',
-    'The owner of this flat is unknown, and tenants cannot vote. Ask the resident to tell the owner to register with a title document.',
+    '这套房的业主不详或已故，租户不能投票。请转告业主或继承人：凭产权证明办理业主登记，通过以后才能投。',
+    'The owner of this flat is unknown or has died, and tenants cannot vote. The owner or an heir must register with a title document.',
   ),
   noSlip: withTitles(({ chair }) =>
     said(

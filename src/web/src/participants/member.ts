@@ -90,7 +90,8 @@ export class Member {
     const plain = crypt('decrypt', beta.subtract(alpha.multiply(this.#receiving)), alpha, data);
     try {
       const signed = readInOrder(plain, signedMessage);
-      if (!isSigned(signed.message, sender, signed.signature)) throw new Fault('proof', 'not signed by its sender', ['unsignedBySender']);
+      if (!isSigned(signed.message, sender, signed.signature))
+        throw new Fault('proof', 'not signed by its sender', ['unsignedBySender']);
 
       const addressed = readText(signed.message, (reader) => {
         const { recipient, message } = reader.fields(['recipient', 'message']);

@@ -59,8 +59,8 @@ export function has(poll: Poll, part: Part, now: number): boolean {
     case 'roll':
       return rollHangs(poll, now) || poll.roll_corrected === true || poll.late_owners !== undefined;
     case 'claims':
-      // The roll stands from the announcement on; later claims are objections.
-      return poll.state !== 'cancelled' && !reached(poll, 'announced');
+      // An heir or buyer can still be approved while voting is open.
+      return poll.state !== 'cancelled' && !reached(poll, 'closed');
     case 'nominate':
       return elects(poll) && poll.state !== 'cancelled' && reached(poll, 'roll_published') && !reached(poll, 'open');
     case 'candidates':

@@ -99,7 +99,10 @@ it('the chair sees who must confirm, and can draft a notice in case he is away',
   await inspect(chair, 'confirmation-awaited');
 
   await pressButton(chair, '起草更正公告');
-  await chair.getByText(/工作人员刘敏的账号密码由他人重设过/).first().waitFor();
+  await chair
+    .getByText(/工作人员刘敏的账号密码由他人重设过/)
+    .first()
+    .waitFor();
 });
 
 it('the colleague is asked as soon as he signs in, and the tellers seal the sheet', async () => {

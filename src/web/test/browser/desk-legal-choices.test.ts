@@ -47,7 +47,10 @@ it('each of the nine kinds can be chosen and gets its majority, whatever the que
     const kind = page.getByRole('button', { name });
     expect(await kind.innerText()).toMatch(majority === 'special' ? /例：.*要四分之三/ : /例：.*要过半数/);
     await kind.click();
-    await page.getByLabel('选票上怎么问').nth(index).fill(`是否用维修资金改建 ${index + 1} 号车棚`);
+    await page
+      .getByLabel('选票上怎么问')
+      .nth(index)
+      .fill(`是否用维修资金改建 ${index + 1} 号车棚`);
   }
   await page.getByRole('button', { name: '保存' }).click();
   await page.waitForURL(/\/items$/);

@@ -317,7 +317,9 @@ async function expectLawfulResult({ story, stage }: Election): Promise<void> {
   ]);
 }
 
-it('three people elect a committee without SMS, within 195 fixed actions and 45 days', { timeout: 1_800_000 }, async () => {
+it('three people elect a committee without SMS, within 195 fixed actions and 45 days', {
+  timeout: 1_800_000,
+}, async () => {
   const folder = mkdtempSync(join(tmpdir(), 'yepiao-keys-'));
   const [browser, program] = await Promise.all([launch(), Program.start([...SPRING, '--test-without', 'sms'])]);
   onTestFinished(async () => {

@@ -180,7 +180,12 @@ it(
     const chair = await signIn('laptop', /^组长/);
     await press(chair, '跳到投票截止');
     await chair.getByRole('button', { name: '请大家开票计票' }).waitFor();
-    await captureScreen(await signIn('laptop', /^计票人/), `p/${poll}/count`, 'count', '开箱记录');
+    await captureScreen(
+      await signIn('laptop', /^计票人/),
+      `p/${poll}/count`,
+      'count',
+      /^开箱记录$|每个票箱的信封都扫完/,
+    );
     await press(chair, '请大家开票计票');
     chair.setDefaultTimeout(TO_MAKE);
     await saveScreenshot(chair, 'laptop-result', /^表决有效/);

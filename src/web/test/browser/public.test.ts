@@ -367,7 +367,7 @@ it('shows what was announced, and nothing whose time is over', async () => {
   await visit('', PHONE, async (page) => {
     const ways = await page.locator('.ways .go .grow').allTextContents();
     expect(ways).toContain('候选人');
-    expect(ways).not.toContain('业主登记');
+    expect(ways).toContain('业主登记');
     expect(ways).not.toContain('公开记录');
     // What WeChat makes the card of a shared link from.
     const { community_name: estate, title } = await program.ok<{ community_name: string; title: string }>('GET', `/api/v1/public/polls/${stage.poll}`);

@@ -149,8 +149,7 @@ export class Story {
     const hasNotice = name !== '开始审查报名';
     if (hasNotice) await dialog.locator('.paper').waitFor();
     const essentials = dialog.locator('.note.warn').first().or(dialog.locator('.paper .title, .button.main'));
-    if (hasNotice && name !== '公布结果')
-      expect(await inSight(essentials), name).toBe(3);
+    if (hasNotice && name !== '公布结果') expect(await inSight(essentials), name).toBe(3);
     for (const maker of await dialog.getByLabel('二维码由谁制作').all()) await maker.selectOption({ index: 1 });
 
     await shoot(page, `step-${name}`);

@@ -286,8 +286,7 @@ fn filtering_the_list_of_checks_needs_no_query_for_each_check(server: &Server) {
     check(1);
 
     // The witness then delivers one slip, which bars her for that flat only.
-    let delivery =
-        json!({ "serial": open.voters[1].serial, "how": "in_person", "by": teller.id });
+    let delivery = json!({ "serial": open.voters[1].serial, "how": "in_person", "by": teller.id });
     poll.chair.post(&format!("{}/slips/deliveries", poll.path), &delivery).ok(201);
     let list_hindered = || {
         let page = poll.chair.get(&format!("{}?state=hindered", checks_path(poll))).ok(200);

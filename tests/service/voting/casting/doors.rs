@@ -89,7 +89,8 @@ fn a_request_made_at_the_door_is_a_task_until_it_is_fulfilled(server: &Server) {
         open.poll.chair.get(&path(open, "doors")).ok(200)["doors"][0]["visits"][0]["got_paper"]
             == true
     };
-    let is_printed = || open.poll.chair.get(&path(open, "doors/lists")).text.contains("，要纸质选票");
+    let is_printed =
+        || open.poll.chair.get(&path(open, "doors/lists")).text.contains("，要纸质选票");
     assert!(!got_paper());
     assert!(is_printed());
     desk.gives(0);

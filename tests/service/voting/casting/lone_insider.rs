@@ -127,7 +127,10 @@ fn one_person_cannot_both_handle_a_slip_and_verify_its_owner_in_any_order() {
         try_plan(&open, &insider, &colleague, index, plan);
 
         // Printing and resetting affect all voters, so they must be undone for the next plan.
-        alter(&server, "DELETE FROM slip_printers; DELETE FROM account_events WHERE kind = 'reset'");
+        alter(
+            &server,
+            "DELETE FROM slip_printers; DELETE FROM account_events WHERE kind = 'reset'",
+        );
     }
 }
 

@@ -91,7 +91,8 @@ fn a_restored_database_accepts_ballots_once_it_is_proved_complete() {
     };
     assert_eq!(tasks(), [true, true]);
     let public_poll = server.get(&path).ok(200);
-    let checklist = format!("/api/v1/communities/{}/tasks", public_poll["community"].as_str().unwrap());
+    let checklist =
+        format!("/api/v1/communities/{}/tasks", public_poll["community"].as_str().unwrap());
     assert!(server.sign_in(&chair, PASSWORD).get(&checklist).text.contains("撤销过的又有效了"));
     assert_eq!(resume(&server, &[]).code, Some(1), "a log waits for its checkpoint");
     let output = resume(&server, &[oldest, early]).ok();

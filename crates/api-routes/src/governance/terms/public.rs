@@ -55,6 +55,10 @@ struct PublicMember {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     photo: Option<String>,
+    /// Whether the member cannot be found on the newest roll, so that their seat must be checked.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    in_doubt: bool,
 }
 
 #[derive(Serialize, ToSchema)]
@@ -80,6 +84,7 @@ impl From<&Member> for PublicMember {
             office: member.office,
             building,
             photo: build_photo_url(member),
+            in_doubt: member.is_in_doubt(),
         }
     }
 }

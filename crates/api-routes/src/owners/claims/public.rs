@@ -14,8 +14,8 @@ use yepiao_flows::base::fields;
 use yepiao_flows::base::files::Kind;
 use yepiao_flows::owners::claims::{self, ClaimInput};
 use yepiao_flows::voting::late_owners;
-use yepiao_store::voting::late_owner::LateOwnerState;
 use yepiao_store::owners::claim::{ClaimStatus, RejectionReason};
+use yepiao_store::voting::late_owner::LateOwnerState;
 use zeroize::Zeroizing;
 
 use crate::owners::claims::StoredFile;

@@ -460,13 +460,22 @@ async fn prepare_import(
     let body = body.clone();
     call.query_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
-        let CompleteImportBody { over: overwrites, keep_others, most_removed: max_removed, require_heirs, .. } =
-            body.read()?;
+        let CompleteImportBody {
+            over: overwrites,
+            keep_others,
+            most_removed: max_removed,
+            require_heirs,
+            ..
+        } = body.read()?;
         let options = ReplaceOptions {
             overwritten_version_id: overwrites,
             keep_other_units: keep_others,
             max_removed_units: max_removed,
-            death: if require_heirs == Some(true) { Death::HeirsMustRegister } else { Death::Noted },
+            death: if require_heirs == Some(true) {
+                Death::HeirsMustRegister
+            } else {
+                Death::Noted
+            },
         };
         match complete::prepare_import(ctx, &access, &path.import, &options, &checked) {
             Err(Error::Refused(refusal)) => Ok(CheckedChange::Refused(refusal)),

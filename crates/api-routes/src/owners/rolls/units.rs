@@ -285,9 +285,10 @@ impl UnitCorrection {
     /// Returns the new data (`None` to remove the unit) and the reason for the correction.
     fn into_parts(self) -> (Option<Correction>, String) {
         let Self { reason, leave_out, purpose, area_centi_m2: area, area_basis, owners } = self;
-        let to_owner = |OwnerCorrection { name, id_number, phone, replaces_phones, is_deceased }| {
-            CorrectedOwner { name, id_number, phone, replaces_phones, is_deceased }
-        };
+        let to_owner =
+            |OwnerCorrection { name, id_number, phone, replaces_phones, is_deceased }| {
+                CorrectedOwner { name, id_number, phone, replaces_phones, is_deceased }
+            };
         let owners = owners.map(|owners| owners.into_iter().map(to_owner).collect());
         ((!leave_out).then_some(Correction { purpose, area, area_basis, owners }), reason)
     }

@@ -92,6 +92,10 @@ struct VotingSession {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     lacks_phone: Option<bool>,
+    /// Whether a change of the flat's owners is waiting for a second staff member's approval.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    #[schema(required = false)]
+    is_owner_change_pending: bool,
     /// When the session expires if no second factor is confirmed.
     #[schema(format = DateTime)]
     expires_at: String,
@@ -367,6 +371,7 @@ async fn begin_session(
         pairing: started.pairing,
         levels: levels.collect(),
         lacks_phone: started.lacks_phone.then_some(true),
+        is_owner_change_pending: started.is_owner_change_pending,
         expires_at: to_rfc3339(started.expires_at),
         voter: SlipVoter {
             building: started.voter.building,

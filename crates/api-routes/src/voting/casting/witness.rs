@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
+use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rolls::Address;
 use yepiao_api::{Answer, Body, Call, Failure, PathParams, PollPath, Router, add_routes};
 use yepiao_flows::accounts::access;
@@ -37,6 +38,10 @@ struct ExpectedVoter {
     representative: Option<String>,
     /// Whether the voter is the developer.
     is_developer: bool,
+    /// A warning for the witness if the flat's owners have changed, or a change is waiting.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    owner_note: Option<BilingualText>,
 }
 
 /// Get a voter's flat and full name before confirming their identity.
@@ -61,6 +66,7 @@ async fn look_up_voter(call: Call, path: PathParams<PollPath>, body: Body<Attest
 
     let voter = ExpectedVoter {
         unit: unit.into(),
+        owner_note: owners.describe_change().map(BilingualText::from),
         names: owners.names,
         representative: owners.representative,
         is_developer: owners.is_developer,

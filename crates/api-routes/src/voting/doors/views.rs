@@ -127,7 +127,8 @@ impl From<doors::Household> for HouseholdView {
             building: summary.unit.building,
             stair: summary.unit.stair,
             room: summary.unit.room,
-            is_owner_unknown: [unknown::LABEL, unknown::DECEASED_LABEL].contains(&summary.name.as_str()),
+            is_owner_unknown: [unknown::LABEL, unknown::DECEASED_LABEL]
+                .contains(&summary.name.as_str()),
             name: summary.name,
             state,
             slip,

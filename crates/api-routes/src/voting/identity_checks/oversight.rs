@@ -27,8 +27,11 @@ pub(super) fn routes(router: &mut Router) {
 impl ListRow for Check {
     const NAME: &'static str = "identity-checks";
     const TITLE: Text = ["核验记录", "Identity checks"];
-    const STATES: &'static [(&'static str, Text)] =
-        &[("valid", ["有效", "Valid"]), ("ended", ["已失效", "No longer valid"]), ("hindered", ["不能用来投票", "Opens no ballot"])];
+    const STATES: &'static [(&'static str, Text)] = &[
+        ("valid", ["有效", "Valid"]),
+        ("ended", ["已失效", "No longer valid"]),
+        ("hindered", ["不能用来投票", "Opens no ballot"]),
+    ];
     const ORDERS: &'static [Order<Self>] =
         &[Order::Natural("newest"), Order::Asc("unit", |check| check.owner.unit.sort_key())];
     const COLUMNS: &'static [Column<Self>] = &[

@@ -5,12 +5,14 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rolls::Address;
-use yepiao_api::{Body, Call, CommunityPath, PathParams, PendingAnswer, PollPath, Router, add_routes};
-use yepiao_flows::{Refusal, Right};
+use yepiao_api::{
+    Body, Call, CommunityPath, PathParams, PendingAnswer, PollPath, Router, add_routes,
+};
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::casting::advance_check::{self, Step};
 use yepiao_flows::voting::casting::ballot_access;
 use yepiao_flows::voting::polls::check_offer;
+use yepiao_flows::{Refusal, Right};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, look_up_check, confirm_check, decline_check);
@@ -63,10 +65,11 @@ fn run_step(
             poll = Some(running);
         }
 
-        let owner = match advance_check::handle_request(ctx, &access, poll.as_deref(), &serial, step)? {
-            Ok(owner) => owner,
-            Err(refusal) => return Ok(Err(refusal)),
-        };
+        let owner =
+            match advance_check::handle_request(ctx, &access, poll.as_deref(), &serial, step)? {
+                Ok(owner) => owner,
+                Err(refusal) => return Ok(Err(refusal)),
+            };
 
         let hindrance = ballot_access::find_owners_hindrance(ctx, access.community(), &owner)?;
         let view = OwnerToCheck {

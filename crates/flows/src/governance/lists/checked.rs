@@ -44,7 +44,8 @@ impl CheckedResponses {
             return None;
         }
 
-        let mut zh = format!("有 {voters} 户经工作人员当面核验后用手机答复或撤回，没有用短信验证。");
+        let mut zh =
+            format!("有 {voters} 户经工作人员当面核验后用手机答复或撤回，没有用短信验证。");
         let mut en = format!(
             "Owners who responded or withdrew by phone after an in-person ID check, without an SMS \
              code: {voters}."

@@ -136,25 +136,20 @@ fn to_leaf(
         recorded_at: row.recorded_at,
         entered_by: row.entered_by.clone(),
         corrects,
-        sender: sender.map(
-            |Sender { holder, name, phone, is_number_changed, .. }| LineSender {
-                holder,
-                name,
-                phone,
-                is_number_changed,
-            },
-        ),
+        sender: sender.map(|Sender { holder, name, phone, is_number_changed, .. }| LineSender {
+            holder,
+            name,
+            phone,
+            is_number_changed,
+        }),
         agent: evidence.and_then(|evidence| evidence.agent.clone()),
         scan,
         signature: evidence
             .and_then(|evidence| evidence.signature.as_ref())
             .map(|path| Digest::of(path.as_bytes())),
         petition: petition_note.map(
-            |PetitionNote { unit, name, is_from_changed_number, is_entered_again, .. }| LinePetition {
-                unit,
-                name,
-                is_from_changed_number,
-                is_entered_again,
+            |PetitionNote { unit, name, is_from_changed_number, is_entered_again, .. }| {
+                LinePetition { unit, name, is_from_changed_number, is_entered_again }
             },
         ),
     }

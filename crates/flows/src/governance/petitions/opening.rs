@@ -54,9 +54,14 @@ pub struct NewPetition {
 /// How the initiator proves who they are.
 #[derive(Clone, Copy)]
 pub enum OpeningProof<'p> {
-    Code { challenge: &'p str, code: &'p str },
+    Code {
+        challenge: &'p str,
+        code: &'p str,
+    },
     /// The pass from a fresh in-person check. It overrides the claimed identity.
-    Check { pass: &'p str },
+    Check {
+        pass: &'p str,
+    },
 }
 
 /// A person who wants to open a petition, with their data from the newest roll if there is one.

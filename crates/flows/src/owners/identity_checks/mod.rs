@@ -12,8 +12,8 @@ use yepiao_election::roll::UnitAddress;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::accounts::community;
-use yepiao_store::owners::{check_request, roll};
 use yepiao_store::owners::identity_check::{self, CheckEnd, CheckRow};
+use yepiao_store::owners::{check_request, roll};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee;

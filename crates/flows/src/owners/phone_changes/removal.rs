@@ -4,8 +4,8 @@ use yepiao_store::owners::roll_unit;
 
 use crate::accounts::audit::{self, Action};
 use crate::owners::pass::Owner;
-use crate::owners::phone_changes::{Cause, PhoneUpdate, notices};
 use crate::owners::phone_changes::batch::{Batch, Outcome};
+use crate::owners::phone_changes::{Cause, PhoneUpdate, notices};
 use crate::owners::rolls;
 use crate::owners::rolls::contact::GivenNumbers;
 use crate::{Context, Refusal, Result};

@@ -16,7 +16,10 @@ impl UnitContent {
             return Vec::new();
         }
 
-        let owners = self.owners.iter().filter(|owner| !owner.is_unknown() && !owner.has_left_vote_to_heirs());
+        let owners = self
+            .owners
+            .iter()
+            .filter(|owner| !owner.is_unknown() && !owner.has_left_vote_to_heirs());
         owners.map(|owner| owner.name.clone()).collect()
     }
 

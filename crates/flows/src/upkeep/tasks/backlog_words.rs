@@ -13,7 +13,7 @@ const OVERSEERS: &[Role] = &[Role::Chair, Role::Member, Role::Supervisor];
 const DELIVERERS: &[Role] = &[Role::Chair, Role::Member, Role::Teller, Role::Canvasser];
 
 /// What a restore may have undone, and what to do about each.
-pub(super) const UNDONE_BY_RESTORE: [Text; 6] = [
+pub(super) const UNDONE_BY_RESTORE: [Text; 7] = [
     [
         "撤下过的内容又公开了，里面可能有个人信息，请马上重新撤下。",
         "Content that was taken down is public again and may contain personal data. Take it down again now.",
@@ -26,6 +26,11 @@ pub(super) const UNDONE_BY_RESTORE: [Text; 6] = [
     [
         "人员：移除的人又有了权限，请重新移除；改过密码的，请再改一次。",
         "Roles: people you removed have access again. Remove them, and repeat any password changes.",
+    ],
+    [
+        "当面核验：撤销过的又有效了，请在“核验记录”里重新撤销；新做的不见了，请通知业主重新核验。",
+        "ID checks: revoked checks are valid again, so revoke them under “ID checks”. Recent checks \
+         were lost, so ask those owners to be checked again.",
     ],
     [
         "异议：“我没投过”和其他异议不见了，请通知业主重新提出。",

@@ -163,6 +163,7 @@ pub(super) fn list_poll_tasks(
     tasks.extend(list_backlog_tasks(ctx, &facts)?);
     if access.has_right(Right::SeeNominations) {
         tasks.extend(candidates::find_form_task(ctx, poll)?);
+        tasks.extend(candidates::find_shortage_task(poll));
     }
 
     let doubts = if access.has_right(Right::SeeNominations) {

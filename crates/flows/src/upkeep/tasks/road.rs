@@ -93,10 +93,10 @@ fn find_draft_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
     }
 
     let undecided =
-        match overlaps::count_undecided(ctx, access.community(), &version.id, &poll.extent) {
+        match overlaps::list_undecided(ctx, access.community(), &version.id, &poll.extent) {
             // The roll was erased.
             Err(Error::Refused(_)) => return Ok(None),
-            undecided => undecided?,
+            undecided => undecided?.len(),
         };
     let namesakes = review::count_unanswered_namesakes(ctx, poll)?;
 

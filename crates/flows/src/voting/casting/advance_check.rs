@@ -98,7 +98,10 @@ fn find_owner(
     }
 
     let has_died = |owner: &Owner| {
-        unit.content.owners.iter().any(|listed| listed.has_left_vote_to_heirs() && listed.name == *owner.name)
+        unit.content
+            .owners
+            .iter()
+            .any(|listed| listed.has_left_vote_to_heirs() && listed.name == *owner.name)
     };
     let named = request.identity.list_named_owners(ctx, community, &unit);
     let living = named.into_iter().find(|owner| !has_died(owner));

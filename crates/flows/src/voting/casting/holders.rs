@@ -9,7 +9,9 @@ use std::collections::HashMap;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::language::Text;
-use yepiao_election::roll::{self, Counting, IdentityKind, Roll, UnitAddress, UnitUse, masked_name};
+use yepiao_election::roll::{
+    self, Counting, IdentityKind, Roll, UnitAddress, UnitUse, masked_name,
+};
 use yepiao_election::rules::Identification;
 use yepiao_store::Millis;
 use yepiao_store::voting::log as log_rows;
@@ -281,8 +283,8 @@ impl ExpectedOwners {
         }
 
         let names = choose_voters(&self.names, names_by_flat);
-        let is_same = names.len() == self.names.len()
-            && names.iter().all(|name| has_name(&self.names, name));
+        let is_same =
+            names.len() == self.names.len() && names.iter().all(|name| has_name(&self.names, name));
         if !developer_remains && !is_same {
             self.names = names;
             self.representative = None;
@@ -348,8 +350,10 @@ impl ExpectedOwners {
             return Vec::new();
         }
 
-        let list_living = || self.frozen.owners.iter().filter(|owner| !owner.has_left_vote_to_heirs());
-        let needs_witness = self.is_developer || self.has_changed() || list_living().all(is_company);
+        let list_living =
+            || self.frozen.owners.iter().filter(|owner| !owner.has_left_vote_to_heirs());
+        let needs_witness =
+            self.is_developer || self.has_changed() || list_living().all(is_company);
         let has_id_number = list_living().any(|owner| owner.last_four().is_some());
         let is_usable = |level: &&Identification| match level {
             Identification::Witness => true,

@@ -115,7 +115,9 @@ impl<'p> WitnessRules<'p> {
         for account in self.slips.list(voter) {
             let handler = match self.handlers.entry(account.clone()) {
                 Entry::Occupied(entry) => entry.into_mut(),
-                Entry::Vacant(entry) => entry.insert(self.poll.identify_during(ctx, account, span)?),
+                Entry::Vacant(entry) => {
+                    entry.insert(self.poll.identify_during(ctx, account, span)?)
+                }
             };
             match TwoPeople::new(handler.clone(), witness.clone(), Refusal::SameHand) {
                 Ok(_) => {}

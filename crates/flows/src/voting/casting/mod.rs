@@ -16,7 +16,6 @@
 
 pub mod advance_check;
 pub mod ballot_access;
-mod slip_handlers;
 pub mod callbacks;
 pub mod cast;
 pub mod cast_details;
@@ -33,6 +32,7 @@ pub mod remote;
 pub mod request_states;
 pub mod requests;
 pub mod session;
+mod slip_handlers;
 pub mod turnout;
 pub mod void;
 pub mod witness;

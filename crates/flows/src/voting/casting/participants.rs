@@ -138,7 +138,7 @@ fn load_participants(ctx: &mut Context<'_>, poll: &Poll) -> Result<MaskedRoll> {
     let numbers = participant_numbers(ctx, id)?;
     let stored = rolls::open_part(ctx, community, &list.roll_version_id, &poll.extent)?;
 
-    let mut shown_names = late_owners::list_shown_names(ctx, &poll.row.id, &stored.roll)?;
+    let mut shown_names = late_owners::list_shown_names(ctx, poll, &stored.roll)?;
     let mut roll = stored.masked;
     for voter in &mut roll.voters {
         if let Some(name) = shown_names.remove(&voter.number) {

@@ -38,7 +38,7 @@ use crate::accounts::audit::{self, Action};
 use crate::base::token;
 use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
 use crate::voting::casting::factor::{self, ID_DIGITS_LIMIT};
-use crate::voting::casting::holders;
+use crate::voting::casting::{holders, id_digits};
 use crate::voting::opening::{slips, voters};
 use crate::voting::polls::{self, Poll};
 use crate::{Context, Fault, Refusal, Result};
@@ -168,7 +168,7 @@ fn check_last_four(
         return Ok(Err(Refusal::Locked { until }));
     }
     let is_match =
-        holders::matches_last_four(ctx, &sent_slip.community, &sent_slip.voter, last_four)?;
+        id_digits::matches_last_four(ctx, &sent_slip.community, &sent_slip.voter, last_four)?;
     Ok(if is_match { Ok(()) } else { Err(Refusal::LastFourWrong) })
 }
 

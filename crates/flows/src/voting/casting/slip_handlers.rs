@@ -67,7 +67,8 @@ impl SlipHandlers {
             let carried = trail.visits.iter().filter(|visit| trail.was_carried_on(visit));
             accounts.extend(carried.map(|visit| &visit.visited_by));
             accounts.extend(trail.slips.iter().map(|slip| &slip.issued_by));
-            accounts.extend(trail.deliveries.iter().flat_map(|row| [&row.handed_by, &row.recorded_by]));
+            accounts
+                .extend(trail.deliveries.iter().flat_map(|row| [&row.handed_by, &row.recorded_by]));
         }
         accounts
     }

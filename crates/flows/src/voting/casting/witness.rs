@@ -13,9 +13,9 @@ use yepiao_store::voting::cast_session::{self, CastSession};
 use yepiao_store::voting::voter::{self, Voter};
 
 use crate::accounts::audit::{self, Action};
+use crate::accounts::two_people::Person;
 use crate::voting::casting::factor::{MAX_ATTEMPTS, check_level_allowed, confirm_session};
 use crate::voting::casting::holders::{self, ExpectedOwners};
-use crate::accounts::two_people::Person;
 use crate::voting::casting::independence;
 use crate::voting::casting::load_opened_poll;
 use crate::voting::casting::session::pairing_digest;

@@ -38,7 +38,8 @@ pub(super) fn sign_and_decrypt(ctx: &mut Context<'_>, poll: &Poll) -> Result<()>
     accept_signature(ctx, seat.clone(), &String::from_utf8_lossy(&signature))?;
 
     let closing = Closing::new(&input.statement, vec![signed.signature]);
-    let shares = custody.decrypt(&input, &closing, ctx.rng).or_fault("decrypting the empty sums")?;
+    let shares =
+        custody.decrypt(&input, &closing, ctx.rng).or_fault("decrypting the empty sums")?;
     accept_shares(ctx, seat, &String::from_utf8_lossy(&shares))?;
     Ok(())
 }

@@ -77,7 +77,9 @@ impl DeliveryNotices {
             .is_some_and(|visit| matches!(visit.outcome, Outcome::NobodyHome | Outcome::Refused));
         let delivery_failed =
             household.state == State::NotSent || household.state == State::Waiting && visit_failed;
-        delivery_failed && !household.has_paper && !self.0.contains_key(&household.summary.unit.to_string())
+        delivery_failed
+            && !household.has_paper
+            && !self.0.contains_key(&household.summary.unit.to_string())
     }
 }
 

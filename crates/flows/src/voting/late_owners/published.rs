@@ -34,7 +34,8 @@ pub(crate) fn list_shown_names(
     for voter in roll.voters() {
         let mut units = voter.units.iter().filter_map(|index| roll.units().get(*index));
         if units.any(|unit| affected.contains(&unit.address)) {
-            let owners = Household::on_roll(poll, version, roll, voter).load_expected_owners(ctx)?;
+            let owners =
+                Household::on_roll(poll, version, roll, voter).load_expected_owners(ctx)?;
             if owners.differs_from_roll() {
                 shown.insert(voter.number, owners.shown_name());
             }

@@ -67,11 +67,11 @@ use yepiao_store::voting::nomination::{self, Nomination as Row, NominationStatus
 use yepiao_store::voting::poll;
 use zeroize::Zeroizing;
 
+use crate::accounts::two_people::TwoPeople;
 use crate::base::files::room::{self, Allowance};
 use crate::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::base::token;
 use crate::owners::rolls;
-use crate::accounts::two_people::TwoPeople;
 use crate::voting::polls::{self, NewRemoval, Poll};
 use crate::{Context, Error, InvalidField, Refusal, Result, ResultExt as _, StorageLocation};
 

@@ -20,7 +20,7 @@ use yepiao_store::voting::voter;
 use crate::accounts::audit::{self, Action};
 use crate::accounts::communities;
 use crate::owners::messages::{self, NewMessage};
-use crate::voting::casting::{factor, holders};
+use crate::voting::casting::{factor, holders, id_digits};
 use crate::voting::opening::slips::{self, SlipChannel, VoidReason};
 use crate::voting::opening::voters;
 use crate::voting::polls::Poll;
@@ -47,7 +47,7 @@ pub fn send(
     let row = voter::by_number(ctx.conn, id, number)?.ok_or(Error::NotFound)?;
     holders::check_level_usable(ctx, access.community(), &row, Identification::Sms)?;
     let phone = voters::phone(ctx, &row)?.ok_or(Refusal::SlipNeedsPhone)?;
-    if !holders::has_last_four(ctx, access.community(), &row)? {
+    if !id_digits::has_last_four(ctx, access.community(), &row)? {
         return Err(Refusal::SlipNeedsIdNumber.into());
     }
 

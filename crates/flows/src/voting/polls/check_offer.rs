@@ -118,8 +118,7 @@ fn find_between_polls(ctx: &mut Context<'_>, community: &str) -> Result<Option<C
 /// their own buildings.
 fn list_witnesses(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
     let mut names = Vec::new();
-    for (appointment, _) in
-        poll_staff::page(ctx.conn, &poll.row.id, StaffCursor::START, i64::MAX)?
+    for (appointment, _) in poll_staff::page(ctx.conn, &poll.row.id, StaffCursor::START, i64::MAX)?
     {
         if names.len() < MAX_NAMED_WITNESSES
             && appointment.role == Role::Teller

@@ -81,7 +81,10 @@ pub use result_sentences::ResultSentences;
 pub(crate) use roll::{check_publishable, load_original_roll};
 pub use roll::{load_public_roll, publish_roll};
 pub use rules::choose_variants;
-pub(crate) use staff::{add_appointment, check_no_conflict, check_no_interest, check_person_has_no_conflict, dismiss_from_all_polls};
+pub(crate) use staff::{
+    add_appointment, check_no_conflict, check_no_interest, check_person_has_no_conflict,
+    dismiss_from_all_polls,
+};
 pub use staff::{appoint, dismiss, list_staff};
 pub use steps::{
     cancel, count_open_objections, go_back, list_steps, open_nomination, publish_candidates,

@@ -9,8 +9,8 @@ use yepiao_store::voting::poll;
 use yepiao_store::voting::poll_staff::{self, Appointment};
 
 use crate::accounts::audit::{self, Action as Entry};
-use crate::accounts::roles::{Exclusion, Role, check_eligible, handles_votes};
 use crate::accounts::history;
+use crate::accounts::roles::{Exclusion, Role, check_eligible, handles_votes};
 use crate::accounts::staff::LockOut;
 use crate::accounts::two_people::Person;
 use crate::voting::nominations::{self, NomineeNames};

@@ -13,9 +13,9 @@ use crate::accounts::offices;
 use crate::accounts::roles::Role;
 use crate::accounts::two_people::{Person, TwoPeople};
 use crate::base::column;
+use crate::voting::findings;
 use crate::voting::polls::{self, Poll};
 use crate::voting::rulings::{Ruling, RulingKind};
-use crate::voting::findings;
 use crate::{Context, Error, Refusal, Result};
 
 /// Which people a ruling needs.
@@ -117,7 +117,8 @@ impl Panel {
         account: &str,
         requirement: Requirement,
     ) -> Result<TwoPeople, Refusal> {
-        let people = TwoPeople::for_ruling(proposer.clone(), self.admit(account, requirement)?.clone())?;
+        let people =
+            TwoPeople::for_ruling(proposer.clone(), self.admit(account, requirement)?.clone())?;
 
         let overseers = self.list_overseers(requirement);
         let needs_overseer = requirement == Requirement::Authority || !overseers.is_empty();

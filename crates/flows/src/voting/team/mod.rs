@@ -11,12 +11,12 @@ mod naming;
 mod questions;
 
 pub(crate) use changes::list_incidents;
-pub(crate) use lock_outs::check_may_lock_out;
-pub(crate) use naming::copy;
-pub use questions::{StaffQuestion, StaffQuestionKind, confirm_question, list_questions};
 pub(crate) use joining::admit_invited;
 pub use joining::renew_invitation;
+pub(crate) use lock_outs::check_may_lock_out;
+pub(crate) use naming::copy;
 pub use naming::{Colleague, KeyHolders, Person, TeamInput, appoint};
+pub use questions::{StaffQuestion, StaffQuestionKind, confirm_question, list_questions};
 use yepiao_store::accounts::membership;
 use yepiao_store::text_enum;
 use yepiao_store::voting::poll_staff;

@@ -10,7 +10,11 @@ import CodeField from '../entry/CodeField.vue';
 import PasswordField from '../entry/PasswordField.vue';
 import { CODE_LABEL, requestOwnCode, type SecondFactor } from './codes.ts';
 
-const { problem } = defineProps<{ factor: SecondFactor; problem: Refused | undefined; codeError: string | undefined }>();
+const { problem } = defineProps<{
+  factor: SecondFactor;
+  problem: Refused | undefined;
+  codeError: string | undefined;
+}>();
 const password = defineModel<string>('password', { required: true });
 const code = defineModel<string>('code', { required: true });
 

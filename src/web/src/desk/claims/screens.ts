@@ -10,7 +10,7 @@ export const SCREENS: readonly Screen[] = [
     load: () => import('./ClaimsScreen.vue'),
   },
   {
-    path: 'owner-changes',
+    path: 'heirs',
     of: 'poll',
     name: said('业主变更', 'Changes of owner'),
     roles: ['chair', 'member', 'supervisor'],

@@ -8,7 +8,10 @@ const code = defineModel<string>({ required: true });
 
 const T = {
   label: said('验证器里的 6 位数字', 'Code from your authenticator app'),
-  hint: said('手机不在身边，或者试错太多次，就填一个备用码。', 'You can enter a recovery code instead, even after too many attempts.'),
+  hint: said(
+    '手机不在身边，或者试错太多次，就填一个备用码。',
+    'You can enter a recovery code instead, even after too many attempts.',
+  ),
 };
 </script>
 

@@ -47,7 +47,9 @@ const DEMO = said(
         class="small-button"
         :aria-pressed="login === chosenLogin"
         @click="chosenLogin = login"
-        >{{ login }}</button
+        >{{
+          login
+        }}</button
       >
     </p>
     <SignInForm :key="chosenLogin" :known="chosenLogin" />

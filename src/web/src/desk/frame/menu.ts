@@ -44,7 +44,7 @@ export const ENTRIES: readonly Entry[] = [
     name: said('业主名册', 'Owners'),
     icon: Users,
     group: PREPARATION_GROUP,
-    tabs: ['roll', 'roll/voters', 'roll/import', 'claims', 'owner-changes'],
+    tabs: ['roll', 'roll/voters', 'roll/import', 'claims', 'heirs'],
   },
   {
     name: said('事项与候选人', 'Ballot'),

@@ -74,7 +74,7 @@ export function isTabRelevant(
       return roles.includes('teller');
     case 'polls/new':
       return poll === undefined;
-    case 'owner-changes':
+    case 'heirs':
       // It is rarely needed, so only tasks and the tellers' screens lead to it.
       return false;
     case 'nominations':

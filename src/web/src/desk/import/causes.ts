@@ -97,7 +97,9 @@ const ENTER_AREA: ManualAnswer = {
 const ENTER_OWNER: ManualAnswer = { name: said('填现在的业主', 'Enter the current owner'), blanks: OWNER_FIELDS };
 const ENTER_NAMES: ManualAnswer = {
   name: said('照证件填姓名', 'Enter the name from the ID'),
-  blanks: [{ column: 'name', name: said('业主姓名（几位就用顿号分开）', 'Names of all owners, separated by semicolons') }],
+  blanks: [
+    { column: 'name', name: said('业主姓名（几位就用顿号分开）', 'Names of all owners, separated by semicolons') },
+  ],
 };
 const ENTER_ADDRESS: ManualAnswer = { name: said('填房号', 'Enter the flat number'), blanks: ADDRESS_FIELDS };
 const WITHOUT_NUMBER = saidIf(

@@ -52,7 +52,10 @@ export const T = {
     'You will review the file first. The roll does not change until you confirm.',
   ),
   choose: said('选择名册文件', 'Choose the file'),
-  formats: said('Excel、WPS、Word 表格或 CSV 都可以，写得乱也没关系。', 'Excel, WPS, Word or CSV. It does not have to be tidy.'),
+  formats: said(
+    'Excel、WPS、Word 表格或 CSV 都可以，写得乱也没关系。',
+    'Excel, WPS, Word or CSV. It does not have to be tidy.',
+  ),
   reading: said('正在读取', 'Reading'),
   noFile: said(
     '还没有名册？下载空白表，自己填或者请人填：',
@@ -80,7 +83,10 @@ export const T = {
   voters: said('位业主有表决权', 'voters'),
   notCounted: said('还没决定的行没有算在里面。', 'Rows that still need review are not included.'),
   corrected: said('已自动改好', 'Corrected automatically'),
-  skippedNote: said('行没有收：小计、标题、表格外的文字等', 'lines were skipped, such as subtotals, headings and text outside the table'),
+  skippedNote: said(
+    '行没有收：小计、标题、表格外的文字等',
+    'lines were skipped, such as subtotals, headings and text outside the table',
+  ),
   toCheck: said('请核对：', 'Please check:'),
   maskedNumbersAccepted: said(
     '先前定过：号码被遮住的，不写号码收进名册。',

@@ -34,8 +34,6 @@ async function showChoices(): Promise<void> {
   </fieldset>
   <p v-if="chosen" class="soft">
     <slot />{{ ' ' }}
-    <button v-if="!isOpen" type="button" class="small-button" @click="showChoices">{{
-      say(T.changeSubject)
-    }}</button>
+    <button v-if="!isOpen" type="button" class="small-button" @click="showChoices">{{ say(T.changeSubject) }}</button>
   </p>
 </template>

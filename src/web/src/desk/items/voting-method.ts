@@ -16,8 +16,8 @@ const NO_ADDRESS = said(
   'Only this computer can open the service, and owners’ phones cannot. Owners hand in registrations, nominations and objections on paper, and colleagues take turns signing in here. To use phones, first ask the operator to move the service to a server with a public address.',
 );
 const PAPER_ONLY = said(
-  '这次只用纸质选票：每户送一张，由两位计票人清点，票箱里的信封要在截止后 48 小时内登记。参加名单和结果一起张贴。',
-  'This poll uses paper ballots only. Each home gets one, and two tellers count them. Envelopes in the ballot boxes must be recorded within 48 hours after voting ends. The participation list is posted with the result.',
+  '这次只用纸质选票：每户送一张，由两位计票人清点。参加名单和结果一起张贴。',
+  'This poll uses paper ballots only. Each home gets one, and two tellers count them. The participation list is posted with the result.',
 );
 const NO_SMS = said(
   '本系统没有开通短信。用手机投票的业主，要请工作人员当面看一次身份证；印、送通知单的人不能核验，请两人一起上门。有人冒名投票时业主收不到提醒，所以参加名单和结果一起张贴。',

@@ -107,7 +107,10 @@ export const TEMPLATES: Readonly<Record<string, Template>> = {
   },
   fund: {
     name: said('使用维修资金', 'Use the maintenance fund'),
-    use: said('用已有的钱修屋顶、电梯、外墙等，不包括补交、续交', 'For a roof, a lift or a facade, but not for paying more into the fund'),
+    use: said(
+      '用已有的钱修屋顶、电梯、外墙等，不包括补交、续交',
+      'For a roof, a lift or a facade, but not for paying more into the fund',
+    ),
     subject: 'use_of_fund',
     wording: fund,
     needs: 'amount',

@@ -93,7 +93,12 @@ async function closeBatch(): Promise<void> {
 
   <section v-if="canEdit" class="card">
     <h2>{{ say(T.printStep) }}</h2>
-    <PrintButtons :community="community" :notices="notices" :main="completedBoards.length === 0" :prints-at-once="printsAtOnce" />
+    <PrintButtons
+      :community="community"
+      :notices="notices"
+      :main="completedBoards.length === 0"
+      :prints-at-once="printsAtOnce"
+    />
   </section>
 
   <section class="card">

@@ -140,7 +140,9 @@ async function finalise(): Promise<void> {
       <GapFields v-model="fields.values" :gaps="listOwnGaps(notice, index)" :marks-empty="highlightsEmptyFields" />
       <p v-for="caution in listNoticeWarnings(notice)" :key="caution" class="panel warn">{{ caution }}</p>
       <NoticeText :kind="notice.kind" :parts="fillInParts(notice)" :relayed-by="notice.relayed_by" />
-      <RouterLink :to="linkTo(`notices/${notice.id}`, poll.community, poll.id)">{{ say(drafts.length > 1 ? T.editAlone : T.editOne) }}</RouterLink>
+      <RouterLink :to="linkTo(`notices/${notice.id}`, poll.community, poll.id)">{{
+        say(drafts.length > 1 ? T.editAlone : T.editOne)
+      }}</RouterLink>
     </section>
 
     <div class="card">

@@ -18,7 +18,13 @@ export function shareAnswers(community: string, poll: string, contact: Schema<'P
 
   return {
     known: contact
-      ? { name: contact.name, phone: contact.phone, place: contact.place, venue: contact.place, boxes: contact.boxes?.join('、') ?? '' }
+      ? {
+          name: contact.name,
+          phone: contact.phone,
+          place: contact.place,
+          venue: contact.place,
+          boxes: contact.boxes?.join('、') ?? '',
+        }
       : {},
 
     async save({ name, phone, place, formed }) {

@@ -14,7 +14,7 @@ const hasVotingEnded = computed<boolean>(() => poll.value?.state === 'closed');
 const mayEnter = computed<boolean>(() => rolesIn(community.value).some((role) => ['chair', 'member'].includes(role)));
 const target = computed<string>(() => {
   const id = community.value?.community;
-  return isRollFrozen.value ? linkTo('owner-changes', id, poll.value?.poll) : linkTo('roll', id);
+  return isRollFrozen.value ? linkTo('heirs', id, poll.value?.poll) : linkTo('roll', id);
 });
 </script>
 

@@ -89,7 +89,12 @@ const renewInvitation = (member: Member): Promise<void> =>
             }}</button>
           </template>
           <RouterLink
-            v-else-if="member.is_trustee && findKeyHolders(facts) !== 'service' && member.account === session.me?.id && facts.poll.state !== 'draft'"
+            v-else-if="
+              member.is_trustee &&
+              findKeyHolders(facts) !== 'service' &&
+              member.account === session.me?.id &&
+              facts.poll.state !== 'draft'
+            "
             class="small-button"
             :to="linkTo('team/key', community, poll)"
             >{{
@@ -99,9 +104,14 @@ const renewInvitation = (member: Member): Promise<void> =>
         </MemberCard>
       </div>
       <RiskNote :key-holders="findKeyHolders(facts)" :poll="facts.poll">
-        <RouterLink v-if="mayChange && !facts.trustees && !facts.poll.paper_only" class="button" :to="linkTo('opening', community, poll)">{{
-          say(T.nameOthers)
-        }}</RouterLink>
+        <RouterLink
+          v-if="mayChange && !facts.trustees && !facts.poll.paper_only"
+          class="button"
+          :to="linkTo('opening', community, poll)"
+          >{{
+            say(T.nameOthers)
+          }}</RouterLink
+        >
       </RiskNote>
       <div v-if="isChair" class="team-actions">
         <p><RouterLink :to="linkTo('staff', community, poll)">{{ say(T.more) }}</RouterLink></p>

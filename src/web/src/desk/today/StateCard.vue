@@ -21,7 +21,11 @@ const stages = computed(() => {
     isDone: done >= needed,
     word: said(`已有 ${done} 位，要 ${needed} 位`, `${done} of ${needed}`),
   });
-  const papers = { name: T.papers, isDone: !counting.papers_open, ...(!counting.papers_open && { word: T.noPapersLeft }) };
+  const papers = {
+    name: T.papers,
+    isDone: !counting.papers_open,
+    ...(!counting.papers_open && { word: T.noPapersLeft }),
+  };
   if (needed === 0) return [papers];
 
   return [

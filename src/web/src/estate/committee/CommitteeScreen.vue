@@ -23,6 +23,7 @@ const T = {
     '本届任期已结束，不能再召集业主大会或作决定，要换届选举。',
     'The committee’s term has ended, so it can no longer call meetings or make decisions. A new committee must be elected.',
   ),
+  inDoubt: said('业主身份待核实', 'Ownership in doubt'),
   unconfirmed: said(
     '本届的任期或成员有业委会自行登记的内容，未经街道确认。',
     'The committee entered its own term, extension or membership details. The subdistrict office has not confirmed them.',
@@ -59,6 +60,7 @@ const T = {
         <MemberFaces v-slot="{ member }" :members="term.members">
           {{ say(OFFICES[member.office])
           }}<template v-if="member.building"><br />{{ say(building(member.building)) }}</template>
+          <span v-if="member.in_doubt" class="tag warn">{{ say(T.inDoubt) }}</span>
         </MemberFaces>
       </section>
       <section v-if="term.alternates.length > 0" class="card lines">

@@ -47,7 +47,9 @@ const confirm = (): Promise<void> =>
   </template>
   <OwnerGate v-else v-slot="{ name }" :community="estateId" needs="fresh" :ways="PHONE_FALLBACKS">
     <h1 tabindex="-1">{{ say(words.question(name)) }}</h1>
-    <p v-for="effect in session.owner?.check ? words.effectsAfterCheck : words.effects" :key="effect.zh">{{ say(effect) }}</p>
+    <p v-for="effect in session.owner?.check ? words.effectsAfterCheck : words.effects" :key="effect.zh">{{
+      say(effect)
+    }}</p>
     <FormProblem :problem="problem" />
     <div class="foot"
       ><button type="button" class="button danger" :disabled="sending" @click="confirm">{{

@@ -64,7 +64,10 @@ export const ACTS = {
         '办过的事都还在。这部手机也会退出，下次要重新核验。',
         'Your activity is kept. This phone is signed out too, so you will need another ID check.',
       ),
-      said('发起过联名的手机，仍能打开那份联名。', 'A phone on which you started a petition can still open that petition.'),
+      said(
+        '发起过联名的手机，仍能打开那份联名。',
+        'A phone on which you started a petition can still open that petition.',
+      ),
     ],
     done: said('已在所有手机上退出', 'Signed out everywhere'),
     next: said(

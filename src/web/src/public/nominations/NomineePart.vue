@@ -144,7 +144,7 @@ async function reload(): Promise<void> {
         @act="emit('act')"
       />
       <template v-if="!own.is_unchecked_form && (poll.state === 'cancelled' || poll.repeated_by || isUndecided(poll))">
-        <p class="panel">{{ say(W.carriedOver) }}</p>
+        <p class="panel">{{ say(poll.state === 'cancelled' ? W.restarted : W.carriedOver) }}</p>
         <RoundLinks v-if="poll.repeated_by" :poll="poll" />
         <OtherPolls v-else :community="poll.community" :poll="poll.id" />
       </template>

@@ -23,7 +23,7 @@ import PhotoPart from './PhotoPart.vue';
 import { describeProgress, type Progress } from './progress.ts';
 import { REASONS, W } from './words.ts';
 
-const { own, secret, poll, reload } = defineProps<{
+const { own, secret, poll, reload, hasReceipt } = defineProps<{
   own: Schema<'OwnNomination'>;
   /** The nomination's secret or the nominee's owner token. */
   secret: string;
@@ -52,7 +52,9 @@ const isEditable = computed(() => takesNominations(poll) || poll.state === 'cand
 /** A nomination can be withdrawn until the count, and an unchecked form at any time. */
 const canWithdraw = computed(
   () =>
-    (own.is_unchecked_form || (reached(poll, 'roll_published') && !reached(poll, 'counted'))) &&
+    (own.is_unchecked_form ||
+      (hasReceipt && poll.state === 'cancelled') ||
+      (reached(poll, 'roll_published') && !reached(poll, 'counted'))) &&
     ['in_review', 'accepted', 'rejected'].includes(own.standing),
 );
 

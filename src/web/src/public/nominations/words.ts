@@ -54,6 +54,10 @@ export const W = {
   reasons: said('没有通过的原因', 'Why it was not accepted'),
   stays: said('公告以后退出的，名字仍在选票上，公告栏会说明。', 'If you withdraw after the announcement, your name stays on the ballot and a notice explains why.'),
   edit: said('修改报名表', 'Edit the form'),
+  restarted: said(
+    '这次表决取消了。重新发起时，报名会自动带过去，不用重报。不想参选了，凭原来的回执就能退出。',
+    'This poll was cancelled. If it is restarted, your nomination carries over. You can still withdraw with your receipt.',
+  ),
   carriedOver: said(
     '这次表决已经不再投票，这份报名不能再改。重新选举的，它可能已经带过去，换了新的编号，不用重报；在新的报名期间，到“我家”里可以查看、修改或退出。',
     'This poll is over, so you cannot change the nomination here. If it was carried over to a new election, it has a new number, and you can manage it in My Home while nominations are open.',

@@ -54,7 +54,8 @@ const checkedOwners = computed<Owner[]>(
   () => signIns.value?.owners.filter((owner) => findBallot(owner) && mayOwnSlip(owner) && outlastsVoting(owner)) ?? [],
 );
 const needsCheck = computed<boolean>(
-  () => !signIns.waiting && checkedOwners.value.every((owner) => findBallot(owner)?.hindrance === 'check_witness_barred'),
+  () =>
+    !signIns.waiting && checkedOwners.value.every((owner) => findBallot(owner)?.hindrance === 'check_witness_barred'),
 );
 const mayGetCode = state.session ? state.session.levels.includes('sms') && !state.session.lacks_phone : hasSms();
 </script>
@@ -66,7 +67,9 @@ const mayGetCode = state.session ? state.session.levels.includes('sms') && !stat
     class="panel"
     :class="findBallot(owner)?.hindrance ? 'warn' : 'good'"
     role="status"
-    >{{ say(findBallot(owner)?.advice ?? T.ready(owner)) }}</p
+    >{{
+      say(findBallot(owner)?.advice ?? T.ready(owner))
+    }}</p
   >
   <div v-if="needsCheck" class="card">
     <template v-for="{ id, name, check } in signIns.value?.ended" :key="id">

@@ -32,7 +32,9 @@ const claim = loadIdentity(community);
 const session = useSession(community);
 /** To vote, an owner who has a valid check needs another only if its witness has been barred. */
 const barredWitnesses = computed<string[]>(() =>
-  session.remembered.flatMap(({ name, check }) => (!isForAction && check && name === claim.name ? [check.witness] : [])),
+  session.remembered.flatMap(({ name, check }) =>
+    !isForAction && check && name === claim.name ? [check.witness] : [],
+  ),
 );
 const warning = ref('');
 let isAsking = false;

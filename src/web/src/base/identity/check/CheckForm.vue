@@ -52,7 +52,14 @@ async function requestCheck(): Promise<void> {
       <p v-else class="small soft">{{ say(offer.opens_ballot ? T.whyToVote : T.whyToSignIn) }}</p>
       <slot />
       <FlatField v-model="unit" :community="community" :wrong="findFlatError(wrong)" />
-      <TextField v-model="name" :label="say(T.name)" :hint="say(T.ownName)" :most="60" autocomplete="name" :wrong="wrong['name']" />
+      <TextField
+        v-model="name"
+        :label="say(T.name)"
+        :hint="say(T.ownName)"
+        :most="60"
+        autocomplete="name"
+        :wrong="wrong['name']"
+      />
       <FormProblem :problem="problem" />
       <p class="note"
         ><AppIcon :icon="Smartphone" /><span><b>{{ say(T.ownPhone) }}</b><br />{{ say(T.remembersYou) }}</span></p

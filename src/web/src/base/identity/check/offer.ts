@@ -9,10 +9,16 @@ export const loadOffer = (community: string): Promise<CheckOffer> =>
   fetchJson(`communities/${encodeURIComponent(community)}/check-offer`);
 
 /** Names the people to ask, except those in `barred`, whose check did not open this owner's ballot. */
-export function nameWitnesses(offer: Pick<CheckOffer, 'witnesses'> & Partial<CheckOffer>, barred: readonly string[] = []): Said {
+export function nameWitnesses(
+  offer: Pick<CheckOffer, 'witnesses'> & Partial<CheckOffer>,
+  barred: readonly string[] = [],
+): Said {
   const witnesses = offer.witnesses.filter((name) => !barred.includes(name));
   if (witnesses.length === 0 && offer.opens_ballot === false)
-    return said('计票人、楼栋长，或街道社区的监督人员', 'A teller, a canvasser or a supervisor from the subdistrict office');
+    return said(
+      '计票人、楼栋长，或街道社区的监督人员',
+      'A teller, a canvasser or a supervisor from the subdistrict office',
+    );
   if (witnesses.length === 0) return said('计票人或您的楼栋长', 'A teller or your building’s canvasser');
 
   const separator = said('或', ' or ');

@@ -57,7 +57,13 @@ const add = (): Promise<void> =>
       <p>{{ say(T.scan) }}</p>
       <QrCode v-if="account.value" :text="toKeyUri(appKey, account.value.login)" :label="say(T.qrCode)" />
       <p>{{ say(T.typeKey) }}<br /><code>{{ groupedKey }}</code></p>
-      <TextField v-model="appCode" :label="say(T.appCode)" :most="40" inputmode="numeric" autocomplete="one-time-code" />
+      <TextField
+        v-model="appCode"
+        :label="say(T.appCode)"
+        :most="40"
+        inputmode="numeric"
+        autocomplete="one-time-code"
+      />
       <CredentialFields
         v-model:password="password"
         v-model:code="code"
