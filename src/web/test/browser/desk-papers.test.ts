@@ -577,6 +577,9 @@ it('the summary includes both electronic and paper ballots', async () => {
   await page.locator('.sheet-paper').getByText('对照（空白票').first().waitFor();
   expect(await page.locator('.sheet-paper h2').first().innerText()).toBe('结论');
 
+  expect(await page.locator('.report').first().innerText()).toContain('注意：以上结论须连同后附的“情况说明”');
+  expect(await page.locator('.report').last().innerText()).toContain('漏登了发放');
+
   // The part to be signed fits on one page, and the result statements follow on the next.
   await page.emulateMedia({ media: 'print' });
   const signed = await page.locator('.report').first().boundingBox();
@@ -672,7 +675,7 @@ it('the chair publishes the result, submits and supplements the bundle, and reco
     '“选票在哪里”': 1,
     材料清单: 2,
   }))
-    expect(await countPrintedPages(page, name), name).toBeLessThanOrEqual(most);
+    expect.soft(await countPrintedPages(page, name), name).toBeLessThanOrEqual(most);
 
   await page.getByRole('button', { name: /最后一步/ }).click();
   await confirmWarnings(page);

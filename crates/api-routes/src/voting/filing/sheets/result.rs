@@ -32,6 +32,8 @@ const ANSWER_LABELS: &[(&str, Text)] = &[
 ];
 /// The spreadsheet's columns. The printed version shows the item as a heading instead of a column.
 const SUMMARY_COLUMNS: [&str; 6] = ["事项", "项目", "人数", "人数占比", "面积㎡", "面积占比"];
+/// A longer disclosure is attached, or it would push the signatures off the summary's first page.
+const MAX_SIGNED_PAGE_NOTES: usize = 3;
 /// A warning that the totals may reveal choices. Every report that mentions ballot secrecy must
 /// include it.
 pub(super) const SECRECY_CAVEAT: &str = "按面积公布的合计可能推算出个别住户的选择；选同一项的人少，或用同一种方式（纸质或手机）投票的人少时，尤其如此。";
@@ -178,7 +180,18 @@ pub(super) fn build_summary_report(
         .map(|(number, item)| format!("{number}. {}：{}", item.title, format_verdict(item)));
     report.add_heading("结论");
     report.add_text(verdicts.collect::<Vec<_>>().join("\n"));
-    report.add_notes(figures.disclosure.lines.clone());
+
+    let disclosed = &figures.disclosure.lines;
+    let is_disclosure_attached = disclosed.len() > MAX_SIGNED_PAGE_NOTES;
+    if is_disclosure_attached {
+        let warning = if figures.disclosure.has_warning { "注意：" } else { "" };
+        report.add_text(format!(
+            "{warning}以上结论须连同后附的“情况说明”（共 {} 条）一起看。",
+            disclosed.len()
+        ));
+    } else {
+        report.add_notes(disclosed.clone());
+    }
 
     for (number, item) in (1_u32..).zip(&figures.items) {
         let rows = build_item_rows(item, list_answers(item), label, entitled);
@@ -214,6 +227,10 @@ pub(super) fn build_summary_report(
     // the next page.
     let mut report = report.with_signatures(&["计票人", "监票人"]);
     report.add_page_break();
+    if is_disclosure_attached {
+        report.add_heading("附：情况说明");
+        report.add_notes(disclosed.clone());
+    }
     report.add_heading("附：逐项说明");
     report.add_notes(explanations);
     if !appendix.is_empty() {
