@@ -129,7 +129,7 @@ it('lets a teller replace a paper ballot that never arrived', async () => {
     await page.getByRole('button', { name }).click();
   const papers = page.getByRole('listitem').filter({ hasText: /编号 \w{4}-\w{4}/ });
   await papers.nth(1).waitFor();
-  expect(await papers.last().innerText()).toContain('已经交给业主');
+  expect(await papers.last().innerText()).toContain('已登记发给业主');
 
   const listed = await papers.last().innerText();
   await page.getByRole('button', { name: '打印这张票' }).click();

@@ -24,7 +24,7 @@ export const T = {
   flat: said('房号', 'Flat'),
   flatHint: said('例如 3-2-501', 'For example, 3-2-501'),
   find: said('找到这一户', 'Find the flat'),
-  noSuchFlat: said('名册上没有这个房号。', 'This flat is not on the roll.'),
+  noSuchFlat: said('没有找到。请写全楼栋、单元和房号。', 'Not found. Enter the building, stairwell and flat number.'),
   enteredBy: (name: string): Said => said(`${name}登记`, `Entered by ${name}`),
   documents: said('看业主交的证明', 'See the owner’s documents'),
   toFlat: said('去给这一户发选票', 'Give this flat a ballot'),

@@ -64,7 +64,7 @@ export const LOSSES = [
 /** Labels for the states of a paper ballot. */
 export const PAPERS: Readonly<Partial<Record<PaperState, Said>>> = {
   issued: said('给这户准备好了，还没有交给业主', 'Set aside for this owner, not handed over yet'),
-  handed_over: said('已经交给业主', 'Handed to the owner'),
+  handed_over: said('已登记发给业主', 'Recorded as handed out'),
   valid: said('已经收回', 'Returned'),
   void: said('已经作废', 'Void'),
   duplicate: said('重复', 'Duplicate'),

@@ -6,8 +6,8 @@ export const T = {
   deliveries: said('通知单送达', 'Deliver slips'),
   paperDeliveries: said('选票送达', 'Ballot deliveries'),
   deliverPapers: said(
-    '请计票人登录，在“印发纸质选票”里打印，送到各户，再到“收票台”登记交给了业主。没有登记的票不能计入。',
-    'A teller prints the ballots, delivers them, and records each hand-over at the envelope desk. A ballot counts only if its hand-over was recorded.',
+    '请计票人登录，在“印发纸质选票”里打印，送到各户，再回到那一页按单元登记送达。',
+    'A teller prints the ballots, delivers them, and records each stairwell’s delivery on the printing screen.',
   ),
   deliveriesWhen: said(
     '投票通知单做好以后，在这里登记送达。',
