@@ -84,7 +84,7 @@ export function expectToolToAgree(files: Files): void {
 }
 
 /** Opens each result printout in `page` and compares its figures with the certificate in the record. */
-export async function expectCertifiedFigures(page: Page, files: Files): Promise<void> {
+export async function expectCertifiedFigures(page: Page, files: Files, { hasWarning = false } = {}): Promise<void> {
   expect(findFile(files, 'certificate.jws')).toEqual(findFile(unzip(findFile(files, 'record.zip')), 'certificate.jws'));
   const { items, participation: of } = readCertificate(files);
   const read = async (name: string) => {
@@ -114,8 +114,11 @@ export async function expectCertifiedFigures(page: Page, files: Files): Promise<
     ]),
   );
   for (const { zh } of items.flatMap(({ sentences }) => sentences)) {
-    expect(summary.text).toContain(zh);
-    expect(minutes.text.includes(zh), zh).toBe(!zh.startsWith('对照'));
+    // A result that comes with a warning is not printed as simply valid.
+    const isComparison = zh.startsWith('对照');
+    const printed = hasWarning && !isComparison ? zh.replace('表决有效', '按已计入的票达到参与比例') : zh;
+    expect(summary.text).toContain(printed);
+    expect(minutes.text.includes(printed), printed).toBe(!isComparison);
   }
   const turnout = [of.entitled, of.took_part, of.electronic, of.assisted, of.paper].filter(({ people }) => people > 0);
   expect(minutes.weights.slice(0, turnout.length)).toEqual(turnout.map(cells));

@@ -733,7 +733,7 @@ it('the bundle is complete, and all its figures match the certificate', async ()
     ]),
   );
   expect([...bundle.keys()].filter((name) => /^公告.*jpg$/.test(name))).toHaveLength(2);
-  await expectCertifiedFigures(await browser.newPage(), bundle);
+  await expectCertifiedFigures(await browser.newPage(), bundle, { hasWarning: true });
 });
 
 it('both verifiers accept the record and report how the envelopes were received', async () => {
