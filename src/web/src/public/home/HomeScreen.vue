@@ -11,8 +11,6 @@ import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import LossNote from '../../base/parts/LossNote.vue';
 import PartLinks from '../parts/PartLinks.vue';
-import RelayNote from '../parts/RelayNote.vue';
-import StruckNote from '../parts/StruckNote.vue';
 import { linkTo } from '../place.ts';
 import { now, type Poll } from '../poll.ts';
 import { isUndecided, period, reached, rollHangs, type Stop } from '../states.ts';
@@ -32,6 +30,8 @@ const ResultCards = defineAsyncComponent(loadResultCards);
 const OtherPolls = defineAsyncComponent(() => import('../../base/parts/OtherPolls.vue'));
 const ChecksNote = defineAsyncComponent(() => import('./ChecksNote.vue'));
 const ChangedPhonesNote = defineAsyncComponent(() => import('./ChangedPhonesNote.vue'));
+const RelayNote = defineAsyncComponent(() => import('../parts/RelayNote.vue'));
+const StruckNote = defineAsyncComponent(() => import('../parts/StruckNote.vue'));
 const { poll } = defineProps<{ poll: Poll }>();
 
 const result = ask(async () => {
@@ -81,7 +81,7 @@ const rollStillHangs = computed(() => poll.state !== 'roll_published' && rollHan
       </section>
     </template>
     <RoundLinks v-if="!poll.repeated_by && (poll.run_off || poll.follows)" :poll="poll" />
-    <StruckNote v-if="!isCancelled" :struck="poll.struck" />
+    <StruckNote v-if="poll.struck.length > 0 && !isCancelled" :struck="poll.struck" />
     <ChecksNote v-if="poll.identity_checks !== undefined && !isCancelled" :poll="poll" :checks="poll.identity_checks" />
     <ChangedPhonesNote v-if="poll.changed_phones && !poll.paper_only && !isCancelled" :voters="poll.changed_phones" />
     <OtherPolls :community="poll.community" :poll="poll.id" />
