@@ -3,6 +3,7 @@
 
 use std::io::Write as _;
 use std::net::TcpStream;
+use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
@@ -202,6 +203,20 @@ fn stalled_uploads_do_not_block_staff_or_other_ip_addresses() {
     chair.upload_roll(&community, ROLL.as_bytes());
 }
 
+/// Sends the file again if it has waited for as long as the queue allows, which happens on an
+/// overloaded machine. A refusal that comes sooner is returned, because the file was not queued.
+fn attach_patiently(claim: &Held, server: &Server, paper: &[u8]) -> Answer {
+    const QUEUE_TIMEOUT: Duration = Duration::from_secs(60);
+
+    loop {
+        let sent_at = Instant::now();
+        let answer = claim.attaches(server, "application/pdf", paper);
+        if answer.status != 503 || sent_at.elapsed() < QUEUE_TIMEOUT {
+            return answer;
+        }
+    }
+}
+
 #[test]
 #[ignore = "tests scale"]
 fn large_uploads_are_queued_until_the_ip_address_reaches_its_quota() {
@@ -226,8 +241,7 @@ fn large_uploads_are_queued_until_the_ip_address_reaches_its_quota() {
     let mut codes: Vec<Value> = std::thread::scope(|scope| {
         let server = &server;
         let paper = &paper;
-        let send =
-            |held| scope.spawn(move || Held::attaches(held, server, "application/pdf", paper));
+        let send = |held| scope.spawn(move || attach_patiently(held, server, paper));
         let sent: Vec<_> = claims.iter().cycle().take(24).map(send).collect();
         let mut ballots = ballots.iter();
         let answer = |sent: std::thread::ScopedJoinHandle<'_, Answer>| {
