@@ -7,7 +7,7 @@ use clap::{Arg, ArgMatches, Command, value_parser};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::language::Language;
 
-use crate::cli::files::NewFile;
+use crate::cli::files::{NewFile, create_folder};
 use crate::cli::terminal::print;
 use crate::cli::{Exit, Unusable, version};
 use crate::pages::PAGES;
@@ -30,6 +30,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         .ok_or_else(|| Unusable(without.into()))?;
 
     if let Some(folder) = matches.get_one::<PathBuf>("out") {
+        create_folder(folder, lang)?;
+
         let paths: Vec<PathBuf> = pages.iter().map(|(name, _)| folder.join(name)).collect();
         // Write all files completely before renaming any of them to its final name.
         let files = paths

@@ -25,7 +25,7 @@ use yepiao_election::language::Language;
 use yepiao_election::participants::ceremony::Shape;
 use yepiao_election::trustees::Item;
 
-use super::files::{NewFile, fault};
+use super::files::{NewFile, create_folder, fault};
 use super::terminal::{print, shown};
 use super::text::Chinese as _;
 use super::{Exit, Unusable, files};
@@ -246,8 +246,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let failed =
         |fault: failure::Failure| Unusable(format!("{}: {}", shown(folder), fault.say(lang)));
     check_record_size(&plan).map_err(failed)?;
-    std::fs::create_dir_all(folder)
-        .map_err(|error| fault(folder, lang.pick("不能建立", "cannot be created"), &error, lang))?;
+    create_folder(folder, lang)?;
 
     let paths =
         ["people.bel", "area.bel", "expected.json", "record.zip"].map(|name| folder.join(name));

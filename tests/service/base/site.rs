@@ -66,13 +66,18 @@ fn pages_show_the_filing_numbers_and_offline_pages_are_unchanged() {
     let mark = format!("name=\"generator\" content=\"{}\"", version.trim_end());
     assert!(filed.get("/verify").text.contains(&mark));
 
-    let digests = program(&["pages"]).ok();
+    let scratch = tempfile::tempdir().unwrap();
+    let new_folder = scratch.path().join("offline");
+    let digests = program(&["pages", "--out", new_folder.to_str().unwrap()]).ok();
+    assert_eq!(program(&["pages"]).ok(), digests);
+
     for name in ["yepiao-verify.html", "yepiao-trustee.html", "yepiao-credentials.html"] {
         let built =
             std::fs::read_to_string(format!("{}/{name}", env!("YEPIAO_BUILT_PAGES"))).unwrap();
         let file = built.replace("name=\"generator\" content=\"yepiao\"", &mark);
         assert_eq!(file != built, name == "yepiao-verify.html", "{name}");
         assert!(filed.get(&format!("/{name}")).bytes == file.as_bytes(), "{name}");
+        assert!(std::fs::read_to_string(new_folder.join(name)).unwrap() == file, "{name}");
         assert!(
             digests.contains(&format!("{}  {name}\n", Digest::of(file.as_bytes()))),
             "{digests}"
