@@ -10,6 +10,7 @@ pub(crate) mod pages;
 pub(crate) mod privacy;
 pub(crate) mod privacy_road;
 pub(crate) mod privacy_roll;
+mod proxies;
 pub(crate) mod races;
 mod request_errors;
 pub(crate) mod routes;

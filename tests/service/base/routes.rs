@@ -799,7 +799,7 @@ fn updates_with_a_missing_or_stale_version_are_refused(server: &Server) {
             if route.takes_body { asked.json(&(route.known.body)(&world)) } else { asked }.send()
         };
         assert_eq!(code(&with(None)), (428, "version_required".into()), "{}", route.place);
-        for stale in ["\"0\"", "\"99\"", "\"-1\"", "*", "W/\"1\"", "1", "\"x\"", ""] {
+        for stale in ["\"0\"", "\"99\"", "\"-1\"", "*", "W/\"99\"", "1", "\"x\"", ""] {
             assert_eq!(code(&with(Some(stale))), (412, "stale".into()), "{} {stale}", route.place);
         }
     }

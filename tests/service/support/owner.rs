@@ -25,7 +25,9 @@ impl<'s> Browser<'s> {
 
     /// A request below `owner/`, with the cookie.
     pub(crate) fn request(&self, method: &str, rest: &str) -> Request<'s> {
-        self.server.request(method, &self.path(rest)).header("Cookie", &self.cookie.borrow())
+        // Browsers also send the cookies that other sites have set for the whole domain.
+        let cookies = format!("city=长春; {}", self.cookie.borrow());
+        self.server.request(method, &self.path(rest)).header("Cookie", &cookies)
     }
 
     /// Sends a request, and keeps the cookie that comes back.

@@ -37,8 +37,7 @@ impl Download {
         let mut etag = file.digest.to_string();
         etag.truncate(32);
         let etag = format!("\"{etag}\"");
-        let client_etags = call.header(header::IF_NONE_MATCH.as_str()).unwrap_or("");
-        let not_modified = client_etags.split(',').any(|tag| tag.trim() == etag);
+        let not_modified = call.has_cached(&etag);
 
         // If the file has changed, a range would not match what the client already has, so the
         // whole file is sent.

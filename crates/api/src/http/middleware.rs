@@ -7,10 +7,11 @@ use std::time::Instant;
 
 use actix_web::body::{EitherBody, MessageBody};
 use actix_web::dev::{ServiceRequest, ServiceResponse};
-use actix_web::http::header::{CACHE_CONTROL, HeaderName, HeaderValue, VARY};
+use actix_web::http::header::{CACHE_CONTROL, HeaderName, HeaderValue, VARY, X_FORWARDED_FOR};
 use actix_web::middleware::Next;
 use actix_web::{Error, HttpMessage as _, HttpRequest, ResponseError as _, web};
 
+use crate::http::headers::list_items;
 use crate::http::problem::{Code, Problem, add_security_headers};
 use crate::http::request_id::{RequestId, new_request_id};
 use crate::state::clock::to_rfc3339;
@@ -31,10 +32,7 @@ static PROXY_WARNING: Once = Once::new();
 pub(crate) fn client_address(request: &HttpRequest, proxy_count: u8) -> Option<IpAddr> {
     let peer = request.peer_addr().map(|peer| peer.ip());
     let Some(hops) = usize::from(proxy_count).checked_sub(1) else { return peer };
-    let mut forwarded_for = Vec::new();
-    for value in request.headers().get_all("x-forwarded-for") {
-        forwarded_for.extend(value.to_str().unwrap_or("").split(',').map(str::trim));
-    }
+    let forwarded_for: Vec<&str> = list_items(request.headers(), X_FORWARDED_FOR, b',').collect();
     forwarded_for.iter().rev().nth(hops).and_then(|text| text.parse().ok()).or(peer)
 }
 

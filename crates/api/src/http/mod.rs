@@ -7,6 +7,7 @@ pub mod cors;
 pub mod document;
 pub mod download;
 pub mod failure;
+pub(crate) mod headers;
 mod limits;
 pub(super) mod middleware;
 pub mod page;

@@ -123,8 +123,8 @@ refusals! {
             412,
             "stale",
             [
-                "If-Match 要原样填写读取时得到的 ETag，包括引号；不支持 *、多个 ETag 和弱 ETag",
-                "If-Match must be the exact ETag that you last read, including its quotes. The wildcard *, lists and weak ETags are not supported"
+                "If-Match 要原样填写读取时得到的 ETag，包括引号；不支持 * 和多个 ETag",
+                "If-Match must be the exact ETag that you last read, including its quotes. The wildcard * and lists are not supported"
             ]
         ),
         NoRefreshHeader => (

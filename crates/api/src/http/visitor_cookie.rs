@@ -32,10 +32,9 @@ impl VisitorCookie {
         // Check `Sec-Fetch-Site`, because `SameSite` still allows requests from sibling subdomains.
         // Old browsers do not send this header.
         let is_own_page = call.header("sec-fetch-site").is_none_or(|site| site == "same-origin");
-        let header = call.header("cookie").filter(|_| is_own_page).unwrap_or_default();
 
         let prefix = format!("yepiao_{kind}");
-        let cookies = header.split(';').filter_map(|cookie| cookie.trim().split_once('='));
+        let cookies = call.cookies().filter(|_| is_own_page);
         let values: Vec<&str> =
             cookies.filter(|(name, _)| name.starts_with(&prefix)).map(|(_, value)| value).collect();
 

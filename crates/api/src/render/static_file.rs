@@ -10,6 +10,8 @@ use flate2::Compression;
 use flate2::write::GzEncoder;
 use yepiao_crypto::hash::Digest;
 
+use crate::http::headers;
+
 /// A file ready to be sent.
 pub(super) struct StaticFile {
     pub(super) media_type: &'static str,
@@ -102,13 +104,7 @@ pub(super) fn serve_file(
     cache_control: &'static str,
 ) -> HttpResponse {
     let own_etag = file.etag();
-    let client_etags = request
-        .headers()
-        .get(header::IF_NONE_MATCH)
-        .and_then(|value| value.to_str().ok())
-        .unwrap_or("");
-    let is_cached =
-        client_etags.split(',').any(|etag| etag.trim().trim_start_matches("W/") == own_etag);
+    let is_cached = headers::is_cached(request.headers(), &own_etag);
 
     let mut response = if is_cached { HttpResponse::NotModified() } else { HttpResponse::Ok() };
     response

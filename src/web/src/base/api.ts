@@ -43,6 +43,7 @@ export class Refused extends Error {
 
 const OFFLINE = said('网络断了', 'No connection');
 const BUSY = said('现在人太多，系统忙不过来', 'The service is busy');
+const TOO_LARGE = said('文件超过了服务器的上传限制', 'The file is larger than this server allows');
 const words = (own: Said): string => (tag() === 'en' ? own.en : own.zh);
 
 /** Whom the reader can ask: the staff, unless they are the staff. */
@@ -112,7 +113,10 @@ export async function refused(response: Response): Promise<Refused> {
   const problem: { code?: unknown; title?: unknown; instance?: unknown; errors?: unknown } = await response.json().catch(() => ({}));
   const wait = Number(response.headers.get('retry-after')) || 0;
   // Without a code it is a proxy that answers in the service's place.
-  if (typeof problem.code !== 'string' || typeof problem.title !== 'string') return new Refused('busy', words(BUSY), response.status, wait);
+  if (typeof problem.code !== 'string' || typeof problem.title !== 'string') {
+    if (response.status === 413) return new Refused('too_large', words(TOO_LARGE), response.status);
+    return new Refused('busy', words(BUSY), response.status, wait);
+  }
   const number = typeof problem.instance === 'string' ? problem.instance.replace('urn:uuid:', '') : '';
   return new Refused(problem.code, problem.title, response.status, wait, number, fieldsOf(problem.errors));
 }

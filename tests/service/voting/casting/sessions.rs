@@ -300,7 +300,9 @@ fn an_owner_token_is_neither_a_voting_session_nor_a_second_factor(server: &Serve
         let request = server
             .request("POST", &open.path("cast-sessions/confirm"))
             .header("Yepiao-Secret", pass);
-        request.header("Cookie", &browser.cookie.borrow()).json(&body).send()
+        // Another site's cookie must not hide the owner's check.
+        let cookies = format!("city=长春; {}", browser.cookie.borrow());
+        request.header("Cookie", &cookies).json(&body).send()
     };
 
     for pass in [browser.sign_in(&owner["unit"], "业主甲", PHONE), browser.resume()] {

@@ -29,6 +29,7 @@ use zeroize::Zeroizing;
 
 use crate::Result;
 use crate::background::ballot_queue::BallotQueue;
+use crate::http::headers::{cookies, is_cached, original_etag};
 use crate::http::limits::MAX_IDEMPOTENCY_KEY_LEN;
 use crate::http::middleware;
 use crate::http::problem::{Code, Problem};
@@ -155,8 +156,12 @@ impl Call {
         }
 
         let value = single_header(headers, header::IF_MATCH.as_str()).unwrap_or("");
-        let number = value.strip_prefix('"').and_then(|value| value.strip_suffix('"'));
-        number.and_then(|number| number.parse().ok()).ok_or(Code::BadVersion)
+        original_etag(value).and_then(|number| number.parse().ok()).ok_or(Code::BadVersion)
+    }
+
+    /// Whether the caller already has the response with this ETag.
+    pub(crate) fn has_cached(&self, etag: &str) -> bool {
+        is_cached(self.request.headers(), etag)
     }
 
     /// Applies the per-IP rate limit for attempts with a password or a secret link.
@@ -205,8 +210,13 @@ impl Call {
         self.request.method() == Method::GET
     }
 
+    /// The name and value of each cookie.
+    pub(crate) fn cookies(&self) -> impl Iterator<Item = (&str, &str)> {
+        cookies(self.request.headers())
+    }
+
     pub fn cookie(&self, name: &str) -> Option<String> {
-        self.request.cookie(name).map(|cookie| cookie.value().to_owned())
+        self.cookies().find(|(found, _)| *found == name).map(|(_, value)| value.to_owned())
     }
 
     /// Runs a computation without a database connection. Concurrency is limited, as a spreadsheet

@@ -1,7 +1,6 @@
 //! Converts replies and failures to HTTP responses.
 
 use actix_web::HttpResponse;
-use actix_web::http::header;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::{Error, Fault};
 use yepiao_store::StoreError;
@@ -23,10 +22,8 @@ impl Call {
 
     /// Sends the reply, or 304 if the caller already has this version.
     pub(super) fn send_conditional(&self, response: Reply) -> HttpResponse {
-        let client_etags = self.header(header::IF_NONE_MATCH.as_str()).unwrap_or("");
-        let is_cached = response.headers.iter().any(|(name, value)| {
-            name == "ETag" && client_etags.split(',').any(|tag| tag.trim() == value)
-        });
+        let is_cached =
+            response.headers.iter().any(|(name, value)| name == "ETag" && self.has_cached(value));
         if is_cached && response.status == 200 {
             return reply::send(Reply { status: 304, body: String::new(), ..response });
         }

@@ -106,7 +106,9 @@ export async function assign(
       body: { buildings: [...buildings] },
     }),
   );
-  return Number(etag.replace(/"/g, ''));
+
+  // A proxy that compresses the response turns "2" into W/"2" or "2-gzip".
+  return Number(/\d+/.exec(etag)?.[0]);
 }
 
 /** Loads the tellers and canvassers appointed for a poll. */

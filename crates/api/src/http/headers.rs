@@ -1,0 +1,67 @@
+//! Reads the request headers that proxies rewrite, or that other sites on the same domain add to.
+
+use std::str;
+
+use actix_web::http::header::{self, HeaderMap, HeaderName};
+
+/// Apache and Caddy append one of these to the ETag of a response that they compress.
+const COMPRESSION_SUFFIXES: [&str; 3] = ["-gzip", "-br", "-zstd"];
+
+/// Returns the items of a list, which may be spread over several header lines. An item that is not
+/// UTF-8 becomes an empty string, so that it neither hides nor shifts the others.
+pub(crate) fn list_items(
+    headers: &HeaderMap,
+    name: HeaderName,
+    separator: u8,
+) -> impl Iterator<Item = &str> {
+    headers
+        .get_all(name)
+        .flat_map(move |line| line.as_bytes().split(move |byte| *byte == separator))
+        .map(|item| str::from_utf8(item).unwrap_or("").trim())
+}
+
+/// Returns the name and value of each well-formed cookie. Actix's own parser is not used, because
+/// it discards all cookies if another site has set one that it cannot read.
+pub(crate) fn cookies(headers: &HeaderMap) -> impl Iterator<Item = (&str, &str)> {
+    list_items(headers, header::COOKIE, b';').filter_map(|cookie| cookie.split_once('='))
+}
+
+/// Returns the text between an ETag's quotes, as it was before a proxy compressed the response.
+///
+/// nginx marks such an ETag as weak. RFC 9110 (13.1.1) does not let a weak ETag satisfy `If-Match`,
+/// but ours name a version of the resource, which compression does not change.
+pub(crate) fn original_etag(etag: &str) -> Option<&str> {
+    let quoted = etag.strip_prefix("W/").unwrap_or(etag);
+    let text = quoted.strip_prefix('"')?.strip_suffix('"')?;
+
+    let without_suffix = COMPRESSION_SUFFIXES.iter().find_map(|suffix| text.strip_suffix(suffix));
+    Some(without_suffix.unwrap_or(text))
+}
+
+/// Whether `If-None-Match` says that the client already has the response with this ETag.
+pub(crate) fn is_cached(headers: &HeaderMap, etag: &str) -> bool {
+    let current = original_etag(etag);
+
+    list_items(headers, header::IF_NONE_MATCH, b',')
+        .filter_map(original_etag)
+        .any(|cached| Some(cached) == current)
+}
+
+#[cfg(test)]
+mod tests {
+    use actix_web::http::header::HeaderValue;
+
+    use super::*;
+
+    #[test]
+    fn foreign_cookies_do_not_hide_ours() {
+        // The city's name is in GBK here, and a script can set a cookie that has no name.
+        let lines: [&[u8]; 2] = [b"city=\xb3\xa4\xb4\xba; first=1; nameless", b"second=2=3"];
+        let mut headers = HeaderMap::new();
+        for line in lines {
+            headers.append(header::COOKIE, HeaderValue::from_bytes(line).unwrap());
+        }
+
+        assert_eq!(cookies(&headers).collect::<Vec<_>>(), [("first", "1"), ("second", "2=3")]);
+    }
+}
