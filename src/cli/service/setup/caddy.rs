@@ -44,7 +44,6 @@ fn render_site(plan: &SetupPlan) -> String {
          https://{domain} {{\n{bind}{tls}\
          \t@internal path /metrics /health/*\n\
          \trespond @internal 404\n\
-         \theader Strict-Transport-Security \"max-age=31536000\"\n\
          \treverse_proxy {upstream}\n\
          }}\n"
     );
