@@ -185,11 +185,11 @@ impl Incident {
                 format!("The box “{ballot_box}” was sealed after voting ended, as confirmed by {names_en}. Envelopes in it: {count}."),
             ],
             IncidentKind::BoxRaised => [
-                format!("{names_zh}把票箱“{ballot_box}”的信封数改多了 {count} 个。"),
+                format!("{names_zh}更正了票箱“{ballot_box}”的信封数，比原来登记的多 {count} 个。"),
                 format!("{names_en} raised the number of envelopes in the box “{ballot_box}” by {count}."),
             ],
             IncidentKind::BoxLowered => [
-                format!("{names_zh}把票箱“{ballot_box}”的信封数改少了 {count} 个。"),
+                format!("{names_zh}更正了票箱“{ballot_box}”的信封数，比原来登记的少 {count} 个。"),
                 format!("{names_en} lowered the number of envelopes in the box “{ballot_box}” by {count}."),
             ],
             IncidentKind::BoxRetimed => [
@@ -245,7 +245,7 @@ impl Incident {
                 format!("Further incidents that are not listed here: {count}. See the record of the opening."),
             ],
             IncidentKind::OpenedLate => [
-                format!("纸质投票按公告的时间开始，本系统在 {delay_zh}后才补记。"),
+                format!("纸质投票按公告的时间开始。电脑里“投票开始”的记录晚了 {delay_zh}，投票期仍从公告的时间算起。"),
                 format!("Paper voting began at the announced time, but the service recorded this {delay_en} later."),
             ],
             IncidentKind::StaffAdded => [
@@ -253,8 +253,8 @@ impl Incident {
                 format!("Staff added after the meeting notice: {names_en}."),
             ],
             IncidentKind::ServiceTrustee => [
-                "本次只用纸质选票，没有钥匙保管人，计票记录由本系统签署。".to_owned(),
-                "This poll used only paper ballots, so the service acted as its trustee.".to_owned(),
+                "本次只用纸质选票，由人工计票。存档的计票记录只有本系统的电子签名，没有另请他人加签。".to_owned(),
+                "This poll used only paper ballots, which were counted by hand. Only the service signed the electronic record.".to_owned(),
             ],
         }
     }

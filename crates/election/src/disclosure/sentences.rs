@@ -146,17 +146,18 @@ fn describe_item(
         ])];
     }
 
+    let [ballots_zh, ballots_en] = name_doubtful_ballots(facts);
     let mut lines = Vec::new();
     // Totals that may be miscounted cannot show that an outcome is safe.
     if item.could_change {
         lines.push(Line::warn([
-            "未计入或有争议的选票可能改变结果。",
-            "the uncounted or disputed ballots could change the outcome.",
+            format!("{ballots_zh}可能改变结果。"),
+            format!("{ballots_en} could change the outcome."),
         ]));
     } else if !facts.miscount && facts.doubts.keys().any(|doubt| *doubt != Doubt::Replaced) {
         lines.push(Line::note([
-            "未计入或有争议的选票不会改变结果。",
-            "the uncounted or disputed ballots could not change the outcome.",
+            format!("{ballots_zh}不会改变结果。"),
+            format!("{ballots_en} could not change the outcome."),
         ]));
     }
 
@@ -179,6 +180,23 @@ fn describe_item(
         lines.push(Line::note(describe_margin(&item.margin, result)));
     }
     lines
+}
+
+/// A forgotten hand-out is named separately, because nobody has disputed that ballot.
+fn name_doubtful_ballots(facts: &Facts) -> Text {
+    let has_dispute =
+        facts.doubts.keys().any(|doubt| doubt.is_blocking() || *doubt == Doubt::Doubled);
+
+    if !facts.doubts.contains_key(&Doubt::Unrecorded) {
+        ["未计入或有争议的选票", "the uncounted or disputed ballots"]
+    } else if has_dispute {
+        [
+            "未计入、有争议或漏登发放的选票",
+            "the ballots that are uncounted, are disputed or lack a recorded hand-out",
+        ]
+    } else {
+        ["未计入或漏登发放的选票", "the ballots that are uncounted or lack a recorded hand-out"]
+    }
 }
 
 fn format_weight(weight: Weight) -> Text<String> {
@@ -244,8 +262,8 @@ fn describe_doubt(doubt: Doubt, weight: Weight) -> Text<String> {
             "Voters with several envelopes, of which one is counted (treated as disputed)",
         ],
         Doubt::Unrecorded => [
-            "工作人员漏登了发放，选票照常计入（列为有争议）",
-            "Paper ballots counted without a recorded hand-out (treated as disputed)",
+            "工作人员漏登了发放，选票照常计入",
+            "Paper ballots counted without a recorded hand-out",
         ],
     };
 

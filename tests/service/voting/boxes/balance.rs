@@ -66,7 +66,7 @@ fn envelopes_count_if_the_laptop_was_off_throughout_the_voting(server: &Server) 
     let mut team = Team::announce(server, 3, json!({ "box_names": [BOX], "handed": true }));
     team.end_voting(1);
     team.empty_full_box();
-    team.finish(3, &["本系统在 10 天后才补记"]);
+    team.finish(3, &["的记录晚了 10 天"]);
 }
 
 fn two_people_correct_a_box_with_a_public_reason(server: &Server) {
@@ -89,7 +89,7 @@ fn two_people_correct_a_box_with_a_public_reason(server: &Server) {
     correction["envelopes"] = json!(1);
     team.post(Who::Issuer, "boxes/seals", &correction).problem(422, "field_invalid");
 
-    team.finish(2, &["的信封数改多了 1 个", "两个信封粘在一起"]);
+    team.finish(2, &["的信封数，比原来登记的多 1 个", "两个信封粘在一起"]);
 }
 
 fn a_late_box_counts_only_if_its_time_is_corrected(server: &Server) {

@@ -31,7 +31,8 @@ fn a_forgotten_hand_out_is_disclosed_and_loses_no_vote(server: &Server) {
     let register = team.person(Who::Chair).get(&team.path("doors/register")).text;
     assert_eq!(register.matches("见第 1 号签收表（事后补登）").count(), 3);
 
-    let disclosure = team.finish(3, &["选票照常计入（列为有争议）：3 人", "可能改变结果"]);
+    let disclosure = team.finish(3, &["选票照常计入：3 人", "漏登发放的选票可能改变结果"]);
+    assert!(!disclosure.to_string().contains("争议"), "{disclosure}");
     assert_eq!(disclosure["items"][0]["contested"], false, "it must not hold up the result");
 }
 
@@ -65,7 +66,7 @@ fn one_confirmation_records_a_stairwell_and_the_register_cites_it(server: &Serve
     team.post(Who::Scanner, "hand-outs", &except(&[])).ok(201);
     team.end_voting(1);
     team.confirm(&team.seal(BOX, 0));
-    team.finish(2, &["选票照常计入（列为有争议）：1 人"]);
+    team.finish(2, &["选票照常计入：1 人"]);
 }
 
 stories!(

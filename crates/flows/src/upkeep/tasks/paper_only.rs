@@ -54,8 +54,8 @@ pub(super) fn adapt_delivery(task: Task, poll: &Poll, count: usize) -> Option<Ta
         format!("Homes that still need their paper ballot: {count}"),
     ];
     let hint = [
-        "计票人印好以后送上门，请业主在签收表上签字，截止以前按单元登记；漏登的票在结果里列为有争议",
-        "Tellers print and deliver the ballots, then record each stairwell's signature list before voting ends. The result lists unrecorded ballots as disputed",
+        "计票人印好以后送上门，请业主在签收表上签字，截止以前按单元登记；漏登了多少，结果里会写明",
+        "Tellers print and deliver the ballots, then record each stairwell's signature list before voting ends. The result says how many were not recorded",
     ];
     (poll.phase() != Phase::Closed).then(|| Task { title, hint: hint.map(str::to_owned), ..task })
 }

@@ -372,8 +372,8 @@ pub(super) const SEAL_BOXES: Template = Template {
             "Check the ballots handed out, and have two people seal the boxes before voting ends",
         ],
         hint: [
-            "封条上写明时间。漏登的发放请在截止以前补登，否则这些票虽然算数，却会在结果里列为有争议",
-            "Write the time on each seal. Record any missing hand-outs before voting ends, or those ballots will count but be listed as disputed",
+            "封条上写明时间。漏登的发放请在截止以前补登，否则这些票虽然算数，结果里却会写明漏登",
+            "Write the time on each seal. Record any missing hand-outs before voting ends, or those ballots will count but be listed as unrecorded",
         ],
         button: ["看每一张票", "See the ballots"],
         screen: Screen::Poll("papers"),

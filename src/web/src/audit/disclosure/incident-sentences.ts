@@ -36,11 +36,11 @@ export function summarizeIncident({ kind, count, names: staff, box = '' }: Incid
       `The box “${box}” was sealed after voting ended, as confirmed by ${names.en}. Envelopes in it: ${count}.`,
     ),
     box_raised: said(
-      `${names.zh}把票箱“${box}”的信封数改多了 ${count} 个。`,
+      `${names.zh}更正了票箱“${box}”的信封数，比原来登记的多 ${count} 个。`,
       `${names.en} raised the number of envelopes in the box “${box}” by ${count}.`,
     ),
     box_lowered: said(
-      `${names.zh}把票箱“${box}”的信封数改少了 ${count} 个。`,
+      `${names.zh}更正了票箱“${box}”的信封数，比原来登记的少 ${count} 个。`,
       `${names.en} lowered the number of envelopes in the box “${box}” by ${count}.`,
     ),
     box_retimed: said(
@@ -96,7 +96,7 @@ export function summarizeIncident({ kind, count, names: staff, box = '' }: Incid
       `Further incidents that are not listed here: ${count}. See the record of the opening.`,
     ),
     opened_late: said(
-      `纸质投票按公告的时间开始，本系统在 ${delay.zh}后才补记。`,
+      `纸质投票按公告的时间开始。电脑里“投票开始”的记录晚了 ${delay.zh}，投票期仍从公告的时间算起。`,
       `Paper voting began at the announced time, but the service recorded this ${delay.en} later.`,
     ),
     staff_added: said(
@@ -104,8 +104,8 @@ export function summarizeIncident({ kind, count, names: staff, box = '' }: Incid
       `Staff added after the meeting notice: ${names.en}.`,
     ),
     service_trustee: said(
-      '本次只用纸质选票，没有钥匙保管人，计票记录由本系统签署。',
-      'This poll used only paper ballots, so the service acted as its trustee.',
+      '本次只用纸质选票，由人工计票。存档的计票记录只有本系统的电子签名，没有另请他人加签。',
+      'This poll used only paper ballots, which were counted by hand. Only the service signed the electronic record.',
     ),
   };
 

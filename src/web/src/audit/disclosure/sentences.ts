@@ -44,14 +44,6 @@ const COURT = said(
 
 const ANSWERS = {
   annulled: said('结果已撤销，不再有效。', 'the result was annulled and has no effect.'),
-  couldChange: said(
-    '未计入或有争议的选票可能改变结果。',
-    'the uncounted or disputed ballots could change the outcome.',
-  ),
-  couldNotChange: said(
-    '未计入或有争议的选票不会改变结果。',
-    'the uncounted or disputed ballots could not change the outcome.',
-  ),
   nonVotersCould: said(
     '没有投票的业主如果投了票，可能改变结果。',
     'the owners who did not vote could have changed the outcome.',
@@ -83,8 +75,8 @@ const DOUBT_NAMES: Readonly<Record<Doubt, Said>> = {
     'Voters with several envelopes, of which one is counted (treated as disputed)',
   ),
   unrecorded: said(
-    '工作人员漏登了发放，选票照常计入（列为有争议）',
-    'Paper ballots counted without a recorded hand-out (treated as disputed)',
+    '工作人员漏登了发放，选票照常计入',
+    'Paper ballots counted without a recorded hand-out',
   ),
 };
 
@@ -201,14 +193,28 @@ function describeMargin(margin: Margin, { type, options }: ItemResult): Said {
   );
 }
 
+/** A forgotten hand-out is named separately, because nobody has disputed that ballot. */
+function nameDoubtfulBallots(doubts: readonly Doubt[]): Said {
+  if (!doubts.includes('unrecorded')) return said('未计入或有争议的选票', 'the uncounted or disputed ballots');
+
+  const hasDispute = doubts.some((doubt) => isBlocking(doubt) || doubt === 'doubled');
+  return hasDispute
+    ? said('未计入、有争议或漏登发放的选票', 'the ballots that are uncounted, are disputed or lack a recorded hand-out')
+    : said('未计入或漏登发放的选票', 'the ballots that are uncounted or lack a recorded hand-out');
+}
+
 function describeItem(item: ItemDisclosure, result: ItemResult, facts: Facts, hasNonVoters: boolean): Line[] {
   if (item.isAnnulled) return [warn(ANSWERS.annulled)];
 
+  const doubts = listDoubts(facts).map(({ doubt }) => doubt);
+  const ballots = nameDoubtfulBallots(doubts);
   const lines: Line[] = [];
   // Totals that may be miscounted cannot show that an outcome is safe.
-  if (item.couldChange) lines.push(warn(ANSWERS.couldChange));
-  else if (!facts.miscount && listDoubts(facts).some(({ doubt }) => doubt !== 'replaced'))
-    lines.push(note(ANSWERS.couldNotChange));
+  if (item.couldChange) {
+    lines.push(warn(said(`${ballots.zh}可能改变结果。`, `${ballots.en} could change the outcome.`)));
+  } else if (!facts.miscount && doubts.some((doubt) => doubt !== 'replaced')) {
+    lines.push(note(said(`${ballots.zh}不会改变结果。`, `${ballots.en} could not change the outcome.`)));
+  }
 
   if (item.nonVotersCouldChange) lines.push(warn(ANSWERS.nonVotersCould));
   else if (!facts.miscount && hasNonVoters && mayHaveLoweredTurnout(facts)) lines.push(note(ANSWERS.nonVotersCouldNot));

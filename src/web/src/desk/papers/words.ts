@@ -208,12 +208,12 @@ export const T = {
 export const HAND_OUT = {
   heading: said('二、送完以后，按单元登记', '2. Record the hand-out by stairwell'),
   how: said(
-    '照签收表，只给送到了的户留着勾，再上传签收表的照片。请在截止以前办：漏登的票照样算数，但结果公告会把它们列为有争议，并写明会不会影响结果。',
-    'Leave only the flats that received a ballot ticked, then upload a photo of the signature list. Do this before voting ends. Unrecorded ballots still count, but the result notice lists them as disputed and says whether the outcome depends on them.',
+    '照签收表，只给送到了的户留着勾，再上传签收表的照片。请在截止以前办：漏登的票照样算数，但结果公告会写明漏登了多少、会不会影响结果。',
+    'Leave only the flats that received a ballot ticked, then upload a photo of the signature list. Do this before voting ends. Unrecorded ballots still count, but the result notice mentions them and says whether the outcome depends on them.',
   ),
   ended: said(
-    '投票已经截止。漏登的签收表还可以补传，留作备案的证据。这些票照样算数，也不耽误结果生效，但结果公告仍会把它们列为有争议。',
-    'Voting has ended. You can still add a forgotten list as evidence for the filing. Its ballots count and do not delay the result, but the result notice still lists them as disputed.',
+    '投票已经截止。漏登的签收表还可以补传，留作备案的证据。这些票照样算数，也不耽误结果生效，但结果公告仍会写明漏登了多少。',
+    'Voting has ended. You can still add a forgotten list as evidence for the filing. Its ballots count and do not delay the result, but the result notice still mentions them.',
   ),
   building: said('登记哪一栋', 'Building to record'),
   progress: (handed: number, total: number): Said =>
