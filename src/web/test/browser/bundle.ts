@@ -116,7 +116,7 @@ export async function expectCertifiedFigures(page: Page, files: Files, { hasWarn
   for (const { zh } of items.flatMap(({ sentences }) => sentences)) {
     // A result that comes with a warning is not printed as simply valid.
     const isComparison = zh.startsWith('对照');
-    const printed = hasWarning && !isComparison ? zh.replace('表决有效', '按已计入的票达到参与比例') : zh;
+    const printed = hasWarning ? zh.replace('表决有效', '按已计入的票达到参与比例') : zh;
     expect(summary.text).toContain(printed);
     expect(minutes.text.includes(printed), printed).toBe(!isComparison);
   }

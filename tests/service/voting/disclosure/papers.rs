@@ -95,7 +95,22 @@ fn the_chair_is_told_that_the_quorum_rests_on_an_invalid_ballot(server: &Server)
     assert_eq!(read_disclosure(&open)["could_change"], true);
 }
 
+fn the_comparison_does_not_call_a_doubtful_result_valid(server: &Server) {
+    let mut open = open_poll(server, 6);
+    let mut desk = Desk::new(&open);
+    assert!((0..5).all(|voter| desk.vote(voter)));
+    uphold_objection(&open, 0);
+    desk.count(&mut open, &[3, 1, 0], 1);
+    desk.seal_and_decrypt(&mut open);
+
+    let summary = read_sheet(&open, "summary");
+    let (_, comparison) = summary.split_once("只作对照").unwrap();
+    assert_contains(comparison, &["计入参加表决）：参加表决的业主", "按已计入的票达到参与比例"]);
+    assert!(!summary.contains("表决有效"), "{summary}");
+}
+
 stories!(
+    the_comparison_does_not_call_a_doubtful_result_valid,
     an_owner_replaces_a_disowned_envelope,
     a_quorum_that_rests_on_a_disowned_envelope_is_in_doubt,
     rejected_and_unreturned_papers_are_disclosed_but_delay_nothing,

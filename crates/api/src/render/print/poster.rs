@@ -357,7 +357,8 @@ mod tests {
                         "verdict": verdict,
                         "elected": [0, 1, 2, 3, 8],
                         "alternates": [4]
-                    }
+                    },
+                    "otherwise": { "took_part": weight(480), "verdict": verdict }
                 } })
         };
 
@@ -442,7 +443,8 @@ mod tests {
                         "took_part": weight(540),
                         "verdict": "no_decision",
                         "run_off": [1, 3]
-                    }
+                    },
+                    "otherwise": { "took_part": weight(540), "verdict": "no_decision" }
                 } }],
         });
 

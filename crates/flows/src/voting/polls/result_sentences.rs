@@ -3,7 +3,10 @@
 //! The sentences contain titles and names, so their words say nothing reliable about their purpose.
 //! Their order does, because the certificate's format fixes it.
 
-use yepiao_election::outcome::{qualified_participation_sentence, unseated_candidate_sentence};
+use yepiao_election::language::Language;
+use yepiao_election::outcome::{
+    participation_sentence, qualified_participation_sentence, unseated_candidate_sentence,
+};
 use yepiao_election::weight::Weight;
 
 use crate::voting::polls::signed_result::{ItemKind, ItemTotals, Verdict};
@@ -64,14 +67,25 @@ impl ItemTotals {
         sentences
     }
 
-    /// Rewords the sentence about the quorum for a result that comes with a warning. As signed, it
-    /// calls the vote valid (表决有效), which owners would take as the last word.
+    /// Rewords the sentences about the quorum for a result that comes with a warning. As signed,
+    /// they call the vote valid (表决有效), which owners would take as the last word.
     pub(crate) fn qualify_turnout(&mut self) {
-        let took_part = self.readings.by_rule.took_part;
-        if let Some(sentence) = qualified_participation_sentence(took_part, self.turnout.both.total)
-            && let Some(turnout) = self.sentences.get_mut(usize::from(self.has_extent))
-        {
-            turnout.zh = sentence;
+        let total = self.turnout.both.total;
+        let comparison_start =
+            self.sentences.len().saturating_sub(self.sort_sentences().comparison.len());
+        let turnouts = [
+            (usize::from(self.has_extent), self.readings.by_rule.took_part),
+            (comparison_start, self.readings.otherwise.took_part),
+        ];
+
+        for (position, took_part) in turnouts {
+            if let Some(qualified) = qualified_participation_sentence(took_part, total)
+                && let Some(sentence) = self.sentences.get_mut(position)
+            {
+                // The comparison starts with a label, which must stay.
+                let signed = participation_sentence(Language::Chinese, took_part, total);
+                sentence.zh = sentence.zh.replace(&signed, &qualified);
+            }
         }
     }
 

@@ -135,6 +135,8 @@ pub struct OptionVotes {
 #[derive(Debug, Deserialize)]
 pub struct OutcomeVariants {
     pub by_rule: ItemOutcome,
+    /// The outcome under the other rule for blank and invalid ballots.
+    pub(super) otherwise: ItemOutcome,
 }
 
 /// The outcome of an item. Candidates are identified by their position in the published order.
