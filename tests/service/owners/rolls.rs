@@ -1123,7 +1123,40 @@ fn a_repeated_upload_creates_one_import(server: &Server) {
     assert_eq!(take().ok(201), taken);
 }
 
+fn an_import_refuses_more_decisions_than_it_can_hold(server: &Server) {
+    let operator = server.operator();
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+
+    let units: Vec<[String; 2]> = (0..25_001)
+        .map(|index| [index / 500 + 1, index % 500 + 101].map(|number: u32| number.to_string()))
+        .collect();
+    let rows: Vec<[&str; 6]> = units
+        .iter()
+        .map(|[building, room]| [building.as_str(), "1", room.as_str(), "50", "空置", ""])
+        .collect();
+    let import = chair.upload_roll(&community, csv(&rows).as_bytes());
+    let causes = chair.get(&format!("{import}/causes")).ok(200);
+    let cause = &causes["causes"][0];
+    assert_eq!(cause["rows"], 25_001);
+
+    let leave_out_all = |action_count: usize, reason: &str| {
+        let actions = vec![json!({ "action": "leave_out" }); action_count];
+        chair
+            .request("POST", &format!("{import}/causes/decisions"))
+            .header("If-Match", "\"1\"")
+            .json(&json!({ "cause": cause["id"], "actions": actions, "reason": reason }))
+            .send()
+    };
+
+    // Each action is stored once for every row, together with the reason.
+    leave_out_all(8, "重复").problem(422, "too_many_decisions");
+    leave_out_all(2, &"重复".repeat(250)).problem(422, "decisions_too_long");
+    assert_eq!(chair.get(&format!("{import}/decisions")).ok(200)["items"], json!([]));
+}
+
 stories!(
+    an_import_refuses_more_decisions_than_it_can_hold,
     a_messy_file_matches_the_clean_roll_after_review,
     concurrent_reviewers_do_not_overwrite_each_other,
     concurrent_imports_must_each_acknowledge_the_previous_version,
