@@ -323,7 +323,7 @@ async function handOut(election: Election, teller: Person): Promise<{ serials: s
  * Every known owner votes on paper, for the first five candidates and for both texts. Publishes the
  * result, and returns the text of the ballots.
  */
-async function voteOnPaper(election: Election, voting: Voting, unknownArea = 0): Promise<string> {
+async function voteOnPaper(election: Election, voting: Voting, areaWithoutBallot = 0): Promise<string> {
   const { story, stage, chair } = election;
   const { path } = stage;
   const tellers = await appointTellers(stage);
@@ -345,7 +345,7 @@ async function voteOnPaper(election: Election, voting: Voting, unknownArea = 0):
     await Promise.all([first.close(), second.close()]);
   });
 
-  const all = { people: serials.length, area: (entitled?.area ?? 0) - unknownArea };
+  const all = { people: serials.length, area: (entitled?.area ?? 0) - areaWithoutBallot };
   const none = { people: 0, area: 0 };
   const options = [
     [all, all, all, all, all, none],
@@ -404,8 +404,8 @@ it('accepting every default gives no warnings and a complete filing (SQLite)', {
   await announce(election);
   await seePublicPage(chair);
   const voting = await openVoting(election);
-  // The flats that were imported without an owner get no ballot.
-  await voteOnPaper(election, voting, 20_855);
+  // Three flats have no known owner, and one awaits its late owner's heirs. None of them gets a ballot.
+  await voteOnPaper(election, voting, 20_855 + 6_212);
   await story.watch.measure('备案 filing', () => file(election));
 
   expect(story.warnings).toEqual({
@@ -420,8 +420,8 @@ it('accepting every default gives no warnings and a complete filing (SQLite)', {
   // Periods that overlap, and notices or deliveries that were missed, would be among the warnings.
   const { gaps, warnings, checklist } = await stage.chair.ok<Schema<'Filing'>>('GET', `${stage.path}/filing`);
   expect([gaps, checklist.filter(({ missing }) => missing)]).toEqual([[], []]);
-  // Nothing was delivered to the three flats whose owners are unknown.
-  expect(warnings.map(({ zh }) => zh)).toEqual(['3 户没有送达记录，也没有参加表决']);
+  // Nothing was delivered to the four flats without a ballot.
+  expect(warnings.map(({ zh }) => zh)).toEqual(['4 户没有送达记录，也没有参加表决']);
   await story.finish();
 });
 
