@@ -136,6 +136,31 @@ fn every_problem_type_resolves_to_its_description(server: &Server) {
     server.get("/problems/unheard_of").problem(404, "not_found");
 }
 
+#[test]
+fn hints_name_only_calls_and_fields_that_exist() {
+    let server = Server::spawn_with(None, &[]);
+    let document = server.get("/api/openapi.json").ok(200);
+    let paths = document["paths"].as_object().unwrap();
+    let schemas = document["components"]["schemas"].to_string();
+
+    let page = server.get("/problems").text;
+    assert!(page.contains("<code>override_reasons</code>"));
+
+    for rest in page.split("<code>").skip(1) {
+        let (name, _) = rest.split_once("</code>").unwrap();
+        if let Some((method, suffix)) = name.split_once(" …") {
+            let operations = paths.iter().filter(|(path, item)| {
+                path.ends_with(suffix) && item.get(method.to_lowercase()).is_some()
+            });
+            assert_eq!(operations.count(), 1, "{name}");
+        } else {
+            for field in name.split('.') {
+                assert!(schemas.contains(&format!("\"{field}\"")), "{name}");
+            }
+        }
+    }
+}
+
 stories!(
     body_errors_name_the_field_and_what_was_expected,
     body_errors_identify_fields_inside_agenda_items,

@@ -69,7 +69,9 @@ fn json_row_with_a_mistyped_id_number_needs_review(server: &Server) {
 
     let import = send(&chair, &community, &rows);
 
-    apply_import(&chair, &import).problem(409, "rows_wait");
+    let problem = apply_import(&chair, &import).problem(409, "rows_wait");
+    assert!(problem["hint"].as_str().unwrap().contains("/causes/decisions"), "{problem}");
+
     let path = format!("{}/rows?state=waiting", import.header("location").unwrap());
     let waiting = chair.get(&path).ok(200);
     assert_eq!(waiting["items"][0]["line"], 4);

@@ -187,7 +187,8 @@ fn a_delayed_voting_period_must_be_opened_manually(server: &Server) {
     // No extension limit was set, and the error names the missing field.
     let refused = try_step(&poll, "extend", &json!({ "until": later(poll.waited, 6) }))
         .problem(409, "no_extension");
-    assert!(refused["detail"].as_str().unwrap().contains("extend_until"), "{refused}");
+    assert!(refused["detail"].as_str().unwrap().contains("最晚可以延到哪天"), "{refused}");
+    assert!(refused["hint"].as_str().unwrap().contains("extend_until"), "{refused}");
 
     // The poll closes automatically.
     poll.wait(server, 5 * DAY);

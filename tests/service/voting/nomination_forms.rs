@@ -81,7 +81,10 @@ fn a_nomination_form_is_accepted_after_two_reviewers_verify_its_sender(server: &
     assert_eq!(receipt["id_checks_needed"], 2);
 
     let unseen = json!({ "verdict": "accept" });
-    election.does(&election.chair, &nominee, "reviews", &unseen).problem(409, "not_identified");
+    let problem =
+        election.does(&election.chair, &nominee, "reviews", &unseen).problem(409, "not_identified");
+    assert!(problem["hint"].as_str().unwrap().contains("saw_document"), "{problem}");
+
     accept_in_person(&election, 0, &nominee).ok(200);
     assert_eq!(nominee.sees(server)["id_checks_needed"], 1);
     assert!(list_forms(&election, "").is_empty());

@@ -11,6 +11,7 @@ use yepiao_election::language::{Language, Text};
 use yepiao_flows::{Description, Explanation, FieldFault, InvalidField, Refusal, refusals};
 
 use crate::http::limits::{MAX_IDEMPOTENCY_KEY_LEN, MAX_LIMIT};
+use crate::http::problem_hints::find_hint;
 use crate::http::request_id::request_id;
 use crate::state::clock::to_rfc3339;
 
@@ -22,13 +23,13 @@ refusals! {
         /// A flow rejected one or more fields, each with its own message.
         Unfit => Refusal::Field { field: "", reason: FieldFault::Unknown }.describe(),
         NotSignedIn => (401, "not_signed_in", ["请先登录", "Sign in first"]),
-        /// An API token was sent in place of an access token.
-        TokenNotExchanged => (
+        /// An API token does not exist, or can only be exchanged for a session.
+        UnknownApiToken => (
             401,
             "not_signed_in",
             [
-                "程序令牌不能直接放在 Authorization 里；请把它作为 password，连同 login 提交到 POST /api/v1/sessions，再使用返回的 access_token",
-                "An API token is not a bearer token. Send it as the password to POST /api/v1/sessions with your login, then use the access_token from the response"
+                "认不出这个程序令牌，请核对。0.6.0 以前生成的令牌只能作为 password，连同 login 提交到 POST /api/v1/sessions",
+                "This token was not recognised. An API token from before version 0.6.0 works only as the password in POST /api/v1/sessions"
             ]
         ),
         NotFound => (
@@ -252,6 +253,11 @@ pub struct ProblemBody {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     detail: Option<String>,
+    /// The call or field that resolves the error. It is meant for programmers, so do not show it to
+    /// your users.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    hint: Option<&'static str>,
     /// The latest allowed time. Present only if a time was rejected as too late.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
@@ -394,6 +400,7 @@ impl ResponseError for Problem {
             code,
             title: self.language.select(text),
             detail,
+            hint: find_hint(code).map(|hint| self.language.select(hint)),
             latest: self
                 .explanation
                 .as_ref()

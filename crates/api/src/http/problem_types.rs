@@ -10,6 +10,7 @@ use yepiao_election::language::Text;
 use yepiao_flows::{Description, Refusal, Samples as _};
 
 use crate::http::problem::describe_refusal;
+use crate::http::problem_hints::find_hint;
 use crate::http::reply;
 use crate::{Answer, Call, Code, Router};
 
@@ -58,7 +59,7 @@ async fn list_problem_types(call: Call) -> Answer {
         let content = html! {
             @for (code, messages) in MESSAGES.iter() {
                 h2 { a href={ "/problems/" (code) } { (code) } }
-                (render_messages(messages))
+                (render_messages(code, messages))
             }
         };
         render_page("错误代码 Error codes", &content)
@@ -71,10 +72,10 @@ async fn show_problem_type(call: Call) -> Answer {
     let code = call.path_param("code").unwrap_or_default();
     let messages = MESSAGES.get(code).ok_or_else(|| call.problem(Code::NotFound.into()))?;
 
-    call.to_response(Ok(reply::page(&render_page(code, &render_messages(messages)))))
+    call.to_response(Ok(reply::page(&render_page(code, &render_messages(code, messages)))))
 }
 
-fn render_messages(messages: &[Message]) -> Markup {
+fn render_messages(code: &str, messages: &[Message]) -> Markup {
     html! {
         @for message in messages {
             @let [chinese, english] = &message.title;
@@ -87,6 +88,20 @@ fn render_messages(messages: &[Message]) -> Markup {
                     p { "For example: " (english) }
                 }
             }
+        }
+        @if let Some([chinese, english]) = find_hint(code) {
+            p lang="zh-CN" { (render_hint(chinese)) }
+            p { (render_hint(english)) }
+        }
+    }
+}
+
+/// Shows the text between backticks as code.
+fn render_hint(hint: &str) -> Markup {
+    let parts = hint.split('`').zip([false, true].into_iter().cycle());
+    html! {
+        @for (text, is_code) in parts {
+            @if is_code { code { (text) } } @else { (text) }
         }
     }
 }

@@ -10,6 +10,7 @@ use utoipa::openapi::{Components, ContentBuilder, Ref, RefOr, Response, Response
 
 use super::examples::Examples;
 use super::{election, find_parameter, operation_id, parameters};
+use crate::http::problem_hints::find_hint;
 use crate::http::problem_types::{MESSAGES, Message};
 
 /// The name of the response for every status that an operation does not list.
@@ -34,8 +35,8 @@ const COMMON_ERRORS: [CommonError; 10] = [
     CommonError {
         status: 401,
         name: "Unauthorized",
-        description: "The credential is missing, wrong or expired. For a staff session, the code \
-                      is `not_signed_in` or `session_ended`.",
+        description: "The credential is missing, wrong or expired. For staff, the code is \
+                      `not_signed_in`, `session_ended`, `token_expired` or `token_revoked`.",
         applies_to: |operation| {
             let is_credential =
                 |requirement: &SecurityRequirement| *requirement != SecurityRequirement::default();
@@ -48,7 +49,8 @@ const COMMON_ERRORS: [CommonError; 10] = [
     CommonError {
         status: 403,
         name: "Forbidden",
-        description: "Your account may not do this, usually because of its role (`forbidden`).",
+        description: "You may not do this, usually because of your role (`forbidden`) or because \
+                      your API token is read-only (`token_read_only`).",
         applies_to: |operation| operation.security.is_none(),
     },
     CommonError {
@@ -167,10 +169,13 @@ fn describe_own_errors(id: &str) -> Result<BTreeMap<u16, Vec<String>>, String> {
             .ok_or_else(|| format!("{id} lists the error code {code}, which does not exist"))?;
 
         let link = format!("[`{code}`](/problems/{code})");
-        let line = match sample_detail {
+        let mut line = match sample_detail {
             Some([_, detail]) => format!("- {link}, for example: {detail}"),
             None => format!("- {link}: {title}"),
         };
+        if let Some([_, hint]) = find_hint(code) {
+            line = format!("{}. {hint}", line.trim_end_matches('.'));
+        }
         lines_by_status.entry(*status).or_default().push(line);
     }
     Ok(lines_by_status)

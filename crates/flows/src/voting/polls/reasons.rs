@@ -112,8 +112,8 @@ pub fn explanation(poll: &Poll, refusal: CourseRefusal) -> Option<Explanation> {
         CourseRefusal::NoExtension => {
             poll.rules.rules().extension.value.days(poll.course.candidates().is_some())?;
             [
-                "规则允许延期，但准备投票时没有填写最晚可以延到哪天（extend_until），现在不能再补。".to_owned(),
-                "The rules allow an extension, but extend_until was not given when the opening was prepared. It cannot be added now.".to_owned(),
+                "规则允许延期，但准备投票时没有填写最晚可以延到哪天，现在不能再补。".to_owned(),
+                "The rules allow an extension, but no latest end date was set when voting was prepared. It cannot be added now.".to_owned(),
             ]
         }
         CourseRefusal::ExtensionTooLong => {

@@ -1,0 +1,388 @@
+//! Tells programmers which call or field resolves an error. The hints are separate from an error's
+//! title and detail, because the web app shows those to owners and staff.
+
+use yepiao_election::language::Text;
+
+/// Returns the hint for an error code, if it has one.
+pub(super) fn find_hint(code: &str) -> Option<Text> {
+    HINTS.iter().find(|(codes, _)| codes.contains(&code)).map(|(_, hint)| *hint)
+}
+
+/// Error codes and their hint. Put calls and fields in backticks, so that a test can look them up
+/// in the OpenAPI document. A call needs enough of its path to match only one operation.
+#[rustfmt::skip]
+const HINTS: &[(&[&str], Text)] = &[
+    // Staff.
+    (&["invitation_of_other_kind"], [
+        "新建账号用 `POST …/invitations/accept`，给已有账号添加角色用 `POST …/invitations/join`，重设密码用 `POST …/invitations/reset`。",
+        "Use `POST …/invitations/accept` to create an account, `POST …/invitations/join` to add a \
+         role to yours, or `POST …/invitations/reset` to reset a password.",
+    ]),
+    (&["login_taken"], [
+        "换一个 `login`。如果这是您的账号，请登录后调用 `POST …/invitations/join`。",
+        "Choose another `login`. If the account is yours, sign in and call \
+         `POST …/invitations/join`.",
+    ]),
+    (&["sign_in_code_required"], [
+        "调用 `POST …/sessions/codes`，再带上 `code` 登录。",
+        "Call `POST …/sessions/codes`, then sign in with the `code`.",
+    ]),
+    (&["not_serving"], [
+        "由组长调用 `POST …/team` 或 `PUT …/polls/{poll}/staff/{account}/roles/{role}`。",
+        "The chair appoints you with `POST …/team` or \
+         `PUT …/polls/{poll}/staff/{account}/roles/{role}`.",
+    ]),
+    (&["other_building"], [
+        "由组长调用 `PUT …/roles/{role}/buildings` 分配楼栋。",
+        "The chair assigns buildings with `PUT …/roles/{role}/buildings`.",
+    ]),
+    (&["accounts_linked", "staff_namesake", "witness_password_reset", "needed_for_ruling"], [
+        "由另一位同事读取 `GET …/staff-questions`，再调用 `POST …/staff-questions/confirm`。",
+        "Another colleague reads `GET …/staff-questions` and calls \
+         `POST …/staff-questions/confirm`.",
+    ]),
+    (&["candidate_in_group"], [
+        "用 `DELETE …/{community}/staff/{account}/roles/{role}` 取消该角色。",
+        "Remove the role with `DELETE …/{community}/staff/{account}/roles/{role}`.",
+    ]),
+    (&["candidate_touches_ballots"], [
+        "用 `DELETE …/polls/{poll}/staff/{account}/roles/{role}` 取消指派。",
+        "End the appointment with `DELETE …/polls/{poll}/staff/{account}/roles/{role}`.",
+    ]),
+    (&["clock_doubted"], [
+        "核对 `GET …/system/clock`，再调用 `POST …/system/clock/confirm`。",
+        "Check `GET …/system/clock`, then call `POST …/system/clock/confirm`.",
+    ]),
+    (&["storage_quota", "sms_budget_spent"], [
+        "系统管理员可以用 `POST …/system/limits` 提高限额。",
+        "The operator can raise the limit with `POST …/system/limits`.",
+    ]),
+
+    // The roll.
+    (&["no_roll"], [
+        "用 `POST …/roll/import-rows` 或 `POST …/roll/imports` 导入，再调用 `POST …/imports/{import}/take`。",
+        "Start an import with `POST …/roll/import-rows` or `POST …/roll/imports`, and finish it \
+         with `POST …/imports/{import}/take`.",
+    ]),
+    (&["rows_wait", "decides_nothing"], [
+        "用 `GET …/imports/{import}/causes` 列出问题，再用 `POST …/imports/{import}/causes/decisions` 逐项处理。",
+        "List the problems with `GET …/imports/{import}/causes`, and resolve each with \
+         `POST …/imports/{import}/causes/decisions`.",
+    ]),
+    (&["too_many_imports"], [
+        "用 `GET …/roll/imports` 列出导入，再用 `DELETE …/imports/{import}` 放弃不需要的。",
+        "List them with `GET …/roll/imports`, and discard one with `DELETE …/imports/{import}`.",
+    ]),
+    (&["roll_moved"], [
+        "如果要覆盖这些修改，把 `GET …/roll/versions` 中最新版本的 ID 填入 `over`。",
+        "To overwrite those changes, set `over` to the newest ID in `GET …/roll/versions`.",
+    ]),
+    (&["units_vanish"], [
+        "查看 `GET …/imports/{import}/changes`。用 `keep_others` 保留这些房屋，或用 `most_removed` 允许删除。",
+        "See `GET …/imports/{import}/changes`. Set `keep_others` to keep these units, or \
+         `most_removed` to remove them.",
+    ]),
+    (&["roll_counts_otherwise"], [
+        "重新导入，并在 `POST …/imports/{import}/take` 中按规则设置 `parking_as_area`。",
+        "Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to \
+         match the rules.",
+    ]),
+    (&["overlaps_undecided"], [
+        "用 `GET …/versions/{version}/overlaps` 列出，再用 `POST …/overlaps/{pair}` 逐项填写 `reason`。",
+        "List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to \
+         `POST …/overlaps/{pair}`.",
+    ]),
+    (&["title_document_missing"], [
+        "填写 `certificate`，或由申请人用 `POST …/claims/{number}/files` 上传证明。",
+        "Set `certificate`, or have the claimant upload the document with \
+         `POST …/claims/{number}/files`.",
+    ]),
+    (&["owner_unknown", "owner_deceased"], [
+        "业主用 `POST …/claims` 登记，再由两位工作人员分别调用 `POST …/claims/{claim}/confirm` 和 `POST …/claims/{claim}/second-review`。",
+        "The owner registers with `POST …/claims`. One member of staff then calls \
+         `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.",
+    ]),
+    (&["owner_change_pending"], [
+        "由另一位工作人员调用 `POST …/owner-changes/look` 和 `POST …/owner-changes/review`。",
+        "A second member of staff calls `POST …/owner-changes/look` and \
+         `POST …/owner-changes/review`.",
+    ]),
+
+    // A poll's steps and notices.
+    (&["wrong_state", "too_early", "notice_too_early", "not_open_yet"], [
+        "工作人员可以用 `GET …/polls/{poll}/road` 查看下一步及其条件。",
+        "Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.",
+    ]),
+    (&["period_runs"], [
+        "如果要缩短期限，在 `override_reasons` 中为每个期限填写理由。理由会公开。",
+        "To shorten the periods, give a reason for each in `override_reasons`. The reasons are \
+         published.",
+    ]),
+    (&["vote_window"], [
+        "发布公告时调整 `opens` 和 `closes`，或在 `override_reasons.vote_window` 中填写公开的理由。",
+        "Announce different `opens` and `closes` times, or give a public reason in \
+         `override_reasons.vote_window`.",
+    ]),
+    (&["notice_not_posted"], [
+        "依次调用 `POST …/notices`、`POST …/notices/{notice}/freeze`，再为每个地点调用 `POST …/notices/{notice}/postings`。也可以在 `override_reasons` 中填写公开的理由。",
+        "Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, \
+         `POST …/notices/{notice}/postings`. Alternatively, give a public reason in \
+         `override_reasons`.",
+    ]),
+    (&["notice_not_frozen"], [
+        "先调用 `POST …/notices/{notice}/freeze`。",
+        "Call `POST …/notices/{notice}/freeze` first.",
+    ]),
+    (&["notice_frozen"], [
+        "调用 `POST …/notices`，在 `corrects` 中指明要更正的公告。",
+        "Call `POST …/notices`, and name this notice in `corrects`.",
+    ]),
+    (&["nothing_asked", "nothing_to_elect", "no_election", "too_few_offers", "not_small", "gaps_unfilled"], [
+        "用 `PUT …/polls/{poll}` 修改 `items`。",
+        "Change the `items` with `PUT …/polls/{poll}`.",
+    ]),
+    (&["extent_empty"], [
+        "用 `PUT …/polls/{poll}` 修改 `extent`。",
+        "Change the `extent` with `PUT …/polls/{poll}`.",
+    ]),
+    (&["other_rules"], [
+        "调用 `POST …/go-back`，把 `to` 设为 `draft`。",
+        "Call `POST …/go-back` with `to` set to `draft`.",
+    ]),
+    (&["roll_not_frozen", "roll_differs"], [
+        "调用 `POST …/publish-roll`。",
+        "Call `POST …/publish-roll`.",
+    ]),
+    (&["newer_roll"], [
+        "把已公示版本的 ID 填入 `keep_roll`，或用 `POST …/publish-roll` 公示新名册（报名开始后要先调用 `POST …/go-back`）。",
+        "Set `keep_roll` to the published version's ID, or publish the new roll with \
+         `POST …/publish-roll`. If nominations have opened, publishing needs `POST …/go-back` \
+         first.",
+    ]),
+    (&["objections_unanswered"], [
+        "用 `GET …/{community}/polls/{poll}/objections` 列出异议，再用 `PUT …/objections/{objection}/answer` 逐条答复。",
+        "List them with `GET …/{community}/polls/{poll}/objections`, and answer each with \
+         `PUT …/objections/{objection}/answer`.",
+    ]),
+
+    // Nominations.
+    (&["nomination_closed"], [
+        "用 `GET …/polls/{poll}/road` 查看当前阶段。审核从 `POST …/open-nomination` 之后开始。",
+        "Check the stage in `GET …/polls/{poll}/road`. Reviews begin after \
+         `POST …/open-nomination`.",
+    ]),
+    (&["not_identified"], [
+        "两位审核人当面核对证件后，各自在 `POST …/nominations/{nomination}/reviews` 中把 `saw_document` 设为 true。",
+        "After seeing the nominee's ID, each reviewer sets `saw_document` to true in \
+         `POST …/nominations/{nomination}/reviews`.",
+    ]),
+    (&["no_consent"], [
+        "由被推荐人调用 `POST …/nominations/{number}/consent`，或由工作人员把签字的 `form` 提交到 `POST …/nominations/{nomination}/identify`。",
+        "The nominee calls `POST …/nominations/{number}/consent`, or staff send the signed `form` \
+         to `POST …/nominations/{nomination}/identify`.",
+    ]),
+    (&["nominations_undecided", "no_candidates"], [
+        "用 `GET …/nominations` 和 `GET …/nominations/forms` 列出报名，再由两人分别调用 `POST …/nominations/{nomination}/reviews`。",
+        "See `GET …/nominations` and `GET …/nominations/forms`. Two people review each with \
+         `POST …/nominations/{nomination}/reviews`.",
+    ]),
+    (&["review_decided"], [
+        "如果要重新审核，调用 `POST …/nominations/{nomination}/reopen`。",
+        "To review it again, call `POST …/nominations/{nomination}/reopen`.",
+    ]),
+    (&["nominee_in_doubt"], [
+        "查看 `GET …/nominations` 中的 `doubt`，再调用 `POST …/nominations/{nomination}/match` 或 `POST …/nominations/{nomination}/remove`。",
+        "Look for `doubt` in `GET …/nominations`, then call \
+         `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.",
+    ]),
+    (&["order_in_doubt", "order_wrong"], [
+        "在 `order` 中列出全部报名编号，并填写 `reason`。",
+        "List all nomination numbers in `order`, and give a `reason`.",
+    ]),
+    (&["draw_missing"], [
+        "先调用 `POST …/candidates/lots`，再调用 `POST …/candidates/lots/seed`。",
+        "Call `POST …/candidates/lots`, then `POST …/candidates/lots/seed`.",
+    ]),
+    (&["not_nominated"], [
+        "调用 `POST …/open-nomination`，审核完成后再调用 `POST …/publish-candidates`。",
+        "Call `POST …/open-nomination` and, after the reviews, `POST …/publish-candidates`.",
+    ]),
+    (&["candidates_changed", "candidates_differ"], [
+        "再次调用 `POST …/publish-candidates`。",
+        "Call `POST …/publish-candidates` again.",
+    ]),
+
+    // Keys and slips.
+    (&["trustees_missing", "step_too_early"], [
+        "用 `POST …/team` 或 `POST …/trustees` 指定钥匙保管人后，每人都要把每一轮的消息提交到 `POST …/trustee/messages`。",
+        "Every trustee, appointed with `POST …/team` or `POST …/trustees`, must send each round's \
+         message to `POST …/trustee/messages`.",
+    ]),
+    (&["trustees_began"], [
+        "如果要作废已生成的钥匙，把 `anew` 设为 true。",
+        "To discard their keys, set `anew` to true.",
+    ]),
+    (&["trustee_link_worthless"], [
+        "`secret` 是链接中 # 之后的部分。用 `POST …/team/trustee-link` 或 `POST …/trustees/{place}/link` 获取新链接。",
+        "`secret` is the part of the link after #. Get a new link from `POST …/team/trustee-link` \
+         or `POST …/trustees/{place}/link`.",
+    ]),
+    (&["voters_not_frozen"], [
+        "先调用 `POST …/polls/{poll}/voters`。",
+        "Call `POST …/polls/{poll}/voters` first.",
+    ]),
+    (&["points_missing"], [
+        "把资格码制作方的文件上传到 `POST …/voters/points`。",
+        "Upload the credential authority's file to `POST …/voters/points`.",
+    ]),
+    (&["no_opening"], [
+        "先调用 `POST …/polls/{poll}/opening`。",
+        "Call `POST …/polls/{poll}/opening` first.",
+    ]),
+    (&["opening_prepared"], [
+        "如果要重新开始，先调用 `POST …/polls/{poll}/cancel`，再调用 `POST …/begin-again`。",
+        "To start again, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.",
+    ]),
+    (&["no_extension", "extension_not_allowed"], [
+        "只有规则允许，并且在 `POST …/polls/{poll}/opening` 中填写了规则范围内的 `extend_until`，才能延期。",
+        "Voting can be extended only if `POST …/polls/{poll}/opening` sets an `extend_until` that \
+         the rules allow.",
+    ]),
+    (&["no_slips", "slip_sent"], [
+        "用 `POST …/voters/{number}/slip` 补发。",
+        "Issue a replacement with `POST …/voters/{number}/slip`.",
+    ]),
+
+    // Casting.
+    (&["challenge_worthless"], [
+        "从 `POST …/challenges` 获取新的 `nonce`。",
+        "Get a new `nonce` from `POST …/challenges`.",
+    ]),
+    (&["cast_session_ended", "nobody_waits"], [
+        "由投票人用 `POST …/cast-sessions` 开始新的会话。",
+        "The voter starts a new session with `POST …/cast-sessions`.",
+    ]),
+    (&["level_not_allowed"], [
+        "可用的方式见 `POST …/cast-sessions` 返回的 `levels`。",
+        "Use one of the `levels` that `POST …/cast-sessions` returns.",
+    ]),
+    (&["voter_has_no_phone", "witness_only", "check_missing"], [
+        "工作人员把 `serial` 和 `pairing` 提交到 `POST …/attestations` 后，调用 `POST …/cast-sessions/token`。",
+        "A witness sends the `serial` and `pairing` to `POST …/attestations`. Then call \
+         `POST …/cast-sessions/token`.",
+    ]),
+    (&["not_recognised"], [
+        "把短信验证码提交到 `POST …/cast-sessions/confirm`，或等工作人员调用 `POST …/attestations` 后重试。",
+        "Send an SMS code to `POST …/cast-sessions/confirm`, or try again after a witness has \
+         called `POST …/attestations`.",
+    ]),
+
+    // Paper ballots.
+    (&["papers_out"], [
+        "用 `POST …/papers` 生成更多编号。",
+        "Create more serials with `POST …/papers`.",
+    ]),
+    (&["paper_only", "paper_not_issued"], [
+        "用 `POST …/papers/issue` 发放纸质选票。",
+        "Issue a paper ballot with `POST …/papers/issue`.",
+    ]),
+    (&["paper_issued", "papers_complete"], [
+        "如果要补发，在 `voters` 中列出投票人，并把 `again` 设为 true。",
+        "To issue a replacement, list the voter in `voters` and set `again` to true.",
+    ]),
+    (&["mandate_missing"], [
+        "先调用 `POST …/mandates`。",
+        "Call `POST …/mandates` first.",
+    ]),
+    (&["mandate_exists"], [
+        "先调用 `DELETE …/mandates/{mandate}`。",
+        "Call `DELETE …/mandates/{mandate}` first.",
+    ]),
+    (&["mandate_scan_missing", "offline_form_missing"], [
+        "上传到 `POST …/documents/{folder}`。",
+        "Upload it to `POST …/documents/{folder}`.",
+    ]),
+    (&["signer_unknown"], [
+        "把 `envelope` 设为 `by_voter` 或 `by_agent`。",
+        "Set `envelope` to `by_voter` or `by_agent`.",
+    ]),
+    (&["enter_by_two", "box_unconfirmed", "boxes_unbalanced"], [
+        "由两人用 `POST …/papers/boxes/seals` 确认每个票箱，再把每个信封连同 `box` 提交到 `POST …/papers/return`。",
+        "Two people confirm each box with `POST …/papers/boxes/seals`. Then send each envelope \
+         with its `box` to `POST …/papers/return`.",
+    ]),
+    (&["box_confirmed", "box_empty"], [
+        "如果要更正，由两人把相同的内容和 `reason` 提交到 `POST …/papers/boxes/seals`。",
+        "To correct the box, two people send the same details and `reason` to \
+         `POST …/papers/boxes/seals`.",
+    ]),
+    (&["entries_waiting"], [
+        "查看 `GET …/papers/offline`，再调用 `POST …/papers/offline/entries` 或 `POST …/papers/offline/discard`。",
+        "See `GET …/papers/offline`, then call `POST …/papers/offline/entries` or \
+         `POST …/papers/offline/discard`.",
+    ]),
+    (&["envelopes_unsettled"], [
+        "查看 `GET …/papers/review`，再由两人把业主本人那份的 `serial` 提交到 `POST …/papers/settlements`。",
+        "See `GET …/papers/review`. Two people send the genuine `serial` to \
+         `POST …/papers/settlements`.",
+    ]),
+    (&["boxes_not_opened"], [
+        "先调用 `POST …/papers/boxes`。",
+        "Call `POST …/papers/boxes` first.",
+    ]),
+    (&["papers_not_agreed", "scan_missing", "sheet_missing", "recount_running"], [
+        "两位计票人各自调用 `POST …/papers/tally`，然后一人调用 `PUT …/papers/scan`，另一人调用 `POST …/papers/seal`。",
+        "Two tellers each call `POST …/papers/tally`. One then calls `PUT …/papers/scan`, and the \
+         other `POST …/papers/seal`.",
+    ]),
+    (&["counted_by_others"], [
+        "用 `POST …/papers/begin-anew` 重新计票。",
+        "Restart the count with `POST …/papers/begin-anew`.",
+    ]),
+
+    // The result.
+    (&["record_not_ready", "not_counted"], [
+        "`GET …/polls/{poll}/count` 的 `stage` 表示计票进行到哪一步。",
+        "The `stage` in `GET …/polls/{poll}/count` shows what the count is waiting for.",
+    ]),
+    (&["too_few_signed"], [
+        "钥匙保管人先调用 `POST …/trustee/signature`。",
+        "Trustees sign with `POST …/trustee/signature`.",
+    ]),
+    (&["tie_by_lot"], [
+        "先调用 `POST …/tie-lot`，再调用 `POST …/tie-lot/seed`。",
+        "Call `POST …/tie-lot`, then `POST …/tie-lot/seed`.",
+    ]),
+    (&["tie_by_revote"], [
+        "调用 `POST …/revote`。",
+        "Call `POST …/revote`.",
+    ]),
+    (&["ruling_needed", "finding_stands"], [
+        "一人调用 `POST …/rulings`，另一人调用 `POST …/rulings/{ruling}/confirm`。",
+        "One person calls `POST …/rulings`, and another `POST …/rulings/{ruling}/confirm`.",
+    ]),
+    (&["order_scan_missing"], [
+        "上传到 `PUT …/rulings/{ruling}/scan`。",
+        "Upload it to `PUT …/rulings/{ruling}/scan`.",
+    ]),
+    (&["record_not_public"], [
+        "业主可以用 `POST …/record/code` 和 `POST …/record/pass` 验证身份。",
+        "Owners can get access with `POST …/record/code` and `POST …/record/pass`.",
+    ]),
+];
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::http::problem_types::MESSAGES;
+
+    #[test]
+    fn each_listed_code_exists_and_has_one_hint() {
+        for (codes, hint) in HINTS {
+            for code in *codes {
+                assert!(MESSAGES.contains_key(code), "{code} does not exist");
+                assert_eq!(find_hint(code), Some(*hint), "{code} is listed twice");
+            }
+        }
+    }
+}
