@@ -635,10 +635,12 @@ fn doctor_reports_failed_messages_with_the_provider_error_code(fixture: &Fixture
         "{line}"
     );
     assert_eq!(show_state(server)["nomination_codes_out"], true);
+    assert_eq!(election.request_code("101", "无此人").ok(202)["sms_unavailable"], "outage");
 
     fixture.mock.script(&json!({ "refuse": null, "report": "failed", "reason": "MK:0012" }));
     fixture.send_test().ok();
     assert_eq!(show_state(server)["nomination_codes_out"], false);
+    assert_eq!(election.request_code("102", "无此人").ok(202).get("sms_unavailable"), None);
     server.wait(120);
     ask_all();
     wait_for("the codes", || fixture.count("messages WHERE state = 'accepted'") == 8);

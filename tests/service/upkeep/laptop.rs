@@ -5,6 +5,7 @@ use serde_json::{Value, json};
 use crate::governance::named_lists::Estate;
 use crate::owners::large::execute;
 use crate::owners::namesakes::import_without_ids;
+use crate::support::election::Election;
 use crate::support::server::{Answer, Server};
 use crate::upkeep::tasks::{count_undelivered, list_kinds, read_list};
 use crate::voting::notices::begun;
@@ -176,6 +177,21 @@ fn notices_and_slips_ask_for_an_id_card_when_there_is_no_sms() {
     let public = server.get(&format!("/api/v1/public/polls/{}", poll.poll)).ok(200);
     assert_eq!(public["takes_requests"], true);
     assert_ne!(public["slip_by_sms"], true);
+}
+
+#[test]
+fn code_requests_succeed_but_say_that_there_is_no_sms() {
+    let server = Server::spawn_with(None, &["--test-without", "sms"]);
+    let election = Election::nominating_on(&server, ROLL);
+    assert_eq!(election.request_code("101", "无此人").ok(202)["sms_unavailable"], "no_provider");
+
+    let unit = json!({ "building": "1", "stair": "1", "room": "101" });
+    let owner = json!({ "unit": unit, "name": "无此人" });
+    let phone = json!({ "phone": "19900000001" });
+    for (route, body) in [("owner", &owner), ("claims", &phone), ("initiator", &phone)] {
+        let path = format!("/api/v1/public/communities/{}/{route}/code", election.community);
+        assert_eq!(server.post(&path, body).ok(202)["sms_unavailable"], "no_provider", "{route}");
+    }
 }
 
 #[test]

@@ -7,10 +7,12 @@ use yepiao_api::http::reply;
 use yepiao_api::http::visitor_cookie::VisitorCookie;
 use yepiao_api::views::identity_checks::AdvanceCheck;
 use yepiao_api::views::rolls::{Address, Unit};
+use yepiao_api::views::sms::SmsUnavailable;
 use yepiao_api::{
     Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Result, Router, add_routes,
     to_rfc3339,
 };
+use yepiao_assembly::message::set::CodeUse;
 use yepiao_flows::Context;
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
 use yepiao_flows::owners::identity_checks;
@@ -59,15 +61,20 @@ struct OwnerCodeSent {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     limited_until: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    sms_unavailable: Option<SmsUnavailable>,
 }
 
-impl From<RequestedCode> for OwnerCodeSent {
-    fn from(RequestedCode { sent, limited_until }: RequestedCode) -> Self {
+impl OwnerCodeSent {
+    fn new(code: RequestedCode, sms_unavailable: Option<SmsUnavailable>) -> Self {
+        let RequestedCode { sent, limited_until } = code;
         Self {
             challenge: sent.challenge,
             expires_at: to_rfc3339(sent.expires_at),
             again_at: to_rfc3339(sent.resend_at),
             limited_until: limited_until.map(to_rfc3339),
+            sms_unavailable,
         }
     }
 }
@@ -226,6 +233,7 @@ async fn request_owner_code(
     body: Body<OwnerCodeRequest>,
 ) -> Answer {
     call.check_attempt_limit()?;
+    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Estate).await?;
     let cookie = VisitorCookie::of_owner(&call);
 
     call.write_anonymous(body.raw_bytes(), move |ctx| {
@@ -237,7 +245,7 @@ async fn request_owner_code(
             None,
             &cookie.value,
         )?;
-        Ok(Ok(reply::json(202, &OwnerCodeSent::from(sent))?))
+        Ok(Ok(reply::json(202, &OwnerCodeSent::new(sent, sms_unavailable))?))
     })
     .await
 }
@@ -260,6 +268,7 @@ async fn request_owner_code_again(
     body: Body<OwnerResendRequest>,
 ) -> Answer {
     call.check_attempt_limit()?;
+    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Estate).await?;
     let cookie = VisitorCookie::of_owner(&call);
 
     call.write_anonymous(body.raw_bytes(), move |ctx| {
@@ -272,7 +281,7 @@ async fn request_owner_code_again(
             Some(challenge.as_str()),
             &cookie.value,
         )?;
-        Ok(Ok(reply::json(202, &OwnerCodeSent::from(sent))?))
+        Ok(Ok(reply::json(202, &OwnerCodeSent::new(sent, sms_unavailable))?))
     })
     .await
 }

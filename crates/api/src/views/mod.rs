@@ -20,6 +20,7 @@ pub mod requests;
 pub mod rolls;
 pub mod rulings;
 pub mod shares;
+pub mod sms;
 pub mod staff_codes;
 pub mod take_downs;
 pub mod tasks;

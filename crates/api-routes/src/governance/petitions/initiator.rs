@@ -8,9 +8,11 @@ use yepiao_api::http::reply;
 use yepiao_api::http::visitor_cookie::VisitorCookie;
 use yepiao_api::render::print::petitions::render_table;
 use yepiao_api::views::rolls::Unit;
+use yepiao_api::views::sms::SmsUnavailable;
 use yepiao_api::{
     Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes,
 };
+use yepiao_assembly::message::set::CodeUse;
 use yepiao_flows::governance::petitions::proof::Claimant;
 use yepiao_flows::governance::petitions::{Petition, evidence, initiator, remembered};
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
@@ -133,9 +135,10 @@ async fn request_initiator_code(
     body: Body<InitiatorPhone>,
 ) -> Answer {
     call.check_attempt_limit()?;
+    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Estate).await?;
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let challenge = initiator::send_code(ctx, &path.community, &body.read()?.phone)?;
-        Ok(Ok(reply::json(202, &PetitionChallenge { challenge })?))
+        Ok(Ok(reply::json(202, &PetitionChallenge { challenge, sms_unavailable })?))
     })
     .await
 }

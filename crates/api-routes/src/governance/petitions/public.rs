@@ -9,10 +9,12 @@ use yepiao_api::state::limits::Submission;
 use yepiao_api::views::agenda::convert_all;
 use yepiao_api::views::receipts::ListReceipt;
 use yepiao_api::views::rolls::{Address, Unit};
+use yepiao_api::views::sms::SmsUnavailable;
 use yepiao_api::{
     Answer, Body, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339,
 };
 use yepiao_assembly::list::Way;
+use yepiao_assembly::message::set::CodeUse;
 use yepiao_assembly::petition::PetitionKind;
 use yepiao_election::weight::Weight;
 use yepiao_flows::accounts::communities;
@@ -265,10 +267,11 @@ async fn request_opening_code(
     body: Body<Petitioner>,
 ) -> Answer {
     call.check_attempt_limit()?;
+    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Estate).await?;
     let address = call.client_network();
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let challenge = opening::send_code(ctx, &path.community, &body.read()?.into(), address)?;
-        Ok(Ok(reply::json(202, &PetitionChallenge { challenge })?))
+        Ok(Ok(reply::json(202, &PetitionChallenge { challenge, sms_unavailable })?))
     })
     .await
 }
@@ -408,12 +411,13 @@ async fn request_signer_code(
     body: Body<Petitioner>,
 ) -> Answer {
     call.check_attempt_limit()?;
+    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Estate).await?;
     let address = call.client_network();
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let claimant = Claimant::from(body.read()?);
         let petition = petitions::load_petition(ctx, &path.community, &path.petition)?;
         let challenge = signing::send_code(ctx, &petition, &claimant, address)?;
-        Ok(Ok(reply::json(202, &PetitionChallenge { challenge })?))
+        Ok(Ok(reply::json(202, &PetitionChallenge { challenge, sms_unavailable })?))
     })
     .await
 }

@@ -9,6 +9,7 @@ use yepiao_api::views::law::{Citation, DueDay};
 use yepiao_api::views::offices::OfficeView;
 use yepiao_api::views::receipts::ListSignedEnd;
 use yepiao_api::views::rolls::Address;
+use yepiao_api::views::sms::SmsUnavailable;
 use yepiao_api::views::take_downs::TakeDownMark;
 use yepiao_assembly::duties::{Measure, Threshold};
 use yepiao_assembly::list::Way;
@@ -31,6 +32,9 @@ pub(super) struct PetitionChallenge {
     /// Send this value back together with the SMS code.
     #[schema(value_type = String)]
     pub(super) challenge: Zeroizing<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    pub(super) sms_unavailable: Option<SmsUnavailable>,
 }
 
 /// The pass of a signer or of an initiator.

@@ -5,7 +5,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::claims::OwnClaim;
+use yepiao_api::views::sms::SmsUnavailable;
 use yepiao_api::{Answer, Body, Call, CommunityPath, PathParams, Router, add_routes};
+use yepiao_assembly::message::set::CodeUse;
 use yepiao_flows::owners::claims;
 use zeroize::Zeroizing;
 
@@ -24,6 +26,9 @@ struct ClaimantChallenge {
     /// Identifies this request. Send it back together with the code.
     #[schema(value_type = String)]
     challenge: Zeroizing<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    sms_unavailable: Option<SmsUnavailable>,
 }
 
 /// A phone number and the code that was sent to it.
@@ -73,10 +78,11 @@ async fn request_claimant_code(
     body: Body<ClaimantPhone>,
 ) -> Answer {
     call.check_attempt_limit()?;
+    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Estate).await?;
     let address = call.client_network();
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let sent = claims::send_code(ctx, &path.community, &body.read()?.phone, address)?;
-        Ok(Ok(reply::json(202, &ClaimantChallenge { challenge: sent.challenge })?))
+        Ok(Ok(reply::json(202, &ClaimantChallenge { challenge: sent.challenge, sms_unavailable })?))
     })
     .await
 }

@@ -4,7 +4,9 @@
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
+use yepiao_api::views::sms::SmsUnavailable;
 use yepiao_api::{Answer, Body, Call, Router, add_routes};
+use yepiao_assembly::message::set::CodeUse;
 use yepiao_flows::voting::casting::remote::{self, ReleaseInput};
 use zeroize::Zeroizing;
 
@@ -72,11 +74,12 @@ struct CredentialResponse {
 )]
 async fn request_code(call: Call, body: Body<SentSlip>) -> Answer {
     call.check_attempt_limit()?;
+    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Voting).await?;
     let SentSlip { serial } = body.read().map_err(|failure| call.problem(failure))?;
     let (sent_code, phone) =
         call.write_anonymous_value(move |ctx| Ok(remote::send_code(ctx, &serial)?)).await?;
     Ok(reply::send(
-        reply::json(201, &CodeSent::new(sent_code, phone))
+        reply::json(201, &CodeSent::new(sent_code, phone, sms_unavailable))
             .map_err(|failure| call.problem(failure))?,
     ))
 }

@@ -7,9 +7,11 @@ use yepiao_api::http::reply;
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rolls::Address;
 use yepiao_api::views::shares::OwnShare;
+use yepiao_api::views::sms::SmsUnavailable;
 use yepiao_api::{
     Answer, Body, Call, Failure, PathParams, PublicPollPath, Result, Router, add_routes, to_rfc3339,
 };
+use yepiao_assembly::message::set::CodeUse;
 use yepiao_crypto::hash::Digest;
 use yepiao_crypto::proof::Proof;
 use yepiao_election::rules::{Identification, Revote};
@@ -189,16 +191,20 @@ pub(super) struct CodeSent {
     /// When the code will be sent.
     #[schema(format = DateTime)]
     sends_at: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    sms_unavailable: Option<SmsUnavailable>,
 }
 
 impl CodeSent {
-    pub(super) fn new(sent: SentCode, phone: String) -> Self {
+    pub(super) fn new(sent: SentCode, phone: String, sms_unavailable: Option<SmsUnavailable>) -> Self {
         Self {
             challenge: sent.challenge.to_string(),
             phone,
             expires_at: to_rfc3339(sent.expires_at),
             wait_seconds: sent.delay_ms.saturating_add(999).div_euclid(1000),
             sends_at: to_rfc3339(sent.sent_at),
+            sms_unavailable,
         }
     }
 }
@@ -414,10 +420,11 @@ async fn send_code(
 ) -> Answer {
     let SessionBody { session } = body.read().map_err(|failure| call.problem(failure))?;
     let poll = call.casting_poll(&path.poll).await?;
+    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Voting).await?;
     let (sent_code, phone) =
         call.write_anonymous_value(move |ctx| Ok(factor::send_code(ctx, &poll, &session)?)).await?;
     Ok(reply::send(
-        reply::json(201, &CodeSent::new(sent_code, phone))
+        reply::json(201, &CodeSent::new(sent_code, phone, sms_unavailable))
             .map_err(|failure| call.problem(failure))?,
     ))
 }

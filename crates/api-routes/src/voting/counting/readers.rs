@@ -5,7 +5,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::Unit;
+use yepiao_api::views::sms::SmsUnavailable;
 use yepiao_api::{Answer, Body, Call, PathParams, PublicPollPath, Router, add_routes, to_rfc3339};
+use yepiao_assembly::message::set::CodeUse;
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
 use yepiao_flows::upkeep::retention::record;
 use zeroize::Zeroizing;
@@ -30,6 +32,9 @@ struct RecordCodeSent {
     challenge: Zeroizing<String>,
     #[schema(format = DateTime)]
     expires_at: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    sms_unavailable: Option<SmsUnavailable>,
 }
 
 /// An owner's identity and the SMS code that they received.
@@ -82,6 +87,7 @@ async fn request_record_code(
     body: Body<RecordCodeRequest>,
 ) -> Answer {
     call.check_attempt_limit()?;
+    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Nomination).await?;
     let pending_code = call.write_anonymous_value(move |ctx| {
         let RecordCodeRequest { unit, name } = body.read()?;
         Ok(record::send_code(ctx, &path.poll, &ClaimedIdentity { unit: unit.into(), name })?)
@@ -93,6 +99,7 @@ async fn request_record_code(
         &RecordCodeSent {
             challenge: sent_code.challenge,
             expires_at: to_rfc3339(sent_code.expires_at),
+            sms_unavailable,
         },
     ))
 }

@@ -7,9 +7,11 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::state::uploads::Uploader;
 use yepiao_api::views::rolls::Unit;
+use yepiao_api::views::sms::SmsUnavailable;
 use yepiao_api::{
     Answer, Body, Call, PathParams, PublicPollPath, Result, Router, add_routes, to_rfc3339,
 };
+use yepiao_assembly::message::set::CodeUse;
 use yepiao_assembly::nomination::review::Reason;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::base::files::Kind;
@@ -67,14 +69,18 @@ struct CodeSent {
     /// The earliest time at which the code can be resent. It can be resent only once.
     #[schema(format = DateTime)]
     again_at: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false)]
+    sms_unavailable: Option<SmsUnavailable>,
 }
 
-impl From<SentCode> for CodeSent {
-    fn from(sent: SentCode) -> Self {
+impl CodeSent {
+    fn new(sent: SentCode, sms_unavailable: Option<SmsUnavailable>) -> Self {
         Self {
             challenge: sent.challenge,
             expires_at: to_rfc3339(sent.expires_at),
             again_at: to_rfc3339(sent.resend_at),
+            sms_unavailable,
         }
     }
 }
@@ -208,11 +214,12 @@ async fn request_code(
     body: Body<CodeRequest>,
 ) -> Answer {
     call.check_attempt_limit()?;
+    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Nomination).await?;
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let CodeRequest { unit, name } = body.read()?;
         let sent =
             nominations::send_code(ctx, &path.poll, &ClaimedIdentity { unit: unit.into(), name })?;
-        Ok(Ok(reply::json(202, &CodeSent::from(sent))?))
+        Ok(Ok(reply::json(202, &CodeSent::new(sent, sms_unavailable))?))
     })
     .await
 }
@@ -236,11 +243,12 @@ async fn request_code_again(
     body: Body<ResendCodeRequest>,
 ) -> Answer {
     call.check_attempt_limit()?;
+    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Nomination).await?;
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let ResendCodeRequest { unit, name, challenge } = body.read()?;
         let identity = ClaimedIdentity { unit: unit.into(), name };
         let sent = nominations::resend_code(ctx, &path.poll, &identity, &challenge)?;
-        Ok(Ok(reply::json(202, &CodeSent::from(sent))?))
+        Ok(Ok(reply::json(202, &CodeSent::new(sent, sms_unavailable))?))
     })
     .await
 }
@@ -521,13 +529,14 @@ async fn withdraw_nomination(call: Call, path: PathParams<NumberPath>) -> Answer
 )]
 async fn request_consent_code(call: Call, path: PathParams<NumberPath>) -> Answer {
     call.check_attempt_limit()?;
+    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Nomination).await?;
     let secret = call.secret();
     let sent = call
         .write_anonymous_value(move |ctx| {
             Ok(nominations::send_consent_code(ctx, &path.number, &secret)?)
         })
         .await?;
-    call.to_response(reply::json(202, &CodeSent::from(sent)))
+    call.to_response(reply::json(202, &CodeSent::new(sent, sms_unavailable)))
 }
 
 /// Accept a recommendation and complete the form.
