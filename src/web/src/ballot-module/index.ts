@@ -45,6 +45,7 @@ export const openBallot: typeof Public.openBallot = async (link, { language = 'z
     withdrawn: poll.struck.map(({ name }) => name),
     voter: { room: voter.room, name: voter.name },
     methods: lacksPhone ? levels.filter((level) => level !== 'sms') : levels,
+    serial: slip.serial,
     pairing,
 
     async sendCode() {

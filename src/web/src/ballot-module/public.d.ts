@@ -21,6 +21,8 @@ export interface Ballot {
   readonly voter: { readonly room: string; readonly name: string };
   /** How this voter can confirm their identity. */
   readonly methods: readonly ('sms' | 'witness' | 'official' | 'digits')[];
+  /** For `witness`: the slip's serial, which the teller enters together with `pairing`. */
+  readonly serial: string;
   /** For `witness`: four digits that the voter tells the teller who checks their ID. */
   readonly pairing: string;
 

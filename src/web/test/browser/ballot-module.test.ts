@@ -121,6 +121,9 @@ describe.skipIf(!programPath || !executable)('the ballot module', () => {
     expect(await withoutPhone.evaluate(({ methods }) => methods)).not.toContain('sms');
     expect(await ballot.evaluate(({ methods }) => methods)).toContain('sms');
 
+    const forWitness = await withoutPhone.evaluate(({ serial, pairing }) => ({ serial, pairing }));
+    expect(await demo.lookUpVoter(forWitness)).toMatchObject({ names: ['王秀兰'] });
+
     const fieldErrors = await ballot.evaluate((opened) =>
       opened.confirm(1 as unknown as string).catch(({ errors }: Module.BallotError) => errors),
     );

@@ -18,6 +18,7 @@ export class EmptyDemo {
   /** `http://127.0.0.1:PORT/api`. */
   readonly api: string;
   readonly #child: ChildProcess;
+  #pollPath = '';
 
   private constructor(api: string, child: ChildProcess) {
     this.api = api;
@@ -48,9 +49,10 @@ export class EmptyDemo {
 
     const item = { type: 'matter', subject: 'management_rules', title: '是否通过管理规约' };
     const poll = await this.#asChair(`${community}/polls`, { title: '业主大会会议', items: [item] });
+    this.#pollPath = `${community}/polls/${poll.id}`;
     await this.skipTo('open');
 
-    const print = `${community}/polls/${poll.id}/slips/print`;
+    const print = `${this.#pollPath}/slips/print`;
     const fetchLink = async (number: number): Promise<string> => {
       const { slips } = await this.#asChair<{ slips: [{ link: string }] }>(print, { number });
       return slips[0].link;
@@ -71,9 +73,25 @@ export class EmptyDemo {
     return (await response.text()).trim();
   }
 
+  /** Has a teller look up a voter who is waiting for an ID check. */
+  async lookUpVoter(voter: { serial: string; pairing: string }): Promise<{ names: string[] }> {
+    const teller = await this.#signIn('jianpiao1');
+    const { id } = await this.#call<{ id: string }>('v1/me', undefined, teller);
+    await fetch(`${this.api}/${this.#pollPath}/staff/${id}/roles/teller`, {
+      method: 'PUT',
+      headers: await this.#signIn('zuzhang'),
+    });
+
+    return this.#call(`${this.#pollPath}/attestations/look`, voter, teller);
+  }
+
+  async #signIn(login: string): Promise<Record<string, string>> {
+    const session = await this.#call<{ access_token: string }>('demo/sessions', { login });
+    return { Authorization: `Bearer ${session.access_token}` };
+  }
+
   async #asChair<Result = { id: string }>(path: string, body?: object): Promise<Result> {
-    const session = await this.#call<{ access_token: string }>('demo/sessions', { login: 'zuzhang' });
-    return this.#call<Result>(path, body, { Authorization: `Bearer ${session.access_token}`, 'If-Match': '"1"' });
+    return this.#call<Result>(path, body, { ...(await this.#signIn('zuzhang')), 'If-Match': '"1"' });
   }
 
   async #call<Result>(path: string, body?: object, headers: Record<string, string> = {}): Promise<Result> {

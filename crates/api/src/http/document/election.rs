@@ -37,20 +37,41 @@ const SEND_CODE: ErrorCodes = &["code_too_soon", "phone_busy", "sms_budget_spent
 const CHECK_CODE: ErrorCodes = &["code_wrong", "code_worthless"];
 const OPEN_POLL: ErrorCodes = &["not_open_yet", "poll_cancelled", "erased"];
 const CAST_SESSION: ErrorCodes = &["cast_session_ended", "slip_void"];
+const WITNESS: ErrorCodes = &[
+    "not_serving",
+    "other_building",
+    "same_hand",
+    "witness_password_reset",
+    "staff_namesake",
+    "level_not_allowed",
+    "slip_unknown",
+    "slip_void",
+    "nobody_waits",
+    "code_wrong",
+    "owner_unknown",
+    "owner_deceased",
+    "owner_change_pending",
+];
 const RECORD: ErrorCodes =
     &["record_not_public", "erased", "owner_pass_ended", "owner_code_needed", "former_owner"];
 const TRUSTEE: ErrorCodes = &["trustee_link_worthless", "wrong_state", "message_given"];
 
 /// Each operation's ID, shared errors and specific errors. This includes the steps that the
-/// tutorial skips with the demo's shortcut, which is not available in production.
+/// tutorial skips with the demo's shortcut, which is not available in production, and those of
+/// an election without SMS, as in `docs/api/trial.py`.
 #[rustfmt::skip]
 const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
     // Sign in and set up a community.
     ("invitations_accept", &[], &[
         "invitation_worthless", "invitation_of_other_kind", "login_taken", "conflict_of_interest",
     ]),
+    ("invitations_join_in", &[], &[
+        "invitation_worthless", "invitation_of_other_kind", "role_held", "conflict_of_interest",
+        "team_member_twice",
+    ]),
     ("sessions_open", &[CHECK_CODE], &[
         "sign_in_failed", "locked", "sign_in_code_required", "phone_required", "token_revoked",
+        "token_expired", "token_read_only",
         "authenticator_code_required", "authenticator_code_wrong",
     ]),
     ("communities_found", &[], &[]),
@@ -67,6 +88,11 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
         "roll_file_other_workbook", "roll_file_unknown", "roll_file_too_large", "roll_file_damaged",
         "roll_file_no_columns",
     ]),
+    ("imports_corrections", &[], &["import_ended"]),
+    ("imports_causes", &[], &["import_ended"]),
+    ("imports_decide_cause", &[], &[
+        "import_ended", "decides_nothing", "too_many_decisions", "decisions_too_long",
+    ]),
     ("imports_accept", &[], &[
         "rows_wait", "import_ended", "roll_empty", "roll_moved", "roll_contradicts", "units_vanish",
     ]),
@@ -81,6 +107,10 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
     // Call the election.
     ("polls_begin", &[], &["own_recall"]),
     ("polls_show", &[], &[]),
+    ("polls_name_team", &[], &[
+        "wrong_state", "opening_prepared", "trustees_began", "team_member_twice", "name_twice",
+        "conflict_of_interest", "candidate_serves",
+    ]),
     ("polls_publish_roll", &[STEP, ROLL], &["rows_waiting", "same_as_published"]),
     ("notices_begin", &[], &["no_such_notice", "notice_too_early", "not_counted", "not_published"]),
     ("notices_change", &[], &["notice_frozen"]),
@@ -95,6 +125,9 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
     ("nominations_nominate", &[CHECK_CODE], &[
         "nomination_closed", "nothing_to_elect", "only_the_tied", "nominated_already",
         "candidate_touches_ballots", "candidate_in_group",
+    ]),
+    ("nominations_submit_form", &[], &[
+        "nomination_closed", "nothing_to_elect", "only_the_tied", "forms_full",
     ]),
     ("nominations_look", &[], &["nomination_withdrawn"]),
     ("nominations_review", &[], &[
@@ -120,11 +153,15 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
     ("trustees_name", &[], &[
         "wrong_state", "opening_prepared", "trustees_began", "name_twice", "threshold",
     ]),
+    ("trustees_create_own_link", &[], &[]),
     ("trustees_hand_in", &[TRUSTEE], &["step_too_early", "opening_prepared"]),
     ("voters_freeze", &[], &["wrong_state", "voters_frozen"]),
     ("opening_prepare", &[], &[
         "wrong_state", "opening_prepared", "voters_not_frozen", "trustees_missing",
         "points_missing", "extension_not_allowed", "no_web_origin",
+    ]),
+    ("polls_open_voting", &[PERIOD], &[
+        "wrong_state", "no_opening", "too_early", "too_late", "vote_window",
     ]),
     ("slips_print", &[], &["wrong_state", "voters_not_frozen", "no_slips", "slip_sent"]),
     ("slips_code", &[], &[
@@ -146,6 +183,11 @@ const OPERATIONS: &[(&str, &[ErrorCodes], ErrorCodes)] = &[
     ("voting_confirm", &[OPEN_POLL, CAST_SESSION, CHECK_CODE], &[
         "locked", "level_not_allowed", "witness_only", "another_person", "owner_unknown",
         "owner_deceased", "owner_change_pending",
+    ]),
+    ("voting_look_up_voter", &[OPEN_POLL, WITNESS], &[]),
+    ("voting_attest", &[OPEN_POLL, WITNESS], &[]),
+    ("voting_renew", &[OPEN_POLL, CAST_SESSION], &[
+        "challenge_worthless", "not_proven", "not_recognised",
     ]),
     ("voting_cast_ballot", &[OPEN_POLL, CAST_SESSION], &[
         "ballot_false", "ballot_of_another", "cast_in_flight", "not_recognised", "voted_already",
