@@ -66,6 +66,7 @@ check_clients() {
   step "walk through the API" plain run_python_check docs/reference/api-walk.py
   step "commands in the API docs" run_python_check tests/checks/api-docs
   step "generated client" run_python_check tests/checks/generated-client
+  step "TypeScript client" run_python_check tests/checks/typescript-client
   step "election behind nginx" run_python_check tests/checks/nginx
   step "embedded pages" fetch_pages
   step "schemathesis: core" run_python_check tests/checks/schemathesis --core
@@ -126,6 +127,14 @@ run_part() {
     schemathesis)
       build_program
       step "schemathesis" run_python_check tests/checks/schemathesis
+      ;;
+    compose)
+      build_program
+      step "containers" tests/checks/containers/run
+      ;;
+    windows)
+      build_program
+      step "Windows program under Wine" tests/checks/wine/run
       ;;
     library)
       step "standalone verifier" tests/checks/verifier

@@ -22,12 +22,12 @@ def install_from_pypi(name: str, version: str, *other_requirements: str) -> Path
     return folder / "bin"
 
 
-def install_from_npm(package: str, version: str, command: str) -> Path:
+def install_from_npm(package: str, version: str, command: str, *other_packages: str) -> Path:
     """Returns the path of the package's command."""
     folder = TOOLS / f"{command}-{version}"
     program = folder / "node_modules/.bin" / command
     options = ["--prefix", folder, "--ignore-scripts", "--no-audit", "--no-fund"]
-    _install_unless_working(program, ["npm", "install", *options, f"{package}@{version}"])
+    _install_unless_working(program, ["npm", "install", *options, f"{package}@{version}", *other_packages])
     return program
 
 
