@@ -80,16 +80,10 @@ const ADVICE: [&str; 3] = [
 fn main() {
     println!("cargo::rerun-if-env-changed=YEPIAO_PAGES");
     link_against_sysroot();
+    set_windows_stack_size();
     // The standalone verifier does not need the web app.
     if env::var_os("CARGO_FEATURE_SERVICE").is_none() {
         println!("cargo::rerun-if-changed=build.rs");
-        return;
-    }
-    // The compiler would fail too, but only after minutes and without advice.
-    if env::var_os("CARGO_CFG_WINDOWS").is_some() {
-        println!(
-            "cargo::error=The service does not run on Windows. Build it in WSL, or build the verifier with --no-default-features."
-        );
         return;
     }
     // `pages.rs` holds an absolute path, which is wrong once the checkout or the target folder has
@@ -135,6 +129,18 @@ fn link_against_sysroot() {
     // The host's libgcc_s needs symbols from a newer glibc. That is harmless, because the target
     // machine uses its own libgcc_s.
     println!("cargo::rustc-link-arg=-Wl,--allow-shlib-undefined");
+}
+
+/// Gives the main thread the 8 MiB of stack that it has on Linux and macOS. Windows' linkers reserve
+/// only 1 or 2 MiB.
+fn set_windows_stack_size() {
+    const STACK_BYTES: u32 = 8 << 20;
+
+    if env::var_os("CARGO_CFG_WINDOWS").is_some() {
+        let is_msvc = env::var("CARGO_CFG_TARGET_ENV").is_ok_and(|name| name == "msvc");
+        let option = if is_msvc { "/STACK:" } else { "-Wl,--stack," };
+        println!("cargo::rustc-link-arg={option}{STACK_BYTES}");
+    }
 }
 
 /// Returns the folder that contains the built web app.

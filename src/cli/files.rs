@@ -6,6 +6,9 @@ use std::path::Path;
 use encoding_rs::{Encoding, GB18030, UTF_16BE, UTF_16LE};
 use tempfile::NamedTempFile;
 use yepiao_election::language::Language;
+pub(super) use yepiao_platform::files::folder_of;
+use yepiao_platform::files::shared_temp_file_in;
+use yepiao_platform::{private, shell};
 
 use super::Unusable;
 use super::terminal::{printable, shown};
@@ -52,15 +55,25 @@ pub(super) fn read_text(
     Ok(zeroize::Zeroizing::new(text.trim_end_matches(['\n', '\r']).to_owned()))
 }
 
-/// The folder that contains a file.
-pub(super) fn folder_of(path: &Path) -> &Path {
-    path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."))
+/// Fails with advice if other users of the machine can read or change a file.
+pub(super) fn check_private(path: &Path, lang: Language) -> Result<(), Unusable> {
+    let is_shared = private::others_have_access(path)
+        .map_err(|error| fault(path, lang.pick("不能读取", "cannot be read"), &error, lang))?;
+    if !is_shared {
+        return Ok(());
+    }
+
+    let advice = lang.pick(
+        "别人也能读这个文件。如果它在 U 盘上，请先复制到自己的文件夹；否则请运行 ",
+        "others can read it. If it is on a USB stick, copy it to your own folder. Otherwise, run ",
+    );
+    let command = printable(&private::restrict_command(path), 4096);
+    Err(Unusable(format!("{}: {advice}{command}", shown(path))))
 }
 
-/// Creates a folder for a command's output, unless it exists.
-pub(super) fn create_folder(folder: &Path, lang: Language) -> Result<(), Unusable> {
-    std::fs::create_dir_all(folder)
-        .map_err(|error| fault(folder, lang.pick("不能建立", "cannot be created"), &error, lang))
+/// A path as an argument of a command that the user can paste into their shell.
+pub(super) fn as_argument(path: &Path) -> String {
+    shell::quote(&shown(path))
 }
 
 /// A file that is written under a temporary name, and deleted unless it is finished.
@@ -81,14 +94,7 @@ impl<'p> NewFile<'p> {
             return Err(Unusable(format!("{}: {what}", shown(path))));
         }
 
-        let folder = folder_of(path);
-        let mut builder = tempfile::Builder::new();
-        // Temporary files are private by default. These files are meant to be shared, so let the
-        // umask decide.
-        #[cfg(unix)]
-        builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o666));
-        let file = builder.prefix(".yepiao-").tempfile_in(folder);
-        let file = file.map_err(|error| {
+        let file = shared_temp_file_in(folder_of(path)).map_err(|error| {
             fault(path, lang.pick("不能写入", "cannot be written"), &error, lang)
         })?;
         Ok(Self { path, file, lang })

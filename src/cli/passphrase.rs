@@ -144,13 +144,7 @@ fn prompt_hidden(prompt: &str, lang: Language) -> Result<Zeroizing<String>, Unus
 /// Reads the first line of a file, which must be readable only by its owner.
 fn read(path: &Path, lang: Language) -> Result<Zeroizing<String>, Unusable> {
     let bytes = files::as_utf8(vault::read_small(path, MAX_FILE_BYTES, lang)?);
-    if vault::others_can_read(path) {
-        let text = lang.pick(
-            "别人也能读这个口令文件；请先运行 chmod 600",
-            "other users can read this passphrase file; run chmod 600 on it first",
-        );
-        return Err(Unusable(format!("{}: {text}", shown(path))));
-    }
+    files::check_private(path, lang)?;
 
     let line = bytes.split(|byte| *byte == b'\n').next().unwrap_or_default();
     let line = std::str::from_utf8(line).map(|line| line.trim_end_matches('\r'));

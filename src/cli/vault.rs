@@ -3,17 +3,19 @@
 //! A new file is verified by reading it back before it is moved into place. Updates replace the
 //! file atomically, so a power failure leaves either the old or the new version.
 
-use std::fs::{self, File, OpenOptions, TryLockError};
+use std::fs::{self, File, TryLockError};
 use std::io::{self, Read, Write};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use clap::{Arg, ArgMatches, value_parser};
 use tempfile::NamedTempFile;
 use yepiao_crypto::age::{self, AgeFault, Work};
 use yepiao_election::language::Language;
+use yepiao_platform::files::{FileLock, has_links, sync_folder};
+use yepiao_platform::private;
 use zeroize::Zeroizing;
 
-use super::files::fault;
+use super::files::{fault, folder_of};
 use super::terminal::{print_error, shown};
 use super::text::Chinese as _;
 use super::{Unusable, random};
@@ -73,7 +75,7 @@ impl<'p> NewVault<'p> {
         let done = file
             .persist_noclobber(path)
             .map_err(|error| error.error)
-            .and_then(|_| sync_folder(path));
+            .and_then(|_| sync_folder(folder_of(path)));
         done.map_err(|error| cannot_write(path, &error, lang))
     }
 }
@@ -82,24 +84,18 @@ impl<'p> NewVault<'p> {
 pub(super) fn write_private(path: &Path, bytes: &[u8], lang: Language) -> Result<(), Unusable> {
     ensure_absent(path, lang)?;
     let to_error = |error: io::Error| cannot_write(path, &error, lang);
-    let mut file = create_temp_file(path).map_err(to_error)?;
+    let mut file = private::temp_file_in(folder_of(path)).map_err(to_error)?;
     file.write_all(bytes).and_then(|()| file.as_file().sync_all()).map_err(to_error)?;
     file.persist_noclobber(path)
         .map_err(|error| error.error)
-        .and_then(|_| sync_folder(path))
+        .and_then(|_| sync_folder(folder_of(path)))
         .map_err(to_error)
-}
-
-/// Creates a temporary file next to `path`. `tempfile` restricts it to its owner by default.
-fn create_temp_file(path: &Path) -> io::Result<NamedTempFile> {
-    tempfile::Builder::new().prefix(".yepiao-").tempfile_in(parent_folder(path))
 }
 
 /// An open encrypted file, held under an exclusive lock.
 pub(super) struct Vault<'p> {
     path: &'p Path,
-    /// The file stays locked until this handle is dropped.
-    _file: File,
+    lock: FileLock,
     passphrase: Zeroizing<String>,
     work: Work,
     lang: Language,
@@ -113,15 +109,6 @@ impl<'p> Vault<'p> {
         lang: Language,
     ) -> Result<(Self, Zeroizing<Vec<u8>>), Unusable> {
         let unusable = |text: &str| Unusable(format!("{}: {text}", shown(path)));
-        // Windows forbids reading or replacing a locked file by its name, and `has_links` finds
-        // no hard links there.
-        if cfg!(windows) {
-            return Err(unusable(lang.pick(
-                "本程序在 Windows 上不能打开这个文件；请用网页 yepiao-trustee.html 或 yepiao-credentials.html 打开",
-                "the program cannot open this file on Windows; open it with yepiao-trustee.html \
-                 or yepiao-credentials.html",
-            )));
-        }
 
         // Replacing a linked file would leave the old content under the other name, and that copy
         // of the key would not be locked to a statement.
@@ -134,25 +121,20 @@ impl<'p> Vault<'p> {
 
         // This checks the file type first, because opening a pipe would block.
         let encrypted = read_small(path, MAX_VAULT_BYTES, lang)?;
-        let opened = OpenOptions::new().read(true).write(true).open(path);
-        let file = opened.map_err(|error| {
-            fault(path, lang.pick("不能打开", "cannot be opened"), &error, lang)
-        })?;
-        match file.try_lock() {
-            Ok(()) => {}
+        let lock = match FileLock::try_new(path) {
+            Ok(lock) => lock,
             Err(TryLockError::WouldBlock) => {
                 return Err(unusable(
                     lang.pick("另一个程序正在用这个文件", "another program is using this file"),
                 ));
             }
             Err(TryLockError::Error(error)) => {
-                return Err(fault(path, lang.pick("不能独占", "cannot be locked"), &error, lang));
+                return Err(fault(path, lang.pick("不能打开", "cannot be opened"), &error, lang));
             }
-        }
+        };
 
         // The previous lock holder may have replaced the file.
-        let unchanged = same_file(path, &file) && fs::read(path).is_ok_and(|now| now == encrypted);
-        if !unchanged {
+        if !fs::read(path).is_ok_and(|now| now == encrypted) {
             return Err(unusable(lang.pick(
                 "文件刚被另一个程序改过；请再试一次",
                 "another program has just changed it; try again",
@@ -161,9 +143,7 @@ impl<'p> Vault<'p> {
 
         // Callers assume that what they read is durable, but an earlier run may have stopped
         // between renaming the file and syncing its folder.
-        file.sync_all()
-            .and_then(|()| sync_folder(path))
-            .map_err(|error| cannot_write(path, &error, lang))?;
+        lock.sync().map_err(|error| cannot_write(path, &error, lang))?;
 
         // An editor may have added whitespace around the passphrase, and earlier versions treated a
         // byte order mark as its first character.
@@ -179,22 +159,14 @@ impl<'p> Vault<'p> {
         }
 
         let (plaintext, work) = decrypted.map_err(|fault| unusable(&fault.say(lang)))?;
-        Ok((Self { path, _file: file, passphrase, work, lang }, plaintext))
+        Ok((Self { path, lock, passphrase, work, lang }, plaintext))
     }
 
     /// Replaces the file's content with `plaintext` and syncs it to disk.
     pub(super) fn replace(&mut self, plaintext: &[u8]) -> Result<(), Unusable> {
         let Self { path, lang, .. } = *self;
         let next = write_encrypted(path, plaintext, &self.passphrase, self.work, lang)?;
-        // Lock the new file before moving it into place.
-        if let Err(TryLockError::Error(error)) = next.as_file().try_lock() {
-            return Err(fault(path, lang.pick("不能独占", "cannot be locked"), &error, lang));
-        }
-
-        let file = next.persist(path).map_err(|error| cannot_write(path, &error.error, lang))?;
-        sync_folder(path).map_err(|error| cannot_write(path, &error, lang))?;
-        self._file = file;
-        Ok(())
+        self.lock.replace(next).map_err(|error| cannot_write(path, &error, lang))
     }
 }
 
@@ -211,7 +183,7 @@ fn write_encrypted(
         encrypted.ok_or_else(|| Unusable(lang.pick("不能加密", "cannot encrypt").into()))?;
 
     let to_error = |error: io::Error| cannot_write(path, &error, lang);
-    let mut file = create_temp_file(path).map_err(to_error)?;
+    let mut file = private::temp_file_in(folder_of(path)).map_err(to_error)?;
     file.write_all(&encrypted).and_then(|()| file.as_file().sync_all()).map_err(to_error)?;
 
     let read_back =
@@ -261,65 +233,6 @@ pub(super) fn read_small(path: &Path, max_bytes: u64, lang: Language) -> Result<
         return Err(Unusable(format!("{}: {text}", shown(path))));
     }
     Ok(bytes)
-}
-
-/// Whether other users of the machine can read or change the file.
-#[cfg(unix)]
-pub(super) fn others_can_read(path: &Path) -> bool {
-    use std::os::unix::fs::MetadataExt as _;
-    fs::metadata(path).map_or(true, |found| found.mode() & 0o077 != 0)
-}
-
-/// Other platforms have no Unix permission bits.
-#[cfg(not(unix))]
-pub(super) fn others_can_read(_path: &Path) -> bool {
-    false
-}
-
-/// Whether the path is a symbolic link or the file has other hard links.
-#[cfg(unix)]
-fn has_links(path: &Path) -> bool {
-    use std::os::unix::fs::MetadataExt as _;
-    fs::symlink_metadata(path)
-        .is_ok_and(|found| found.is_symlink() || (found.is_file() && found.nlink() > 1))
-}
-
-#[cfg(not(unix))]
-fn has_links(path: &Path) -> bool {
-    fs::symlink_metadata(path).is_ok_and(|found| found.is_symlink())
-}
-
-#[cfg(unix)]
-fn same_file(path: &Path, file: &File) -> bool {
-    use std::os::unix::fs::MetadataExt as _;
-    let places = [fs::metadata(path), file.metadata()]
-        .map(|found| found.map(|found| (found.dev(), found.ino())).ok());
-    let [named, open] = places;
-    named.is_some() && named == open
-}
-
-#[cfg(not(unix))]
-fn same_file(_path: &Path, _file: &File) -> bool {
-    true
-}
-
-fn parent_folder(path: &Path) -> PathBuf {
-    path.parent()
-        .filter(|folder| !folder.as_os_str().is_empty())
-        .unwrap_or(Path::new("."))
-        .to_owned()
-}
-
-/// Syncs the parent folder, which makes a rename durable.
-#[cfg(unix)]
-pub(super) fn sync_folder(path: &Path) -> io::Result<()> {
-    File::open(parent_folder(path))?.sync_all()
-}
-
-/// Other platforms cannot open folders, so this relies on the file system's journal.
-#[cfg(not(unix))]
-pub(super) fn sync_folder(_path: &Path) -> io::Result<()> {
-    Ok(())
 }
 
 fn cannot_write(path: &Path, error: &io::Error, lang: Language) -> Unusable {
@@ -387,8 +300,7 @@ mod tests {
             1,
             "something half-written was left"
         );
-        #[cfg(unix)]
-        assert!(!others_can_read(&path));
+        assert!(!private::others_have_access(&path).unwrap());
     }
 
     #[test]

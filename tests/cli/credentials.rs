@@ -212,7 +212,7 @@ fn a_passphrase_that_others_can_read_or_guess_is_refused() {
     let refused = workspace.generate("made");
     assert_eq!(refused.status.code(), Some(2));
     assert!(
-        output_text(&refused).contains("other users can read this passphrase file"),
+        output_text(&refused).contains("others can read it"),
         "{}",
         output_text(&refused)
     );

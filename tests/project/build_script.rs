@@ -80,23 +80,3 @@ fn a_release_build_follows_its_target_folder_and_requires_the_web_app() {
     );
     assert!(build("../second", "none").contains("allow_missing = true"));
 }
-
-#[test]
-fn building_the_service_for_windows_fails_with_advice() {
-    let folder = make_package();
-    let mut cargo = Command::new(env!("CARGO"));
-    cargo.args([
-        "check",
-        "--offline",
-        "--features",
-        "service",
-        "--target",
-        "x86_64-pc-windows-msvc",
-        "--target-dir",
-        "../target",
-    ]);
-
-    let output = cargo.current_dir(folder.path().join("before")).output().unwrap();
-    let stderr = String::from_utf8_lossy(&output.stderr);
-    assert!(!output.status.success() && stderr.contains("Build it in WSL"), "{stderr}");
-}

@@ -40,7 +40,7 @@ const fn restrict(
 
 /// Everything above `assembly`.
 const IMPURE: &[&str] =
-    &["crates/store/src/", "crates/flows/src/", "crates/api/", "crates/api-routes/", "src/"];
+    &["crates/platform/", "crates/store/src/", "crates/flows/src/", "crates/api/", "crates/api-routes/", "src/"];
 /// The layers that may ask the machine for the time: `flows` gets it as a parameter.
 const CLOCKS: &[&str] = &["crates/store/src/", "crates/api/", "crates/api-routes/", "src/"];
 
@@ -107,7 +107,11 @@ const RESTRICTIONS: &[Restriction] = &[
     restrict("std::net", IMPURE, "crypto, election and assembly know no network"),
     restrict("std::env", IMPURE, "crypto, election and assembly know no environment"),
     restrict("std::process", IMPURE, "crypto, election and assembly know no processes"),
-    restrict("std::os", IMPURE, "crypto, election and assembly know no operating system"),
+    restrict(
+        "std::os",
+        &["crates/platform/", "src/cli/service/setup/", "src/cli/vault.rs"],
+        "code for one operating system belongs in the platform crate",
+    ),
     restrict("std::thread::sleep", IMPURE, "crypto, election and assembly do not wait"),
     restrict(
         "std::time::SystemTime",

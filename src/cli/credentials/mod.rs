@@ -5,10 +5,12 @@ use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgMatches, Command, value_parser};
 use yepiao_election::language::Language;
+use yepiao_platform::files::{TEMP_PREFIX, folder_of, sync_folder};
+use yepiao_platform::private::temp_folder_in;
 use yepiao_election::participants::registrar::{PrivateList, Voters};
 
 use super::confirm::{Confirmation, confirm_value};
-use super::files::{as_utf8, fault};
+use super::files::{as_argument, as_utf8, fault};
 use super::terminal::{print, printable, shown, wrap_prose};
 use super::text::Chinese as _;
 use super::vault::{self, NewVault, Vault};
@@ -124,14 +126,6 @@ fn required_path<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, Un
         .ok_or_else(|| Unusable(format!("--{name}")))
 }
 
-/// Creates a private temporary folder, which is renamed once it is complete.
-fn hidden_folder(parent: &Path) -> std::io::Result<tempfile::TempDir> {
-    let mut builder = tempfile::Builder::new();
-    #[cfg(unix)]
-    builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));
-    builder.prefix(".yepiao-").tempdir_in(parent)
-}
-
 /// Shows the site that the slips will link to and checks it against the posted notice. A slip that
 /// links to an attacker's site would leak its credential.
 fn confirm_against_notice(
@@ -237,12 +231,11 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
         .map_err(|fault| say(fault.say(lang)))?;
 
     // Write both files to a temporary folder and rename it, so that they appear atomically.
-    let parent =
-        folder.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
+    let parent = folder_of(folder);
     let write_error = |error: std::io::Error| {
         fault(folder, lang.pick("不能写入", "cannot be written"), &error, lang)
     };
-    let hidden = hidden_folder(parent).map_err(write_error)?;
+    let hidden = temp_folder_in(parent, TEMP_PREFIX).map_err(write_error)?;
     let work = vault::work(matches, lang);
     NewVault::create(&hidden.path().join(PRIVATE), &text, &passphrase, work, lang)?.finish()?;
     vault::write_private(&hidden.path().join(POINTS), &public, lang)?;
@@ -250,9 +243,10 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     fs::rename(hidden.path(), folder).map_err(write_error)?;
     // The folder has been renamed, so there is nothing to clean up.
     let _ = hidden.keep();
-    vault::sync_folder(folder).map_err(write_error)?;
+    sync_folder(parent).map_err(write_error)?;
 
     let count = credentials.len();
+    let argument = as_argument(&private);
     let private = shown(&private);
     let points = shown(&points);
     let text = match lang {
@@ -260,7 +254,7 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
             "做好了 {count} 个投票资格码，已读回核对。\n\
              {points}：请交回系统，不要给别人：它说明哪张选票是谁的（打不开选票）。\n\
              {private}：全部资格码，用口令加密，自己保管。谁打得开它，谁就能替所有人投票。\n\
-             要印通知单时运行：yepiao credentials slips --private {private} --out 通知单.csv\n"
+             要印通知单时运行：yepiao credentials slips --private {argument} --out 通知单.csv\n"
         ),
         Language::English => format!(
             "Generated and verified {count} credentials.\n\
@@ -268,7 +262,7 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
              ballots to voters, but cannot decrypt them.\n\
              {private}: keep this safe. It contains every credential, encrypted with your \
              passphrase. Anyone who can open it can vote as any owner.\n\
-             To print the slips, run: yepiao credentials slips --private {private} --out \
+             To print the slips, run: yepiao credentials slips --private {argument} --out \
              slips.csv\n"
         ),
     };

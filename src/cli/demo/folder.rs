@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
 use yepiao_election::language::Language;
+use yepiao_platform::files::shared_temp_file_in;
 
 use crate::cli::Unusable;
 use crate::cli::files::fault;
@@ -202,11 +203,8 @@ impl Folder {
     /// Writes a file atomically.
     pub(super) fn write(&self, name: &str, bytes: &[u8]) -> Result<(), Unusable> {
         let path = self.file(name);
-        let mut builder = tempfile::Builder::new();
-        // The demo's files are not secret, so let the umask decide their permissions.
-        #[cfg(unix)]
-        builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o666));
-        let written = builder.prefix(".yepiao-").tempfile_in(&self.path).and_then(|mut file| {
+        // The demo's files are not secret.
+        let written = shared_temp_file_in(&self.path).and_then(|mut file| {
             file.write_all(bytes)?;
             file.as_file().sync_all()?;
             file.persist(&path).map_err(|error| error.error)

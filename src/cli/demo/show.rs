@@ -1,14 +1,17 @@
 //! The demo's terminal output, written for first-time users.
 
 use std::fmt::Write as _;
+use std::path::Path;
 
 use serde_json::Value;
 use yepiao_election::language::Language;
+use yepiao_platform::shell;
 
 use super::address::Address;
 use super::folder::{DemoPhase, Folder, Slip, State};
 use super::people::{DEPUTY, NEIGHBOUR, STAFF};
 use crate::cli::client::{Client, Refused};
+use crate::cli::files::as_argument;
 use crate::cli::qr;
 use crate::cli::terminal::{pad, printable, shown, wrap_hanging, wrap_prose};
 
@@ -108,8 +111,8 @@ fn counting_instructions(folder: &Folder, lang: Language) -> String {
         "To get the result without a browser, stop the demo and run",
     );
     let program = program_name();
-    let data = shown(folder.path());
-    let record = display_path(folder, "record.zip");
+    let data = as_argument(folder.path());
+    let record = as_argument(&folder.file("record.zip"));
     format!(
         "{head}\n  {program} demo --data {data} --until counted\n  {program} verify {record}\n\n"
     )
@@ -123,8 +126,8 @@ pub(super) fn counted(sentences: &[String], folder: &Folder, lang: Language) -> 
     }
 
     let program = program_name();
-    let data = shown(folder.path());
-    let record = display_path(folder, "record.zip");
+    let data = as_argument(folder.path());
+    let record = as_argument(&folder.file("record.zip"));
     let _ = match lang {
         Language::Chinese => writeln!(
             text,
@@ -229,7 +232,11 @@ fn list_accounts(password: &str, lang: Language) -> String {
 fn program_name() -> String {
     let here = std::env::current_dir().unwrap_or_default();
     let own = std::env::current_exe().unwrap_or_default();
-    own.strip_prefix(&here).map_or_else(|_| "yepiao".into(), shown)
+    let Ok(relative) = own.strip_prefix(&here) else { return "yepiao".into() };
+
+    // Shells look for a bare name on the PATH only.
+    let folder = if relative.components().count() == 1 { "." } else { "" };
+    shell::program(&shown(&Path::new(folder).join(relative)))
 }
 
 /// The printable path of a file in the demo's folder.
@@ -247,19 +254,20 @@ fn voting_instructions(slip: &Slip, folder: &Folder, lang: Language) -> String {
     };
     text.push_str(&qr::draw(link));
 
+    let quoted_link = shell::quote(link);
     let others = display_path(folder, "slips.txt");
     let _ = match lang {
         Language::Chinese => {
             writeln!(
                 text,
-                "\n  {link}\n\n在浏览器里打开，或者在另一个终端里：\n\n  {} vote '{link}'\n",
+                "\n  {link}\n\n在浏览器里打开，或者在另一个终端里：\n\n  {} vote {quoted_link}\n",
                 program_name()
             )
         }
         Language::English => {
             writeln!(
                 text,
-                "\n  {link}\n\nOpen the link in a browser, or vote from another terminal:\n\n  {} vote '{link}'\n",
+                "\n  {link}\n\nOpen the link in a browser, or vote from another terminal:\n\n  {} vote {quoted_link}\n",
                 program_name()
             )
         }

@@ -6,6 +6,7 @@ use std::path::PathBuf;
 use clap::{Arg, ArgMatches};
 use yepiao_api::{Service, StartFault};
 use yepiao_election::language::Language;
+use yepiao_platform::shell::{self, quote};
 
 use crate::cli::service::{first_start, serve};
 use crate::cli::terminal::{print_error, shown};
@@ -64,11 +65,11 @@ fn invite_command(matches: &ArgMatches) -> String {
     let program = std::env::current_exe().unwrap_or_else(|_| "yepiao".into());
     let database = match first_start::database_file(matches) {
         Some(path) => quote(&format!("sqlite:{}", shown(&path))),
-        // A PostgreSQL URL can contain a password. The shell complains if the variable is not set.
-        None => "\"${YEPIAO_DATABASE:?}\"".to_owned(),
+        // A PostgreSQL URL can contain a password.
+        None => shell::variable("YEPIAO_DATABASE"),
     };
     let mut command =
-        format!("{} {INVITE_ARGUMENTS} --database {database}", quote(&shown(&program)));
+        format!("{} {INVITE_ARGUMENTS} --database {database}", shell::program(&shown(&program)));
 
     if let Some(path) = matches.get_one::<PathBuf>("secrets-file") {
         let path = std::path::absolute(path).unwrap_or_else(|_| path.clone());
@@ -76,13 +77,4 @@ fn invite_command(matches: &ArgMatches) -> String {
     }
 
     command
-}
-
-/// Quotes a word for a POSIX shell, if necessary.
-fn quote(word: &str) -> String {
-    if word.chars().all(|character| character.is_alphanumeric() || "/:._-".contains(character)) {
-        return word.to_owned();
-    }
-
-    format!("'{}'", word.replace('\'', r"'\''"))
 }

@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use clap::ArgMatches;
 use yepiao_election::language::Language;
+use yepiao_platform::files::{lock_folder, sync_folder};
 use yepiao_store as store;
 
 use crate::cli::Unusable;
@@ -49,8 +50,7 @@ pub(super) fn prepare(matches: &ArgMatches, lang: Language) -> Result<Option<Fil
     let cannot_write = |error: std::io::Error| {
         fault(folder, lang.pick("不能写入", "cannot be written"), &error, lang)
     };
-    let lock = File::open(folder).map_err(cannot_write)?;
-    lock.lock().map_err(cannot_write)?;
+    let lock = lock_folder(folder).map_err(cannot_write)?;
 
     // A journal without its database, or a link to an unmounted disk, also means that data exists.
     options::check_sqlite_files(matches, false, lang)?;
@@ -62,14 +62,14 @@ pub(super) fn prepare(matches: &ArgMatches, lang: Language) -> Result<Option<Fil
         check_outside_backups(folder, matches, lang)?;
         secrets::write_private(&secrets, &secrets::generate(false, lang)?).map_err(cannot_write)?;
         // Sync the folder first, so that a power cut cannot leave a database without its secrets.
-        lock.sync_all().map_err(cannot_write)?;
+        sync_folder(folder).map_err(cannot_write)?;
         serve::tell_operator(&describe_new_secrets(&secrets, lang), matches);
     }
 
     // Validate the secrets first, because new ones cannot be generated once the database exists.
     options::read_secrets(matches, lang)?;
 
-    // SQLite keeps the file's permissions, and gives them to its journal too.
+    // SQLite keeps the file's permissions, and its journal gets them too.
     secrets::write_private(&database, "").map_err(cannot_write)?;
     let heading = lang.pick("已新建数据库：", "Created a new database: ");
     serve::tell_operator(&format!("{heading}{}", shown(&database)), matches);

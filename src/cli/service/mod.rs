@@ -6,6 +6,7 @@ mod alerts;
 mod backup;
 mod budgets;
 pub(super) mod cors;
+mod desktop;
 mod doctor;
 mod erase;
 mod first_account;
@@ -19,6 +20,7 @@ mod rotate;
 mod second_factor;
 mod secrets;
 mod serve;
+#[cfg_attr(not(target_os = "linux"), path = "setup_elsewhere.rs")]
 mod setup;
 mod shell;
 mod sms;
@@ -37,12 +39,13 @@ const INVALID_PUBLIC_URL: Text = [
 
 /// All commands that need the feature `service`. `cli/absent.rs` lists their names for builds
 /// without that feature.
-pub(super) fn commands(lang: Language) -> [Command; 15] {
+pub(super) fn commands(lang: Language) -> [Command; 16] {
     [
         demo::command(lang),
         vote::command(lang),
         setup::command(lang),
         serve::command(lang),
+        desktop::command(lang),
         options::with_database(Command::new("migrate"), lang)
             .about(lang.pick("把数据库更新到本程序的版本", "migrate the database to this version")),
         openapi::command(lang),
@@ -69,6 +72,7 @@ pub(super) fn run(
         "vote" => vote::run(matches, lang),
         "setup" => setup::run(matches, lang),
         "serve" => serve::run(matches, lang),
+        "desktop" => desktop::run(matches, lang),
         "migrate" => options::migrate(matches, lang),
         "openapi" => openapi::run(lang),
         "pages" => pages::run(matches, lang),

@@ -299,7 +299,7 @@ pub(super) fn read_secrets(
     lang: Language,
 ) -> Result<Zeroizing<String>, Unusable> {
     if let Some(path) = matches.get_one::<PathBuf>("secrets-file") {
-        check_file_is_private(path, lang)?;
+        files::check_private(path, lang)?;
         return files::read_text(path, lang);
     }
     if let Ok(text) = std::env::var("YEPIAO_SECRETS") {
@@ -309,7 +309,7 @@ pub(super) fn read_secrets(
         return Err(describe_missing_secrets(matches, lang));
     };
 
-    check_file_is_private(&path, lang)?;
+    files::check_private(&path, lang)?;
     let text = files::read_text(&path, lang)?;
 
     // Test secrets make verification codes public, so a leftover file must not be used by accident.
@@ -345,24 +345,6 @@ fn describe_missing_secrets(matches: &ArgMatches, lang: Language) -> Unusable {
         )
     };
     Unusable(format!("{}: {advice}", shown(&database)))
-}
-
-#[cfg(unix)]
-fn check_file_is_private(path: &Path, lang: Language) -> Result<(), Unusable> {
-    use std::os::unix::fs::PermissionsExt as _;
-    let file_metadata = std::fs::metadata(path).map_err(|error| {
-        files::fault(path, lang.pick("不能读取", "cannot be read"), &error, lang)
-    })?;
-    if file_metadata.permissions().mode() & 0o077 != 0 {
-        let what = lang.pick("别人也能读；请先 chmod 600", "others can read it; chmod 600 first");
-        return Err(Unusable(format!("{}: {what}", shown(path))));
-    }
-    Ok(())
-}
-
-#[cfg(not(unix))]
-fn check_file_is_private(_: &Path, _: Language) -> Result<(), Unusable> {
-    Ok(())
 }
 
 /// Reads the holiday file, if one is configured. An empty value counts as unset, because unused
@@ -580,7 +562,16 @@ pub(super) fn check_sqlite_files(
     must_exist: bool,
     lang: Language,
 ) -> Result<(), Unusable> {
-    let Some(path) = store::sqlite_path(database(matches)) else { return Ok(()) };
+    check_sqlite_url(database(matches), must_exist, lang)
+}
+
+/// Like [`check_sqlite_files`], for a database URL.
+pub(super) fn check_sqlite_url(
+    url: &str,
+    must_exist: bool,
+    lang: Language,
+) -> Result<(), Unusable> {
+    let Some(path) = store::sqlite_path(url) else { return Ok(()) };
     let file = printable(path, 4096);
     if let Some(journal) = store::find_orphaned_journal(path) {
         let journal = shown(&journal);

@@ -4,8 +4,8 @@ use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
-use tempfile::NamedTempFile;
 use yepiao_election::language::Language;
+use yepiao_platform::private;
 use zeroize::Zeroizing;
 
 use crate::cli::files::{fault, folder_of};
@@ -46,8 +46,7 @@ pub(super) fn generate(is_test: bool, lang: Language) -> Result<Zeroizing<String
 /// Writes a new file that only its owner can read. It appears complete or not at all, and never
 /// replaces another file.
 pub(super) fn write_private(path: &Path, text: &str) -> io::Result<()> {
-    // A temporary file is created with mode 0600.
-    let mut file = NamedTempFile::new_in(folder_of(path))?;
+    let mut file = private::temp_file_in(folder_of(path))?;
     file.write_all(text.as_bytes())?;
     file.as_file().sync_all()?;
     file.persist_noclobber(path)?;

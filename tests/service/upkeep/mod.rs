@@ -5,6 +5,7 @@ pub(crate) mod backups;
 pub(crate) mod budgets;
 pub(crate) mod demo_shortcut;
 pub(crate) mod desk;
+pub(crate) mod desktop;
 pub(crate) mod durability;
 pub(crate) mod first_start;
 pub(crate) mod keys;
@@ -13,7 +14,9 @@ pub(crate) mod machines;
 pub(crate) mod moving;
 pub(crate) mod rehearsal;
 pub(crate) mod restores;
+pub(crate) mod restoring;
 pub(crate) mod retention;
+#[cfg(target_os = "linux")]
 pub(crate) mod setup;
 pub(crate) mod system;
 pub(crate) mod tasks;

@@ -4,7 +4,7 @@
 use std::path::{Path, PathBuf};
 
 use yepiao_store as store;
-use yepiao_store::base::disk::measure_folder;
+use yepiao_platform::disk::measure;
 
 use crate::state::service::Service;
 
@@ -33,7 +33,7 @@ pub struct DiskSpace {
 impl DiskSpace {
     /// The disk that holds a folder; `None` if the system does not report its free space.
     pub fn for_folder(folder: &Path) -> Option<Self> {
-        Some(Self { folder: folder.to_owned(), free_bytes: measure_folder(folder)?.free_bytes })
+        Some(Self { folder: folder.to_owned(), free_bytes: measure(folder)?.free_bytes })
     }
 
     /// The disk of a SQLite database. `None` for PostgreSQL, which manages its own disk.
@@ -99,7 +99,6 @@ mod tests {
         assert_eq!(DiskSpace::for_database("postgres://localhost/yepiao"), None);
     }
 
-    #[cfg(unix)]
     #[test]
     fn free_space_is_read_from_the_operating_system() {
         assert!(DiskSpace::for_database("sqlite:yepiao.db").unwrap().free_bytes > 0);

@@ -1,6 +1,8 @@
 //! The system's limit on open files. Every connection counts as one file. systemd and most shells
 //! set the limit to 1,024.
 
+use yepiao_platform::files::raise_open_file_limit;
+
 /// Maximum connections per worker.
 const MAX_CONNECTIONS: usize = 2048;
 /// Number of file descriptors reserved for records that are being written, sending messages and
@@ -15,13 +17,13 @@ const FILES_PER_DB_CONNECTION: usize = 8;
 /// Raises the limit on open files, and returns how many records and attachments may be cached under
 /// it.
 pub(crate) fn max_cached_downloads() -> usize {
-    (raise_file_limit().unwrap_or(usize::MAX) / 64).clamp(8, 4096)
+    (raise_open_file_limit().unwrap_or(usize::MAX) / 64).clamp(8, 4096)
 }
 
 /// Raises the limit on open files as far as allowed. Returns how many connections each worker can
 /// accept, leaving enough file descriptors for the database.
 pub(crate) fn connections_per_worker(worker_count: usize, database_connections: usize) -> usize {
-    let limit = raise_file_limit().unwrap_or(usize::MAX);
+    let limit = raise_open_file_limit().unwrap_or(usize::MAX);
     let other_files =
         max_cached_downloads().saturating_mul(FILES_PER_DOWNLOAD).saturating_add(RESERVED_FILES);
     let reserved_files = database_connections
@@ -44,19 +46,4 @@ pub(crate) fn connections_per_worker(worker_count: usize, database_connections: 
         );
     }
     per_worker
-}
-
-/// Raises the limit on open files and returns the new value.
-#[cfg(unix)]
-fn raise_file_limit() -> Option<usize> {
-    use rustix::process::{Resource, Rlimit, getrlimit, setrlimit};
-    let maximum = getrlimit(Resource::Nofile).maximum;
-    // This can fail in a sandbox. The caller logs a warning if the limit is still too low.
-    let _ = setrlimit(Resource::Nofile, Rlimit { current: maximum, maximum });
-    usize::try_from(getrlimit(Resource::Nofile).current?).ok()
-}
-
-#[cfg(not(unix))]
-const fn raise_file_limit() -> Option<usize> {
-    None
 }

@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use diesel::connection::{AnsiTransactionManager, SimpleConnection as _, TransactionManager as _};
 use diesel::{Connection as _, PgConnection, SqliteConnection};
+use yepiao_platform::private;
 
 use crate::base::error::StoreError;
 use crate::base::postgres::{self, Link};
@@ -19,11 +20,12 @@ pub enum AnyConnection {
 }
 
 /// Settings for every SQLite connection. `synchronous = FULL`, because a log must not lose
-/// acknowledged entries in a power failure. The busy timeout applies to CLI commands; a
+/// acknowledged entries in a power failure. On macOS, that also takes `fullfsync`, since a plain
+/// `fsync` leaves the data in the drive's cache. The busy timeout applies to CLI commands; a
 /// [`Pool`](crate::Pool) sets its own.
-const SQLITE_PRAGMAS: &str = "PRAGMA busy_timeout = 10000; PRAGMA journal_mode = WAL; PRAGMA \
-    synchronous = FULL; PRAGMA foreign_keys = ON; PRAGMA trusted_schema = OFF; PRAGMA \
-    secure_delete = ON;";
+const SQLITE_PRAGMAS: &str = "PRAGMA busy_timeout = 10000; PRAGMA fullfsync = ON; \
+    PRAGMA journal_mode = WAL; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON; \
+    PRAGMA trusted_schema = OFF; PRAGMA secure_delete = ON;";
 
 /// The statements that begin a transaction.
 struct BeginSql {
@@ -62,6 +64,9 @@ impl AnyConnection {
             let mut conn = SqliteConnection::establish(path)
                 .map_err(|error| StoreError::NoConnection(error.to_string()))?;
             conn.batch_execute(SQLITE_PRAGMAS)?;
+            if cfg!(windows) {
+                restrict_sidecars(&mut conn, path)?;
+            }
             return Ok((Self::Sqlite(conn), Link::default()));
         }
 
@@ -135,6 +140,25 @@ pub fn sqlite_path(url: &str) -> Option<&str> {
 /// the database is closed cleanly.
 pub const SIDECAR_SUFFIXES: [&str; 3] = ["-wal", "-shm", "-journal"];
 
+/// Makes the journal of a private database private too. SQLite does this itself only on Unix.
+fn restrict_sidecars(conn: &mut SqliteConnection, path: &str) -> Result<(), StoreError> {
+    let is_shared = |path: &str| private::others_have_access(Path::new(path)).ok();
+    if is_shared(path) != Some(false) {
+        return Ok(());
+    }
+
+    // The first read creates the files, and they remain until the last connection is closed.
+    conn.batch_execute("PRAGMA schema_version")?;
+    for sidecar in SIDECAR_SUFFIXES.map(|suffix| format!("{path}{suffix}")) {
+        if is_shared(&sidecar) == Some(true) {
+            private::restrict(Path::new(&sidecar))
+                .map_err(|error| StoreError::NoConnection(format!("{sidecar}: {error}")))?;
+        }
+    }
+
+    Ok(())
+}
+
 /// Whether the file of a SQLite database is missing. Returns false for an in-memory database.
 pub fn is_sqlite_file_missing(path: &str) -> bool {
     !path.is_empty()
@@ -198,6 +222,10 @@ mod tests {
         let pragma: Pragma = diesel::sql_query("PRAGMA synchronous").get_result(&mut conn).unwrap();
         // FULL (https://www.sqlite.org/pragma.html#pragma_synchronous).
         assert_eq!(pragma.synchronous, 2);
+
+        let fullfsync =
+            crate::base::catalog::load_number(&mut conn, "SELECT * FROM pragma_fullfsync");
+        assert_eq!(fullfsync.unwrap(), 1);
     }
 
     #[test]

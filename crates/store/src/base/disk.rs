@@ -3,6 +3,8 @@
 use std::path::Path;
 
 use diesel::sql_types::{BigInt, Text};
+pub use yepiao_platform::disk::Disk;
+use yepiao_platform::disk::measure;
 
 use crate::base::prelude::*;
 use crate::{Connection, Result};
@@ -24,13 +26,6 @@ const MISSING_VOTES_SQL: &str = "SELECT CAST(coalesce(sum(voter_lists.people - \
     voter_lists.poll_id = polls.id LEFT JOIN turnouts ON turnouts.poll_id = polls.id WHERE \
     polls.state IN ('announced', 'open')";
 
-/// The size of a disk.
-#[derive(Debug, Clone, Copy)]
-pub struct Disk {
-    pub free_bytes: u64,
-    pub total_bytes: u64,
-}
-
 #[derive(QueryableByName)]
 struct PathRow {
     #[diesel(sql_type = Text)]
@@ -49,26 +44,12 @@ struct VotersRow {
     voters: i64,
 }
 
-/// The disk that holds a folder or a file; `None` if the system does not report it.
-#[cfg(unix)]
-pub fn measure_folder(folder: &Path) -> Option<Disk> {
-    let stats = rustix::fs::statvfs(folder).ok()?;
-    let to_bytes = |blocks: u64| blocks.saturating_mul(stats.f_frsize);
-    Some(Disk { free_bytes: to_bytes(stats.f_bavail), total_bytes: to_bytes(stats.f_blocks) })
-}
-
-/// Only Unix systems report their disks.
-#[cfg(not(unix))]
-pub fn measure_folder(_: &Path) -> Option<Disk> {
-    None
-}
-
 /// The disk of the database; `None` if it cannot be seen from this machine.
 pub fn measure_database_disk(conn: &mut Connection) -> Result<Option<Disk>> {
     let sql =
         if matches!(conn, Connection::Sqlite(_)) { SQLITE_FILE_SQL } else { POSTGRES_FOLDER_SQL };
     let rows: Vec<PathRow> = diesel::sql_query(sql).load(conn)?;
-    Ok(rows.as_slice().first().and_then(|row| measure_folder(Path::new(&row.path))))
+    Ok(rows.as_slice().first().and_then(|row| measure(Path::new(&row.path))))
 }
 
 /// Returns the size of the database. On PostgreSQL, this includes space left by deleted rows.

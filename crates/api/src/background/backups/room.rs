@@ -5,6 +5,7 @@ use std::path::Path;
 
 use yepiao_election::language::Text;
 use yepiao_flows::base::files::room;
+use yepiao_platform::disk;
 use yepiao_store::base::size;
 use yepiao_store::{self as store, Connection};
 
@@ -60,16 +61,5 @@ pub fn describe_space_shortage(
 
 /// Whether the folder is on the disk of a SQLite database.
 pub(crate) fn shares_disk(database_url: &str, folder: &Path) -> bool {
-    store::sqlite_path(database_url).is_some_and(|file| is_on_same_disk(Path::new(file), folder))
-}
-
-#[cfg(unix)]
-fn is_on_same_disk(one: &Path, other: &Path) -> bool {
-    use std::os::unix::fs::MetadataExt as _;
-    matches!((one.metadata(), other.metadata()), (Ok(one), Ok(other)) if one.dev() == other.dev())
-}
-
-#[cfg(not(unix))]
-fn is_on_same_disk(_: &Path, _: &Path) -> bool {
-    false
+    store::sqlite_path(database_url).is_some_and(|file| disk::is_same(Path::new(file), folder))
 }

@@ -3,13 +3,13 @@
 
 use std::fs::File;
 use std::io::{self, Read as _, Seek as _};
-use std::os::unix::fs::FileExt as _;
 use std::sync::Arc;
 
 use yepiao_crypto::hash::{Digest, Hasher};
 use yepiao_flows::base::cache::Cached;
 use yepiao_flows::voting::counting::{self, Edition, OutputFiles, RecordStage};
 use yepiao_flows::{Error, write_error};
+use yepiao_platform::files::read_at;
 
 use crate::Result;
 use crate::state::service::Service;
@@ -58,22 +58,24 @@ impl CachedFile {
 
     /// Copies the whole file to `out`. Several threads can call this at once.
     pub fn copy_to(&self, out: &mut impl io::Write) -> io::Result<()> {
-        for offset in (0..self.length).step_by(CHUNK_BYTES) {
-            let mut buffer = vec![
-                0;
-                usize::try_from(self.length.saturating_sub(offset))
-                    .map_or(CHUNK_BYTES, |remaining| remaining.min(CHUNK_BYTES))
-            ];
-            self.file.read_exact_at(&mut buffer, offset)?;
-            out.write_all(&buffer)?;
+        let mut offset = 0;
+        while offset < self.length {
+            let chunk = self.read(offset, CHUNK_BYTES)?;
+            if chunk.is_empty() {
+                return Err(io::ErrorKind::UnexpectedEof.into());
+            }
+
+            out.write_all(&chunk)?;
+            offset = offset.saturating_add(u64::try_from(chunk.len()).unwrap_or(u64::MAX));
         }
+
         Ok(())
     }
 
     /// Reads at most `max_len` bytes from `offset`. Can be called by several threads at once.
     pub(super) fn read(&self, offset: u64, max_len: usize) -> io::Result<Vec<u8>> {
         let mut buffer = vec![0; max_len];
-        let count = self.file.read_at(&mut buffer, offset)?;
+        let count = read_at(&self.file, &mut buffer, offset)?;
         buffer.truncate(count);
         Ok(buffer)
     }

@@ -439,8 +439,7 @@ fn percent_decode(text: &str) -> Result<String, &'static str> {
 /// Reads a password file (<https://www.postgresql.org/docs/current/libpq-pgpass.html>), unless
 /// other users can read it.
 fn read_password_file(path: &Path) -> Option<String> {
-    #[cfg(unix)]
-    if std::os::unix::fs::PermissionsExt::mode(&path.metadata().ok()?.permissions()) & 0o077 != 0 {
+    if yepiao_platform::private::others_have_access(path).ok()? {
         return None;
     }
     std::fs::read_to_string(path).ok()
