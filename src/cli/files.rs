@@ -76,6 +76,12 @@ pub(super) fn as_argument(path: &Path) -> String {
     shell::quote(&shown(path))
 }
 
+/// Creates a folder for a command's output, unless it exists.
+pub(super) fn create_folder(folder: &Path, lang: Language) -> Result<(), Unusable> {
+    std::fs::create_dir_all(folder)
+        .map_err(|error| fault(folder, lang.pick("不能建立", "cannot be created"), &error, lang))
+}
+
 /// A file that is written under a temporary name, and deleted unless it is finished.
 pub(super) struct NewFile<'p> {
     path: &'p Path,
