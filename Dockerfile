@@ -11,16 +11,23 @@ FROM ${RUST_IMAGE} AS build
 ARG APT_MIRROR
 # Node.js for the pages (src/web): build.rs builds them, and they become part of the program.
 RUN sed -i "s|http://deb.debian.org|${APT_MIRROR}|" /etc/apt/sources.list.d/debian.sources \
-    && apt-get update && apt-get install -y --no-install-recommends nodejs npm && rm -rf /var/lib/apt/lists/*
+    && apt-get update && apt-get install -y --no-install-recommends nodejs npm rsync && rm -rf /var/lib/apt/lists/*
 WORKDIR /yepiao
-COPY . .
 # The lock files hold the digest of each library, so a mirror cannot change one.
 ARG CRATES_MIRROR=
 ARG NPM_MIRROR=https://registry.npmjs.org
-RUN if [ -n "${CRATES_MIRROR}" ]; then \
+ARG BUILD_JOBS=default
+# The caches keep downloads and compiled code between builds. Cargo finds changes by modification time, and a new source archive can be
+# older than the last build, so rsync compares the contents and gives each changed file the current time.
+RUN --mount=type=bind,target=/source \
+    --mount=type=cache,id=yepiao-build,target=/yepiao,sharing=locked \
+    --mount=type=cache,id=yepiao-crates,target=/usr/local/cargo/registry,sharing=locked \
+    rsync --recursive --checksum --delete --exclude=/target /source/ . \
+    && if [ -n "${CRATES_MIRROR}" ]; then \
         printf '[source.crates-io]\nreplace-with = "mirror"\n[source.mirror]\nregistry = "%s"\n' "${CRATES_MIRROR}" >> "${CARGO_HOME}/config.toml"; \
     fi \
-    && npm_config_registry="${NPM_MIRROR}" cargo build --release --locked --bin yepiao
+    && npm_config_registry="${NPM_MIRROR}" CARGO_BUILD_JOBS="${BUILD_JOBS}" cargo build --release --locked --bin yepiao \
+    && cp target/release/yepiao /usr/local/bin/
 
 FROM ${DEBIAN_IMAGE}
 ARG APT_MIRROR
@@ -29,7 +36,9 @@ RUN sed -i "s|http://deb.debian.org|${APT_MIRROR}|" /etc/apt/sources.list.d/debi
     && apt-get update && apt-get install -y --no-install-recommends ca-certificates postgresql-client-17 && rm -rf /var/lib/apt/lists/* \
     && useradd --uid 10001 --create-home --home-dir /var/lib/yepiao yepiao \
     && install --directory --owner yepiao --group yepiao --mode 700 /var/lib/yepiao/backups /var/lib/yepiao/scratch
-COPY --from=build /yepiao/target/release/yepiao /yepiao/packaging/prepare-secrets /yepiao/packaging/backup-nightly /usr/local/bin/
+COPY --from=build /usr/local/bin/yepiao /usr/local/bin/
+# The checkout's own permissions may not let other users run these.
+COPY --chmod=755 ./packaging/prepare-secrets ./packaging/backup-nightly /usr/local/bin/
 USER yepiao
 WORKDIR /var/lib/yepiao
 # Where records are written before they are sent: docker-compose.yml puts a volume there, which takes its owner from here.

@@ -115,6 +115,7 @@ services:
         APT_MIRROR:
         CRATES_MIRROR:
         NPM_MIRROR:
+        BUILD_JOBS:
   yepiao-2: *yepiao
 
   backup:
@@ -133,7 +134,8 @@ services:
     depends_on:
       yepiao-1: { condition: service_healthy }
     healthcheck:
-      test: [CMD, bash, -c, "find /var/lib/yepiao/backups -maxdepth 1 -name 'yepiao-auto-*Z.dump' -mtime -2 | grep -q ."]
+      # Until a database is used, its backup has another name.
+      test: [CMD, bash, -c, "find /var/lib/yepiao/backups/{yepiao-auto,unused}-*Z.dump -mtime -2 2> /dev/null | grep -q ."]
       interval: 10s
       start_period: 10m
 
@@ -177,10 +179,16 @@ configs:
   caddyfile:
     # `$$` is a `$` for Compose. Figures and health are for the operator, not for the world.
     content: |
+      {
+      	servers {
+      		# HTTP/3 needs a UDP port, which is not published.
+      		protocols h1 h2
+      	}
+      }
+
       {$$YEPIAO_HOST} {
       	@internal path /metrics /health/*
       	respond @internal 404
-      	header Strict-Transport-Security "max-age=31536000"
       	reverse_proxy yepiao-1:8080 yepiao-2:8080 {
       		lb_policy round_robin
       		# Only requests that never reached an instance are tried at the other one.
@@ -190,6 +198,15 @@ configs:
       		fail_duration 5s
       	}
       }
+
+networks:
+  # Only a public proxy joins this network. Without an IPv6 address of its own, it would see all IPv6 visitors as Docker's gateway, and they
+  # would share one rate limit.
+  visitors:
+    enable_ipv6: true
+    # Before version 27, Docker cannot choose a subnet itself.
+    ipam:
+      config: [{ subnet: "fd6b:3c1e:94a7::/64" }]
 
 # For containers that you add in docker-compose.override.yml, such as an SMS gateway.
 secrets:
