@@ -43,7 +43,7 @@ jobs:
         name: List the parts
         env:
           LEVEL: ${{ inputs.level }}
-        run: echo "parts=$(tests/all --list "$LEVEL" | jq --raw-input --null-input --compact-output '[inputs]')" >> "$GITHUB_OUTPUT"
+        run: echo "parts=$(tests/all --list "$LEVEL" | grep -vx compose | jq --raw-input --null-input --compact-output '[inputs]')" >> "$GITHUB_OUTPUT"
 
   part:
     name: ${{ matrix.part }}
@@ -67,3 +67,19 @@ jobs:
       - run: .ci/run "$PART"
         env:
           PART: ${{ matrix.part }}
+
+  # This part needs the runner's Docker engine and its published ports, so it cannot run in a container.
+  compose:
+    if: inputs.level == 'all'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - run: rustup default 1.95
+      - run: tests/all compose
+        env:
+          DOCKER_ENGINE: installed
+          # The watchdog cannot see the compiler at work inside the engine.
+          QUIET_SECONDS: 3600
