@@ -7,11 +7,12 @@ use yepiao_election::language::Language;
 use super::{Exit, Unusable};
 
 /// The commands of the service.
-const NAMES: [&str; 15] = [
+const NAMES: [&str; 16] = [
     "demo",
     "vote",
     "setup",
     "serve",
+    "desktop",
     "migrate",
     "openapi",
     "pages",
@@ -26,7 +27,7 @@ const NAMES: [&str; 15] = [
 ];
 
 /// Accepts each command with any arguments, and does not list it in the help.
-pub(super) fn commands(_: Language) -> [Command; 15] {
+pub(super) fn commands(_: Language) -> [Command; 16] {
     NAMES.map(|name| {
         let rest = Arg::new("rest")
             .num_args(0..)

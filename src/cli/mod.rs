@@ -48,6 +48,7 @@ use clap::error::ErrorKind;
 use clap::{Arg, ArgMatches, Command};
 use rand_core::SeedableRng as _;
 use yepiao_election::language::Language;
+use yepiao_platform::desktop;
 
 /// How a command ended.
 pub(crate) enum Exit {
@@ -65,7 +66,12 @@ pub(crate) struct Unusable(pub(crate) String);
 
 /// Runs the program with its arguments, the first of which is its name.
 pub fn main(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
-    let arguments: Vec<OsString> = arguments.into_iter().collect();
+    let mut arguments: Vec<OsString> = arguments.into_iter().collect();
+    if cfg!(feature = "service") && arguments.len() == 1 && desktop::was_double_clicked() {
+        desktop::keep_console_running();
+        arguments.push("desktop".into());
+    }
+
     let lang = language(&arguments);
     let matches = match command(lang).try_get_matches_from(&arguments) {
         Ok(matches) => matches,

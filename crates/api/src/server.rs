@@ -53,9 +53,9 @@ impl Service {
         let workers = self.workers;
         let handle_signals = self.handles_signals;
         let connections = open_files::connections_per_worker(workers, self.pool().max_size());
-        // Keep the grace period short in the demo: a visitor is waiting for the restart, and their
-        // browser keeps connections open.
-        let grace_secs = if self.clock().is_demo() { 1 } else { 30 };
+        // Keep the grace period short in the demo and on a desktop: someone is waiting for the
+        // restart, and their browser keeps connections open.
+        let grace_secs = if self.clock().is_demo() || self.is_desktop() { 1 } else { 30 };
 
         let service = web::Data::new(self);
         let shared_service = service.clone();

@@ -25,6 +25,9 @@ struct ServiceInfo {
     needs_first_account: bool,
     /// Whether owners' phones can reach the service. If not, printouts carry no links.
     has_public_address: bool,
+    /// Whether the service runs as `yepiao desktop`, whose operator uses a menu instead of commands.
+    #[schema(required = false)]
+    desktop: bool,
     /// The current time on the service's clock.
     #[schema(format = DateTime)]
     now: String,
@@ -103,6 +106,7 @@ async fn show_service(call: Call) -> Answer {
         test_clock,
         needs_first_account: needs_first_account(&call).await,
         has_public_address: service.has_public_address(),
+        desktop: service.is_desktop(),
         now: to_rfc3339(service.now()),
         offline_pages,
         sms,

@@ -15,6 +15,11 @@ pub fn find(conn: &mut Connection, account: &str) -> Result<Option<String>> {
     Ok(authenticators::table.find(account).select(dsl::sealed).first(conn).optional()?)
 }
 
+/// The IDs of the accounts that have an authenticator.
+pub fn list_account_ids(conn: &mut Connection) -> Result<Vec<String>> {
+    Ok(authenticators::table.order(dsl::id).select(dsl::id).load(conn)?)
+}
+
 pub fn update(conn: &mut Connection, account: &str, sealed: &str) -> Result<()> {
     diesel::update(authenticators::table.find(account))
         .set(dsl::sealed.eq(sealed))

@@ -10,12 +10,16 @@ const T = {
     '请回到启动业票的窗口，打开那里显示的链接，建立第一个账号。如果那里（或服务的日志里）显示的是一条命令，运行它就能得到链接。',
     'To create the first one, open the link in the terminal where you started Yepiao. If the terminal or log shows a command instead, run it to get the link.',
   ),
+  desktopAdvice: said(
+    '请到业票的黑色窗口里输入 1，按回车键，建立第一个账号。',
+    'To create the first one, choose 1 in Yepiao’s own window.',
+  ),
 };
 </script>
 
 <template>
   <div v-if="service.needsFirstAccount" class="panel warn" role="status">
     <p><b>{{ say(T.heading) }}</b></p>
-    <p>{{ say(T.advice) }}</p>
+    <p>{{ say(service.isDesktop ? T.desktopAdvice : T.advice) }}</p>
   </div>
 </template>

@@ -41,7 +41,6 @@ export class Refused extends Error {
   }
 }
 
-const OFFLINE = said('网络断了', 'No connection');
 const BUSY = said('现在人太多，系统忙不过来', 'The service is busy');
 const TOO_LARGE = said('文件超过了服务器的上传限制', 'The file is larger than this server allows');
 const words = (own: Said): string => (tag() === 'en' ? own.en : own.zh);
@@ -52,11 +51,21 @@ export function helpedBy(who: Said): void {
   helper = who;
 }
 
+let offlineWords = {
+  message: said('网络断了', 'No connection'),
+  advice: said('请检查网络，然后再试一次。', 'Check your connection, then try again.'),
+};
+
+/** Replaces what the page says when the service does not answer. */
+export function setOfflineWords(replacement: typeof offlineWords): void {
+  offlineWords = replacement;
+}
+
 /** What to do next, where a page knows nothing better. */
 export function nextStep({ code, status, wait }: Refused): Said {
   const minutes = Math.ceil(wait / 60);
   if (status === 429 && minutes > 1) return said(`请等 ${minutes} 分钟，再试一次。`, `Wait ${minutes} minutes, then try again.`);
-  if (code === 'offline') return said('请检查网络，然后再试一次。', 'Check your connection, then try again.');
+  if (code === 'offline') return offlineWords.advice;
   if (code === 'busy' || status === 429) return said('请等一分钟，再试一次。', 'Wait a minute, then try again.');
   if (status >= 500) return said(`请过一会儿再试；还是不行，请把下面的编号告诉${helper.zh}。`, `Try again later; if it fails again, tell ${helper.en} the number below.`);
   return said(`如果不清楚怎么办，请联系${helper.zh}。`, `If you are not sure what to do, ask ${helper.en}.`);
@@ -157,9 +166,9 @@ export async function bytes(path: string, ask: Ask = {}): Promise<Uint8Array> {
 }
 
 /** Nobody answered. */
-export const offline = (): Refused => new Refused('offline', words(OFFLINE));
+export const offline = (): Refused => new Refused('offline', words(offlineWords.message));
 
 /** The connection went in the middle of an answer. */
 function broken(response: Response): never {
-  throw new Refused('offline', words(OFFLINE), response.status);
+  throw new Refused('offline', words(offlineWords.message), response.status);
 }

@@ -24,6 +24,8 @@ export const service = reactive({
   /** What the SMS of this service can do; unknown until it has answered. */
   sms: undefined as Schema<'SmsInfo'> | undefined,
   hasPublicAddress: true,
+  /** Whether the service runs as `yepiao desktop`. */
+  isDesktop: false,
 });
 
 /** Whether the service has an SMS provider. Like the next two, it is true until the service has answered. */
@@ -57,6 +59,7 @@ async function learnAboutService(): Promise<void> {
     if (!response.ok) return;
     const told: Partial<Schema<'Service'>> = await response.json();
     service.demo = told.demo === true;
+    service.isDesktop = told.desktop === true;
     service.sms = told.sms;
     service.hasPublicAddress = told.has_public_address !== false;
     service.needsFirstAccount = told.needs_first_account === true;

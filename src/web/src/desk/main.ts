@@ -4,7 +4,8 @@ import './entry/invitation.ts';
 import '../crypto/old-browsers.ts';
 import { createApp, watchEffect } from 'vue';
 import { said } from '../audit/said.ts';
-import { helpedBy } from '../base/api.ts';
+import { helpedBy, setOfflineWords } from '../base/api.ts';
+import { service } from '../base/service.ts';
 import '../base/tokens.css';
 import '../base/styles/fields.css';
 import './styles/frame.css';
@@ -14,6 +15,7 @@ import './styles/lists.css';
 import './styles/dialog.css';
 import './styles/paper.css';
 import App from './App.vue';
+import { WINDOW_CLOSED } from './desktop-advice.ts';
 import { router } from './router.ts';
 import { session } from './session.ts';
 
@@ -25,4 +27,8 @@ watchEffect(() =>
       : said('系统管理员', 'the operator'),
   ),
 );
+watchEffect(() => {
+  if (service.isDesktop) setOfflineWords(WINDOW_CLOSED);
+});
+
 createApp(App).use(router).mount('#app');

@@ -6,7 +6,7 @@ use std::time::Duration;
 use yepiao_store::{self as store, Connection, Millis};
 
 use crate::background::checks::report_cache::Report;
-use crate::background::checks::{Finding, KeyedSetup, Setup, run_all};
+use crate::background::checks::{Finding, KeyedSetup, Setup, desktop, run_all};
 use crate::state::service::Service;
 
 /// How long a report is cached. The checks are slow because they make network requests.
@@ -19,7 +19,9 @@ pub fn report(service: &Service, force_refresh: bool) -> Report {
     let now = service.now();
     let is_recent =
         |report: &&Report| (0..MAX_REPORT_AGE_MS).contains(&now.saturating_sub(report.checked_at));
-    if let Some(report) = latest.as_ref().filter(is_recent).filter(|_| !force_refresh) {
+    // A desktop's checks are quick, and its backup reminder must follow what the user just did.
+    let may_reuse = !force_refresh && !service.is_desktop();
+    if let Some(report) = latest.as_ref().filter(is_recent).filter(|_| may_reuse) {
         return report.clone();
     }
 
@@ -33,6 +35,12 @@ pub(crate) fn run_brief(service: &Service) -> Vec<Finding> {
 }
 
 fn run(service: &Service, now: Millis, is_brief: bool) -> Vec<Finding> {
+    let findings = run_server_checks(service, now, is_brief);
+
+    if service.is_desktop() { desktop::adapt(findings, service) } else { findings }
+}
+
+fn run_server_checks(service: &Service, now: Millis, is_brief: bool) -> Vec<Finding> {
     let setup = Setup {
         now,
         has_test_clock: service.clock().is_movable(),

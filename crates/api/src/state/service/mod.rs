@@ -79,6 +79,7 @@ pub struct Service {
     stamp_authority: Option<StampAuthority>,
     has_test_secrets: bool,
     has_public_address: bool,
+    is_desktop: bool,
     has_seen_operator: AtomicBool,
     /// The guided tour. It is set only in `yepiao demo`.
     tour: Option<Arc<Tour>>,
@@ -146,6 +147,15 @@ impl Service {
     /// Sets the folder to which checkpoints are saved, and in which backups are expected.
     pub fn with_backup_folder(self, backup_folder: Option<BackupFolder>) -> Self {
         Self { backup_folder, ..self }
+    }
+
+    /// Marks the service as run by `yepiao desktop`, so that advice refers to its menu.
+    pub fn for_desktop(self) -> Self {
+        Self { is_desktop: true, ..self.without_test_outbox().without_public_address() }
+    }
+
+    pub const fn is_desktop(&self) -> bool {
+        self.is_desktop
     }
 
     /// Sets a file of additional root certificates for the HTTPS certificate check.
@@ -226,6 +236,7 @@ impl Service {
             has_public_address: self.has_public_address,
             budgets: self.budget_limits,
             checked_rights: Vec::new(),
+            api_token: None,
         }
     }
 

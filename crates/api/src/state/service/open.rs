@@ -174,6 +174,7 @@ impl Service {
             has_test_secrets: secrets.is_test,
             // With real secrets, only localhost may use plain HTTP.
             has_public_address: secrets.is_test || settings.public_url.starts_with("https://"),
+            is_desktop: false,
             has_seen_operator: AtomicBool::new(false),
             tour: None,
             shortcut: None,

@@ -13,6 +13,7 @@ import TextField from '../../base/parts/TextField.vue';
 import { service } from '../../base/service.ts';
 import { W as SHARED } from '../../base/words.ts';
 import { api, read } from '../client.ts';
+import { adviceFor } from '../desktop-advice.ts';
 import { findMissingProof, learnWhoIAm, session, signIn, type MissingProof } from '../session.ts';
 import { ROLES } from '../words.ts';
 import type { Role } from '../screen.ts';
@@ -168,7 +169,7 @@ const newLinkAdvice = computed(() => {
   const creator = link.value?.made_by;
   return creator
     ? said(`请 ${creator} 重新发一个。`, `Ask ${creator} for a new link.`)
-    : said('请系统管理员重新发一个。', 'Ask the operator of this service for a new link.');
+    : adviceFor('expiredLink', said('请系统管理员重新发一个。', 'Ask the operator of this service for a new link.'));
 });
 </script>
 

@@ -6,6 +6,7 @@ import { asRefused } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import TextField from '../../base/parts/TextField.vue';
+import { adviceFor } from '../desktop-advice.ts';
 import { findMissingProof, requestSignInCode, signIn, type MissingProof } from '../session.ts';
 import AppCodeField from './AppCodeField.vue';
 import CodeField from './CodeField.vue';
@@ -153,8 +154,8 @@ const T = {
       ><span aria-hidden="true">✗ </span>{{ problem.message }}</p
     >
     <button type="submit" class="button main" :disabled="sending">{{ say(T.in) }}</button>
-    <p v-if="missing === 'app'" class="hint">{{ say(T.lostApp) }}</p>
-    <p v-else class="hint">{{ say(missing ? T.noCode : T.forgot) }}</p>
+    <p v-if="missing === 'app'" class="hint">{{ say(adviceFor('lostAuthenticator', T.lostApp)) }}</p>
+    <p v-else class="hint">{{ say(missing ? T.noCode : adviceFor('forgottenPassword', T.forgot)) }}</p>
     <p v-if="missing && missing !== 'app'" class="hint">{{ say(T.operatorCode) }}</p>
     <button v-if="missing" type="button" class="quiet" @click="startOver">{{ say(T.back) }}</button>
   </form>

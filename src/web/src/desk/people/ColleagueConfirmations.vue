@@ -8,6 +8,7 @@ import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
 import FormProblem from '../../base/parts/FormProblem.vue';
 import { api, read } from '../client.ts';
+import { adviceFor } from '../desktop-advice.ts';
 import { linkTo } from '../link.ts';
 import { draftNotice } from '../notices/begin.ts';
 import FormDialog from '../parts/FormDialog.vue';
@@ -108,7 +109,7 @@ const announce = (): Promise<void> =>
           }}</button>
         </p>
         <p v-else>
-          <b>{{ say(row.question.confirmers.length > 0 ? describeConfirmers(row.question.confirmers) : T.nobody) }}</b>
+          <b>{{ say(row.question.confirmers.length > 0 ? describeConfirmers(row.question.confirmers) : adviceFor('noConfirmer', T.nobody)) }}</b>
         </p>
       </div>
       <p v-if="hidesOptional && optional.length > 0">

@@ -7,6 +7,7 @@ import FormProblem from '../../base/parts/FormProblem.vue';
 import { RULING_NAMES } from '../../public/result/ruling-words.ts';
 import RulingDetails from '../../public/result/RulingDetails.vue';
 import { api } from '../client.ts';
+import { adviceFor } from '../desktop-advice.ts';
 import { SCANS } from '../documents.ts';
 import FormDialog from '../parts/FormDialog.vue';
 import { tell } from '../told.ts';
@@ -68,7 +69,7 @@ async function uploadOrder(event: Event): Promise<void> {
       <p v-if="proposal.confirmers.length > 0"
         >{{ say(T.confirmers) }}<b lang="zh-CN">{{ proposal.confirmers.join('、') }}</b></p
       >
-      <p v-else><b>{{ say(T.noConfirmer) }}</b></p>
+      <p v-else><b>{{ say(adviceFor('noConfirmer', T.noConfirmer)) }}</b></p>
     </template>
     <FormProblem :problem="problem" />
     <label v-if="proposal.needs_scan && proposal.can_withdraw" class="button main file"

@@ -2,6 +2,7 @@
 /** Lets the operator configure two-factor sign-in and review all API tokens and sign-ins. */
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
+import { service } from '../../base/service.ts';
 import FoldPart from '../../base/parts/FoldPart.vue';
 import SignInTable from '../account/SignInTable.vue';
 import TokenList from '../account/TokenList.vue';
@@ -27,7 +28,7 @@ const T = {
 
 <template>
   <h1 class="unseen">{{ say(T.heading) }}</h1>
-  <SecondFactorCard />
+  <SecondFactorCard v-if="!service.isDesktop" />
   <FoldPart :title="say(T.tokens)">
     <p class="soft">{{ say(T.tokensHint) }}</p>
     <TokenList path="/api/v1/system/tokens" />

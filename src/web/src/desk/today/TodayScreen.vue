@@ -4,8 +4,9 @@ import { computed, defineAsyncComponent, ref, watch } from 'vue';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
 import ProblemNote from '../../base/parts/ProblemNote.vue';
-import { serviceNow } from '../../base/service.ts';
+import { service, serviceNow } from '../../base/service.ts';
 import { W } from '../../base/words.ts';
+import { BACKUP_REMINDER } from '../desktop-advice.ts';
 import { linkTo } from '../link.ts';
 import PageActions from '../parts/PageActions.vue';
 import { dayAt, nameDay, weekdayOf } from '../road/dates.ts';
@@ -96,6 +97,7 @@ const elsewhere = computed(() =>
     />
   </PageActions>
   <SystemAlert v-if="session.me?.operator" />
+  <p v-else-if="service.isDesktop" class="panel">{{ say(BACKUP_REMINDER) }}</p>
   <template v-if="estate">
     <ProblemNote v-if="problem" :problem="problem" @again="loadWork" />
     <p v-else-if="isFollowingUp" role="status">{{ say(W.waiting) }}</p>

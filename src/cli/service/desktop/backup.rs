@@ -1,0 +1,232 @@
+//! Backs up automatically on this computer, and to a USB stick on request.
+//!
+//! The stick gets the secrets too. A passphrase or a second stick would protect it better, but is
+//! likely to be missing on the day that the laptop is lost.
+
+use std::fs::{self, File};
+use std::io::{self, ErrorKind};
+use std::path::{Path, PathBuf};
+use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
+
+use yepiao_api::{BackupFolder, Service};
+use yepiao_election::language::Language;
+use yepiao_platform::desktop::Drive;
+use yepiao_platform::files::{TEMP_PREFIX, folder_of, shared_temp_file_in, sync_folder};
+use yepiao_store::Millis;
+
+use super::Desktop;
+use super::data_folder::DataFolder;
+use super::dialogue::OnEnter;
+use super::drives::{self, STICK_FOLDER};
+use super::home::Home;
+use crate::cli::Unusable;
+use crate::cli::service::backup::hash_file;
+use crate::cli::service::rotate;
+use crate::cli::terminal::printable;
+
+const KEEP_COUNT: usize = 5;
+const AUTOMATIC_INTERVAL: Duration = Duration::from_secs(3600);
+
+/// Explains the folder to whoever finds it. The byte order mark is for old versions of Notepad.
+const STICK_NOTE: &str = "\u{feff}这是业票的备份，里面有业主的个人信息和密钥。请把 U 盘锁好，不要改动这个文件夹。\r\n\
+    恢复：插上 U 盘，双击 yepiao.exe，在黑色窗口里选“从备份恢复”。\r\n\r\n\
+    This Yepiao backup contains personal data and the keys to it. Lock it away.\r\n\
+    To restore it, plug in the stick, start yepiao.exe and choose \"Restore a backup\".\r\n";
+
+/// Makes a verified backup in the data folder, and returns its path.
+pub(super) fn back_up_locally(data: &DataFolder, lang: Language) -> Result<PathBuf, Unusable> {
+    // The menu and the timer could otherwise choose the same file name.
+    static ONE_AT_A_TIME: Mutex<()> = Mutex::new(());
+    let _guard = ONE_AT_A_TIME.lock().unwrap_or_else(PoisonError::into_inner);
+
+    // The user may have deleted the folder to free up space. The backup reports any other problem.
+    drop(fs::create_dir(data.backups().path()));
+    Ok(rotate::back_up(&data.database_url(), &data.backups(), KEEP_COUNT, lang)?.path)
+}
+
+pub(super) fn start_timer(home: Home, lang: Language) {
+    std::thread::spawn(move || {
+        loop {
+            std::thread::sleep(AUTOMATIC_INTERVAL);
+
+            let result = home.current().and_then(|data| back_up_locally(&data, lang));
+            if let Err(Unusable(cause)) = result {
+                tracing::error!(%cause, "the automatic backup failed");
+            }
+        }
+    });
+}
+
+pub(super) fn run(desktop: &Desktop, service: &Service) -> Result<(), Unusable> {
+    let Desktop { home, dialogue, lang, .. } = desktop;
+    let data = home.current()?;
+    if data.communities(*lang)?.is_empty() {
+        dialogue.say([
+            "这台电脑上还没有小区，不用备份。要把 U 盘里的数据拿过来，请选 3。",
+            "There is nothing to back up yet. To get your data from a stick, choose 3.",
+        ]);
+        return Ok(());
+    }
+
+    let Some(drive) = choose_drive(desktop)? else { return Ok(()) };
+    dialogue.say(["正在备份，请不要拔 U 盘……", "Backing up. Leave the stick plugged in…"]);
+
+    let now = service.now();
+    let backup = back_up_locally(&data, *lang)?;
+    copy_to_drive(&data, &backup, &drive, now).map_err(|error| explain_failure(&error, *lang))?;
+
+    home.check(data.backups().save_copy_time(now))?;
+
+    let place = drives::describe(&drive, *lang);
+    dialogue.say([
+        format!(
+            "【备份好了】存在 {place} 的“{STICK_FOLDER}”文件夹里，已经核对过。\n\
+             请弹出 U 盘，像公章一样锁好，不要和电脑放在一个包里。"
+        ),
+        format!(
+            "The backup is complete and verified. It is in “{STICK_FOLDER}” on {place}.\n\
+             Eject the stick and lock it away, apart from this computer."
+        ),
+    ]);
+    Ok(())
+}
+
+fn choose_drive(desktop: &Desktop) -> Result<Option<Drive>, Unusable> {
+    let Desktop { dialogue, lang, .. } = desktop;
+    let no_stick = [
+        "没有找到 U 盘。请插好 U 盘，等几秒钟，再选一次“备份到 U 盘”。",
+        "No USB stick was found. Plug one in, wait a few seconds and try again.",
+    ];
+
+    let drives = desktop.drives.list();
+    let on_enter = match drives.first() {
+        None => return Err(Unusable(lang.select(no_stick).into())),
+        Some(drive) if drive.is_removable => OnEnter::ChooseFirst,
+        Some(_) => {
+            dialogue.say(no_stick);
+            OnEnter::GoBack
+        }
+    };
+
+    dialogue.say([
+        "数据和打开它的密钥会一起存进 U 盘。电脑丢了、坏了，有这个 U 盘就能恢复。\n\
+         所以，谁拿到 U 盘，不用密码就能看到业主的姓名、房号、电话，还能伪造本小区的记录。\
+         请专用一个 U 盘，不要借人，不要带去打印店。\n\n备份到哪里？",
+        "The stick will hold your data and the secrets that open it, so it is all you need if \
+         this computer is lost.\nAnyone who has the stick can read the owners' names, addresses \
+         and phone numbers without a password, and can forge your records. Use it for nothing \
+         else.\n\nWhere should the backup go?",
+    ]);
+    let drive = dialogue.choose(drives, |drive| drives::describe(drive, *lang), on_enter);
+
+    // Windows does not tell a USB hard disk from a partition of the laptop's own disk.
+    Ok(drive.filter(|drive| drive.is_removable || confirm_external_disk(desktop)))
+}
+
+fn confirm_external_disk(desktop: &Desktop) -> bool {
+    desktop.dialogue.say([
+        "这个盘可能就在电脑里面。那样的话，电脑丢了，备份也一起丢；用这台电脑的人也都能看到它。",
+        "This disk may be inside the computer. If so, the backup would be lost with it, and \
+         everyone who uses the computer could read it.",
+    ]);
+
+    let action = ["它是能拔下来的移动硬盘，继续", "It is an external disk, so continue"];
+    desktop.dialogue.confirm(action, OnEnter::GoBack)
+}
+
+/// Copies the database last, so that every backup on the drive has its secrets. Nothing here needs
+/// links, permissions or file names that FAT32 lacks.
+fn copy_to_drive(data: &DataFolder, backup: &Path, drive: &Drive, now: Millis) -> io::Result<()> {
+    // Do not recreate the mount point of a stick that has been pulled out.
+    fs::metadata(&drive.root)?;
+
+    let stick_folder = drive.root.join(STICK_FOLDER);
+    let mirror = data.mirror_in(&stick_folder);
+    let folder = mirror.backups();
+    fs::create_dir_all(folder.path())?;
+    remove_unfinished_files(folder.path());
+
+    fs::write(stick_folder.join("说明 README.txt"), STICK_NOTE)?;
+    copy_verified(&data.secrets(), &mirror.secrets())?;
+    copy_checkpoints(&data.backups(), &folder)?;
+
+    // The new backup must sort last, even if the clock has been set back.
+    let earlier = folder.list_backups()?;
+    let made_at = earlier.last().map_or(now, |last| now.max(last.made_at.saturating_add(1000)));
+    copy_verified(backup, &folder.backup_path(made_at, true))?;
+
+    for old in earlier.iter().rev().skip(KEEP_COUNT.saturating_sub(1)) {
+        drop(fs::remove_file(&old.path));
+    }
+    Ok(())
+}
+
+fn remove_unfinished_files(folder: &Path) {
+    for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
+        if entry.file_name().to_string_lossy().starts_with(TEMP_PREFIX) {
+            drop(fs::remove_file(entry.path()));
+        }
+    }
+}
+
+pub(super) fn copy_checkpoints(from: &BackupFolder, to: &BackupFolder) -> io::Result<()> {
+    if !from.checkpoint_folder().try_exists()? {
+        return Ok(());
+    }
+
+    fs::create_dir_all(to.checkpoint_folder())?;
+    for entry in fs::read_dir(from.checkpoint_folder())? {
+        let entry = entry?;
+        if entry.path().extension().is_some_and(|extension| extension == "txt") {
+            // The service may replace the original at any moment, so it is read only once.
+            fs::write(to.checkpoint_folder().join(entry.file_name()), fs::read(entry.path())?)?;
+        }
+    }
+    Ok(())
+}
+
+/// Gives the copy its name only after syncing it and reading it back. An identical file is left
+/// alone, because replacing a file is not atomic on FAT32.
+fn copy_verified(from: &Path, to: &Path) -> io::Result<()> {
+    let digest = hash_file(from)?;
+    if hash_file(to).is_ok_and(|existing| existing == digest) {
+        return Ok(());
+    }
+
+    // A private file on an NTFS stick could not be read on the next computer.
+    let mut copy = shared_temp_file_in(folder_of(to))?;
+    io::copy(&mut File::open(from)?, copy.as_file_mut())?;
+    copy.as_file().sync_all()?;
+    if hash_file(copy.path())? != digest {
+        return Err(ErrorKind::InvalidData.into());
+    }
+
+    copy.persist(to)?.sync_all()?;
+    // Some file systems cannot sync a folder.
+    drop(sync_folder(folder_of(to)));
+    Ok(())
+}
+
+fn explain_failure(error: &io::Error, lang: Language) -> Unusable {
+    let advice = match error.kind() {
+        ErrorKind::StorageFull => lang.pick(
+            "U 盘满了。请删掉里面别的文件，或者换一个 U 盘，再备份一次。",
+            "The stick is full. Delete other files from it, or use another one.",
+        ),
+        ErrorKind::FileTooLarge => lang.pick(
+            "这个 U 盘存不了这么大的文件。请换一个 exFAT 或 NTFS 格式的。",
+            "The stick cannot hold a file this large. Use one formatted as exFAT or NTFS.",
+        ),
+        _ => lang.pick(
+            "U 盘写不进去，可能是拔掉了、锁住了或者坏了。请重新插好或者换一个，再备份一次。",
+            "The stick may be unplugged, locked or faulty. Plug it in again, or use another one.",
+        ),
+    };
+    let outcome = lang.pick(
+        "这次没有备份成。电脑上的数据不受影响，以前的备份也没有删。",
+        "No backup was made. Your data is unaffected, and no earlier backup was deleted.",
+    );
+
+    Unusable(format!("{advice}\n{outcome}\n({})", printable(&error.to_string(), 200)))
+}

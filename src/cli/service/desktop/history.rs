@@ -1,0 +1,65 @@
+//! Decides which of two databases is ahead. It compares their logs, because a laptop's clock can be
+//! wrong, and a recent backup can hold old data.
+
+use std::collections::{BTreeMap, HashSet};
+
+use yepiao_election::language::Language;
+use yepiao_flows::accounts::audit::{SERVICE_CHAIN, database_id};
+use yepiao_store::accounts::audit;
+use yepiao_store::accounts::community::Community;
+use yepiao_store::voting::{log, poll, restoration};
+use yepiao_store::{Connection, StoreError};
+
+use super::Explain as _;
+use super::data_folder::DataFolder;
+use crate::cli::Unusable;
+
+/// What has happened in a database. Rehearsals are left out, because they get deleted.
+pub(super) struct History {
+    database_id: Option<String>,
+    audit_digests: HashSet<String>,
+    /// The number of entries in each poll's public log.
+    pub(super) log_sizes: BTreeMap<String, i64>,
+}
+
+impl History {
+    pub(super) fn read(data: &DataFolder, lang: Language) -> Result<Self, Unusable> {
+        Self::query(&mut data.connect(lang)?, &data.communities(lang)?).explain(lang)
+    }
+
+    fn query(conn: &mut Connection, communities: &[Community]) -> Result<Self, StoreError> {
+        let ids: Vec<&str> = communities.iter().map(|community| community.id.as_str()).collect();
+
+        let mut audit_digests = HashSet::new();
+        for chain in ids.iter().copied().chain([SERVICE_CHAIN]) {
+            let entries = audit::page(conn, chain, 0, i64::MAX)?;
+            audit_digests.extend(entries.into_iter().map(|entry| entry.digest));
+        }
+
+        let mut log_sizes = BTreeMap::new();
+        // A restored poll without a log may have opened after the backup was made.
+        for id in [log::poll_ids(conn)?, restoration::waiting_polls(conn)?].concat() {
+            if let Some(poll) = poll::by_id(conn, &id)?
+                && ids.contains(&poll.community_id.as_str())
+            {
+                let size = log::by_poll(conn, &id)?.map_or(0, |log| log.size);
+                log_sizes.insert(id, size);
+            }
+        }
+
+        Ok(Self { database_id: database_id(conn)?, audit_digests, log_sizes })
+    }
+
+    /// Whether replacing this database with `other` would gain nothing, or would take a poll back.
+    pub(super) fn supersedes(&self, other: &Self) -> bool {
+        if self.database_id != other.database_id || other.has_longer_log_than(self) {
+            return false;
+        }
+
+        self.has_longer_log_than(other) || self.audit_digests.is_superset(&other.audit_digests)
+    }
+
+    fn has_longer_log_than(&self, other: &Self) -> bool {
+        self.log_sizes.iter().any(|(poll, size)| size > other.log_sizes.get(poll).unwrap_or(&0))
+    }
+}

@@ -1,0 +1,130 @@
+//! Starts the service on the loopback interface.
+
+use std::fs;
+use std::io;
+use std::net::{Ipv4Addr, TcpListener};
+
+use yepiao_api::{Keys, Rates, Running, Service, Settings, Sms, StartFault, Time};
+use yepiao_api_routes::ROUTES;
+use yepiao_election::log::note::Note;
+use yepiao_flows::voting::log::RestoreVerdict;
+use yepiao_flows::voting::log::continuity::Replication;
+use yepiao_store::voting::poll;
+use yepiao_store::{self as store, MigrationFault};
+
+use super::data_folder::DataFolder;
+use super::{Desktop, Explain as _, backup};
+use crate::cli::terminal::printable;
+use crate::cli::{Unusable, files, version};
+use crate::pages::PAGES;
+
+/// Windows reserves ports in blocks of 100, so the next port is often unavailable too.
+const FALLBACK_PORT_STEP: usize = 101;
+const FIXED_PORT_COUNT: usize = 10;
+
+/// Fails if a newer version has used the data. That must not be mistaken for damage, because
+/// restoring a backup would then lose work.
+pub(super) fn check_version(desktop: &Desktop) -> Result<(), Unusable> {
+    if let Ok(mut connection) = desktop.home.current()?.connect(desktop.lang)
+        && let Err(MigrationFault::Newer(_)) = store::pending_names(&mut connection)
+    {
+        let message = desktop.lang.pick(
+            "您打开的是旧版的业票。数据都在，请改为双击新版的 yepiao.exe，旧的可以删掉。",
+            "This is an older version of Yepiao. Your data is safe. Start the newer one instead.",
+        );
+        return Err(Unusable(message.into()));
+    }
+
+    Ok(())
+}
+
+pub(super) fn start(desktop: &Desktop) -> Result<Running, Unusable> {
+    let lang = desktop.lang;
+    let data = desktop.home.current()?;
+    drop(data.connect(lang)?);
+    let secrets = files::read_text(&data.secrets(), lang)?;
+
+    // This comes first, so that there is a backup from before an upgrade's migrations.
+    if let Err(Unusable(cause)) = backup::back_up_locally(&data, lang) {
+        desktop.dialogue.say([
+            format!("【注意】自动备份没有做成。数据损坏的话，请选 3 恢复。原因：{cause}"),
+            format!("WARNING: the automatic backup failed. If the data is damaged, choose 3. {cause}"),
+        ]);
+    }
+
+    let listener = bind(desktop.port).map_err(StartFault::Listen).explain(lang)?;
+    let port = listener.local_addr().map_err(StartFault::Listen).explain(lang)?.port();
+    let settings = Settings {
+        database: data.database_url(),
+        connections: 10,
+        public_url: format!("http://localhost:{port}"),
+        keys: Keys::Text(secrets),
+        time: Time::Machine,
+        sms: Sms::default(),
+        identity_url: None,
+        holidays: None,
+        proxies: 0,
+        rates: Rates::default(),
+        workers: 2,
+        // Ctrl-C must end the menu too. Every acknowledged change is already on disk.
+        signals: false,
+    };
+
+    let service = Service::open(settings, Replication::Unknown, PAGES)
+        .explain(lang)?
+        .with_version(version::label())
+        .with_backup_folder(Some(data.backups()))
+        .for_desktop();
+    service.save_public_url().explain(lang)?;
+    resume_polls(desktop, &data, &service)?;
+
+    service.start_on(listener, ROUTES).explain(lang)
+}
+
+/// Always tries the same ports in the same order, because the browser keeps unfinished counts and
+/// saved passwords per port.
+fn bind(preferred_port: u16) -> io::Result<TcpListener> {
+    let bind_to = |port: u16| TcpListener::bind((Ipv4Addr::LOCALHOST, port));
+    let mut ports = (preferred_port..=u16::MAX).step_by(FALLBACK_PORT_STEP).take(FIXED_PORT_COUNT);
+
+    ports.find_map(|port| bind_to(port).ok()).map_or_else(|| bind_to(0), Ok)
+}
+
+/// Resumes the polls that a restore has paused, and publishes any loss that a saved checkpoint
+/// proves. It runs on every start, in case the window was closed just after a restore.
+fn resume_polls(desktop: &Desktop, data: &DataFolder, service: &Service) -> Result<(), Unusable> {
+    let lang = desktop.lang;
+
+    for id in service.list_waiting_polls().explain(lang)? {
+        service.record_proven_losses(&find_checkpoints(desktop, &id)?).explain(lang)?;
+
+        // The user agreed to the loss when she confirmed the restore.
+        let verdict = service.resume_without_checkpoint(&id, true).explain(lang)?;
+        if let Some(RestoreVerdict::Lost { entry_count, .. }) = verdict {
+            let poll = poll::by_id(&mut data.connect(lang)?, &id).explain(lang)?;
+            let title = printable(&poll.map_or(id, |poll| poll.title), 60);
+            desktop.dialogue.say([
+                format!(
+                    "【注意】“{title}”少了备份以后的 {entry_count} 条记录，选举档案里会写明。请对着纸质材料补登；\
+                     投票已经截止、补不了的，请和街道、社区商量要不要重新表决。"
+                ),
+                format!(
+                    "WARNING: “{title}” has lost log entries ({entry_count}), and its record will \
+                     say so. Enter them again from the paperwork. If it is too late for that, ask \
+                     your supervisor whether to repeat the poll."
+                ),
+            ]);
+        }
+    }
+
+    // This ends the restore, now that no poll is waiting.
+    service.list_unconfirmed_logs().explain(lang).map(drop)
+}
+
+/// Collects a poll's readable checkpoints from this computer and from every stick.
+pub(super) fn find_checkpoints(desktop: &Desktop, poll: &str) -> Result<Vec<Note>, Unusable> {
+    let folders = [desktop.home.data_folders()?, desktop.drives.data_folders()].concat();
+    let files = folders.iter().filter_map(|data| fs::read(data.backups().checkpoint_path(poll)).ok());
+
+    Ok(files.filter_map(|bytes| Note::parse(&bytes).ok()).collect())
+}

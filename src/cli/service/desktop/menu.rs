@@ -1,0 +1,184 @@
+//! The main menu. It stays available if the service cannot start, so that the user can restore.
+
+use yepiao_api::{Running, Service};
+use yepiao_election::language::Text;
+
+use super::home::Instance;
+use super::{Desktop, Explain as _, accounts, backup, launch, restore};
+use crate::cli::terminal::{COLUMNS, shown};
+use crate::cli::{Unusable, version};
+
+#[derive(Clone, Copy)]
+enum Action {
+    Open,
+    BackUp,
+    Restore,
+    ResetPassword,
+    RemoveAuthenticator,
+    InviteSupervisor,
+}
+
+/// The staff console and the manual refer to these by number.
+const ACTIONS: [(Action, Text); 6] = [
+    (Action::Open, ["打开业票的网页", "Open Yepiao in the browser"]),
+    (Action::BackUp, ["备份到 U 盘", "Back up to a USB stick"]),
+    (Action::Restore, ["从备份恢复", "Restore a backup"]),
+    (Action::ResetPassword, ["忘了密码或登录名", "Reset a forgotten password"]),
+    (Action::RemoveAuthenticator, ["丢了登录用的手机验证器", "Remove a lost authenticator app"]),
+    (Action::InviteSupervisor, ["邀请街道、社区的监督人", "Invite a supervisor"]),
+];
+
+struct Menu<'d> {
+    desktop: &'d Desktop,
+    running: Option<Running>,
+}
+
+/// Runs until the window is closed or the input ends.
+pub(super) fn run(desktop: &Desktop) -> Result<(), Unusable> {
+    launch::check_version(desktop)?;
+    backup::start_timer(desktop.home.clone(), desktop.lang);
+
+    let folder = shown(desktop.home.path());
+    desktop.dialogue.say([format!("数据存在：\n  {folder}"), format!("Your data is in:\n  {folder}")]);
+
+    let mut menu = Menu { desktop, running: None };
+    let mut outcome = menu.welcome();
+    loop {
+        if let Err(error) = outcome {
+            desktop.dialogue.report(&error);
+        }
+
+        let Some(action) = menu.ask() else { return menu.stop() };
+        outcome = menu.perform(action);
+    }
+}
+
+impl Menu<'_> {
+    /// On a new computer, offers the backup on a stick before the browser covers the window.
+    fn welcome(&mut self) -> Result<(), Unusable> {
+        let desktop = self.desktop;
+        let is_new = !self.service()?.has_operator().explain(desktop.lang)?;
+
+        if is_new && !desktop.drives.data_folders().is_empty() {
+            desktop.dialogue.say([
+                "这台电脑上还没有数据，U 盘里有业票的备份。",
+                "This computer has no data yet, but the stick has a Yepiao backup.",
+            ]);
+            return self.restore();
+        }
+
+        self.open_browser()
+    }
+
+    fn ask(&self) -> Option<Action> {
+        let Desktop { dialogue, lang, .. } = self.desktop;
+        let (status, default) = if self.running.is_some() {
+            let status = [
+                "业票开着。用的时候请留着这个窗口，可以最小化。\n每天用完，先选 2 备份，再点右上角的 × 关掉；保存过的内容不会丢。",
+                "Yepiao is running. Keep this window open while you work.\nWhen you finish for \
+                 the day, choose 2 and then close it. Saved work is kept.",
+            ];
+            (status, 1)
+        } else {
+            let status = [
+                "业票没有启动，原因在上面。选 1 再试一次；数据坏了、丢了，请插上 U 盘，选 3。",
+                "Yepiao is not running, for the reason above. Choose 1 to try again. If your data \
+                 is lost or damaged, plug in your stick and choose 3.",
+            ];
+            (status, 3)
+        };
+
+        loop {
+            dialogue.write(&format!("\n{}", "-".repeat(COLUMNS)));
+            dialogue.say(status);
+            dialogue.list(&ACTIONS.map(|(_, label)| lang.select(label)));
+
+            let index = dialogue.ask_number(ACTIONS.len(), default)?.checked_sub(1);
+            if let Some((action, _)) = index.and_then(|index| ACTIONS.get(index)) {
+                return Some(*action);
+            }
+        }
+    }
+
+    fn perform(&mut self, action: Action) -> Result<(), Unusable> {
+        let desktop = self.desktop;
+
+        match action {
+            Action::Open => self.open_browser(),
+            Action::BackUp => backup::run(desktop, self.service()?),
+            Action::Restore => self.restore(),
+            Action::ResetPassword => accounts::reset_password(desktop, self.service()?),
+            Action::RemoveAuthenticator => accounts::remove_authenticator(desktop, self.service()?),
+            Action::InviteSupervisor => accounts::invite_supervisor(desktop, self.service()?),
+        }
+    }
+
+    /// Returns the service, starting it if necessary.
+    fn service(&mut self) -> Result<&Service, Unusable> {
+        let running = match self.running.take() {
+            Some(running) if !running.has_stopped() => running,
+            _ => launch::start(self.desktop)?,
+        };
+
+        Ok(self.running.insert(running).service())
+    }
+
+    fn stop(&mut self) -> Result<(), Unusable> {
+        self.desktop.home.forget_instance();
+        self.running.take().map_or(Ok(()), Running::stop).explain(self.desktop.lang)
+    }
+
+    /// Opens the staff console, or a fresh invitation if there is no account yet.
+    fn open_browser(&mut self) -> Result<(), Unusable> {
+        let Desktop { home, dialogue, lang, .. } = self.desktop;
+        let service = self.service()?;
+        let instance = Instance {
+            version: version::label().to_owned(),
+            console_url: format!("{}/desk", service.public_url()),
+            invitation: service.invite_first_operator().explain(*lang)?,
+        };
+
+        // A second start should find this one even while the browser is still opening.
+        let saved = home.save_instance(&instance);
+
+        if let Some(link) = &instance.invitation {
+            dialogue.say([
+                "第一次用，请在网页里建立您的账号。以前在别的电脑上用过的，不用再建：请插上备份 U 盘，选 3。",
+                "Create your account in the browser. If you have used Yepiao on another computer, \
+                 plug in your backup stick and choose 3 instead.",
+            ]);
+            dialogue.open_link(link);
+        } else {
+            dialogue.open_link(&instance.console_url);
+        }
+
+        saved
+    }
+
+    fn restore(&mut self) -> Result<(), Unusable> {
+        let desktop = self.desktop;
+        if restore::recover_secrets(desktop)? {
+            desktop.dialogue.say([
+                "【恢复好了】只是密钥文件丢了或者坏了，已经从 U 盘取回。办过的事都在。",
+                "The secrets were copied back from the stick. No work was lost.",
+            ]);
+            return self.open_browser();
+        }
+
+        let service = self.running.as_ref().map(Running::service);
+        let Some(draft) = restore::choose(desktop, service)? else { return Ok(()) };
+
+        self.stop()?;
+        desktop.home.adopt(draft)?;
+        self.service()?;
+
+        desktop.dialogue.say([
+            "【恢复好了】请用备份时的登录名和密码登录，照“今天”里的提醒，把备份以后办的事重办一遍。\
+             换了电脑的，以后只用这一台，不要两台都用。",
+            "The backup has been restored. Sign in with the password that you had then, and \
+             follow the checklist under “Today”. If you have changed computers, use only this one \
+             from now on.",
+        ]);
+        self.open_browser()
+    }
+}

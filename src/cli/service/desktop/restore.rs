@@ -1,0 +1,254 @@
+//! Finds the backup that is worth restoring, and prepares a new data folder from it.
+//!
+//! A backup is not offered if the data in use, or another backup, is ahead of it. The user
+//! therefore cannot pick an old one by mistake, or use the menu to undo a count.
+
+use std::cmp::Reverse;
+use std::fs;
+use std::path::Path;
+
+use yepiao_api::{Service, describe_time};
+use yepiao_election::language::Language;
+use yepiao_flows::base::secrets::Secrets;
+use yepiao_flows::base::vault::Vault;
+use yepiao_flows::upkeep::keys::{self, KeyVerdict};
+use yepiao_store::Millis;
+use yepiao_store::upkeep::contents::{self, Contents};
+
+use super::data_folder::DataFolder;
+use super::dialogue::OnEnter;
+use super::history::History;
+use super::home::Draft;
+use super::{Desktop, Explain as _, backup, drives, launch};
+use crate::cli::service::restore::{Request, restore};
+use crate::cli::service::secrets;
+use crate::cli::terminal::printable;
+use crate::cli::{Unusable, files, unix_seconds};
+
+/// A backup that has been restored into a draft and checked, so its stick is no longer needed.
+struct Candidate {
+    draft: Draft,
+    place: String,
+    contents: Contents,
+    history: History,
+    /// How many log entries the backup lacks, according to the saved checkpoints.
+    missing_count: i64,
+}
+
+impl Candidate {
+    fn describe(&self, lang: Language) -> String {
+        let Contents { communities, unit_count, poll_count, last_change_at, .. } = &self.contents;
+        let names = printable(&communities.join(lang.pick("、", ", ")), 100);
+        let [zh_time, en_time] = last_change_at.map(describe_time).unwrap_or_default();
+        let place = &self.place;
+
+        let mut text = lang.select([
+            format!("恢复{names}：{unit_count} 套房，{poll_count} 次表决，数据截至{zh_time}（{place}）"),
+            format!("Restore {names} as of {en_time} (units: {unit_count}, polls: {poll_count}; {place})"),
+        ]);
+
+        if let count @ 1.. = self.missing_count {
+            text.push_str(&lang.select([
+                format!("【注意】它少了后来的 {count} 条表决记录，恢复以后选举档案里会永远写明。请先找找有没有更新的备份。"),
+                format!(
+                    ". WARNING: it lacks later log entries ({count}), and the record will say so \
+                     permanently. Look for a newer backup first."
+                ),
+            ]));
+        }
+        text
+    }
+}
+
+/// Asks which backup to restore. Nothing changes until the caller adopts the returned draft.
+pub(super) fn choose(desktop: &Desktop, service: Option<&Service>) -> Result<Option<Draft>, Unusable> {
+    let Desktop { home, dialogue, lang, .. } = desktop;
+    dialogue.say(["正在查找、检查备份，请稍等……", "Finding and checking backups…"]);
+
+    // Backing up shows whether the data is intact, and lets the user return to it later.
+    let data = home.current()?;
+    let is_intact = backup::back_up_locally(&data, *lang).is_ok();
+    let is_in_use = is_intact && service.is_some() && !data.communities(*lang)?.is_empty();
+
+    let mut candidates = find_candidates(desktop)?;
+    if is_in_use {
+        let current = History::read(&data, *lang)?;
+        candidates.retain(|candidate| !current.supersedes(&candidate.history));
+    }
+
+    if candidates.is_empty() && is_in_use {
+        dialogue.say([
+            "不用恢复：这台电脑上的数据完好，也没有找到比它更新的备份。更新的在别的 U 盘上的话，请插上再试。\n\
+             恢复不能用来撤销办过的事。填错了请在网页里更正，票数错了请重新计票。",
+            "Nothing needs restoring: your data is intact, and no newer backup was found. If \
+             another stick has one, plug it in and try again.\nA restore cannot be used to undo \
+             work. Correct mistakes in the staff console, or hold a recount.",
+        ]);
+        return Ok(None);
+    }
+    if candidates.is_empty() {
+        let message = lang.pick(
+            "没有找到能用的备份。请插好备份用的 U 盘，再选一次 3。“业票备份”文件夹要在 U 盘的最外面一层，不能改名。",
+            "No usable backup was found. Plug in your backup stick and try again. The folder \
+             “业票备份” must be at its top level.",
+        );
+        return Err(Unusable(message.into()));
+    }
+
+    explain_consequences(desktop, is_in_use)?;
+    let loses_entries = candidates.first().is_some_and(|first| first.missing_count > 0);
+    let on_enter = if is_in_use || loses_entries { OnEnter::GoBack } else { OnEnter::ChooseFirst };
+    let chosen = dialogue.choose(candidates, |candidate| candidate.describe(*lang), on_enter);
+
+    Ok(chosen.map(|candidate| candidate.draft))
+}
+
+fn explain_consequences(desktop: &Desktop, is_in_use: bool) -> Result<(), Unusable> {
+    // A restored database trusts the clock, and would close its polls if the date were too late.
+    let now = Millis::try_from(unix_seconds(desktop.lang)?).unwrap_or(0).saturating_mul(1000);
+    let [zh_now, en_now] = describe_time(now);
+
+    desktop.dialogue.say([
+        format!(
+            "备份以后办的事要重办；公开页会写明恢复过。还有别的备份 U 盘的话，请选 0，都插上再来。\n\
+             这台电脑现在是{zh_now}。不对的话，请选 0，先改电脑的时间。"
+        ),
+        format!(
+            "You will have to redo any work since the backup, and the public pages will report \
+             the restore. If you have other backup sticks, cancel and plug them in too.\nThis \
+             computer's time is {en_now}. If that is wrong, cancel and correct it first."
+        ),
+    ]);
+
+    if is_in_use {
+        desktop.dialogue.say([
+            "【注意】这台电脑上已经有小区了。恢复以后只能看到备份里的内容，两边不会合并；现在的数据会另外留着。",
+            "WARNING: this computer already has a community. Its data will be set aside, not \
+             merged with the backup.",
+        ]);
+    }
+    Ok(())
+}
+
+/// Returns the backups that no other backup supersedes, newest first.
+fn find_candidates(desktop: &Desktop) -> Result<Vec<Candidate>, Unusable> {
+    let mut sources: Vec<(DataFolder, String)> = Vec::new();
+    for data in desktop.home.data_folders()?.into_iter().rev() {
+        let place = desktop.lang.pick("这台电脑的自动备份", "automatic backup on this computer");
+        sources.push((data, place.into()));
+    }
+    for drive in desktop.drives.list() {
+        for data in drives::data_folders_on(&drive).into_iter().rev() {
+            sources.push((data, drives::describe(&drive, desktop.lang)));
+        }
+    }
+
+    let mut candidates: Vec<Candidate> = Vec::new();
+    for (source, place) in sources {
+        if let Some(new) = prepare_newest(desktop, &source, &place)
+            && !new.contents.communities.is_empty()
+            && !candidates.iter().any(|known| known.history.supersedes(&new.history))
+        {
+            candidates.retain(|known| !new.history.supersedes(&known.history));
+            candidates.push(new);
+        }
+    }
+
+    candidates.sort_by_key(|candidate| Reverse(candidate.contents.last_change_at));
+    Ok(candidates)
+}
+
+/// Prepares the newest usable backup in a folder, and reports the newer ones that it had to skip.
+fn prepare_newest(desktop: &Desktop, source: &DataFolder, place: &str) -> Option<Candidate> {
+    for backup in source.backups().list_backups().ok()?.iter().rev() {
+        match prepare(desktop, source, &backup.path, place) {
+            Ok(candidate) => return Some(candidate),
+            Err(Unusable(cause)) => {
+                let [zh_time, en_time] = describe_time(backup.made_at);
+                desktop.dialogue.say([
+                    format!("【注意】{zh_time} 的备份用不了，已经跳过。原因：{cause}"),
+                    format!("WARNING: skipped the backup of {en_time}. {cause}"),
+                ]);
+            }
+        }
+    }
+
+    None
+}
+
+fn prepare(
+    desktop: &Desktop,
+    source: &DataFolder,
+    file: &Path,
+    place: &str,
+) -> Result<Candidate, Unusable> {
+    let lang = desktop.lang;
+    let secrets_text = files::read_text(&source.secrets(), lang)?;
+    let draft = desktop.home.create_draft(&secrets_text)?;
+
+    let url = draft.data.database_url();
+    restore(&Request { url: &url, file, may_replace: false, backup_folder: None }, lang)?;
+    check_secrets(&draft.data, &secrets_text, lang)?;
+    desktop.home.check(backup::copy_checkpoints(&source.backups(), &draft.data.backups()))?;
+
+    let contents = contents::read(&mut draft.data.connect(lang)?).explain(lang)?;
+    let history = History::read(&draft.data, lang)?;
+    let missing_count = count_missing_entries(desktop, &history)?;
+
+    Ok(Candidate { draft, place: place.to_owned(), contents, history, missing_count })
+}
+
+/// This is only for a warning. The signatures are verified before a loss is published.
+fn count_missing_entries(desktop: &Desktop, history: &History) -> Result<i64, Unusable> {
+    let mut count: i64 = 0;
+    for (poll, kept) in &history.log_sizes {
+        let notes = launch::find_checkpoints(desktop, poll)?;
+        // The second line of a checkpoint is the size of its log.
+        let sizes = notes.iter().filter_map(|note| note.text().lines().nth(1)?.parse::<i64>().ok());
+        let signed = sizes.fold(*kept, i64::max);
+
+        count = count.saturating_add(signed.saturating_sub(*kept));
+    }
+
+    Ok(count)
+}
+
+fn check_secrets(data: &DataFolder, secrets_text: &str, lang: Language) -> Result<(), Unusable> {
+    let vault = Secrets::read(secrets_text).ok().and_then(|secrets| Vault::new(&secrets).ok());
+    if let Some(vault) = vault {
+        let verdict = keys::check_at_start(&mut data.connect(lang)?, &vault).explain(lang)?;
+        if matches!(verdict, KeyVerdict::Usable(_)) {
+            return Ok(());
+        }
+    }
+
+    let message = lang.pick(
+        "密钥文件损坏了，或者不是这份数据的",
+        "the secrets file is damaged, or belongs to other data",
+    );
+    Err(Unusable(message.into()))
+}
+
+/// If only the secrets are lost or damaged, copies them back from a stick, so that no work is lost.
+/// Returns whether it did.
+pub(super) fn recover_secrets(desktop: &Desktop) -> Result<bool, Unusable> {
+    let Desktop { home, drives, lang, .. } = desktop;
+    let data = home.current()?;
+    let read_matching_secrets = |source: &DataFolder| {
+        let text = files::read_text(&source.secrets(), *lang).ok()?;
+        check_secrets(&data, &text, *lang).is_ok().then_some(text)
+    };
+
+    if read_matching_secrets(&data).is_some() {
+        return Ok(false);
+    }
+    let Some(text) = drives.data_folders().iter().find_map(read_matching_secrets) else {
+        return Ok(false);
+    };
+
+    if data.secrets().exists() {
+        home.check(fs::rename(data.secrets(), data.secrets().with_extension("damaged")))?;
+    }
+    home.check(secrets::write_private(&data.secrets(), &text))?;
+    Ok(true)
+}

@@ -1,0 +1,41 @@
+/** The user of `yepiao desktop` has no command line, so advice for her names an item in that program's menu. */
+import { said, type Said } from '../audit/said.ts';
+import { service } from '../base/service.ts';
+
+const DESKTOP_ADVICE = {
+  expiredLink: said(
+    '请到业票的黑色窗口里再选一次，它会打开新的链接。建立第一个账号，选 1。',
+    'Get a new link from the menu in Yepiao’s own window. For the first account, choose 1.',
+  ),
+  forgottenPassword: said(
+    '忘记密码：请负责人在“人员与设置”里给您一个新链接；负责人忘了，用第一个账号登录来给。第一个账号也忘了，请到业票的黑色窗口里输入 4，按回车键。',
+    'Forgot your password? The chair or the first account can give you a reset link. For the first account itself, choose 4 in Yepiao’s own window.',
+  ),
+  lostAuthenticator: said(
+    '手机和备用码都丢了：请到业票的黑色窗口里输入 5，按回车键。',
+    'If you have lost both your phone and your recovery codes, choose 5 in Yepiao’s own window.',
+  ),
+  noConfirmer: said(
+    '现在没有人能确认。请一位街道或社区的人来，再到业票的黑色窗口里输入 6，邀请他当监督人。',
+    'Nobody can confirm this at present. To invite a supervisor, choose 6 in Yepiao’s own window.',
+  ),
+} as const;
+
+/** A service on the same computer needs no network, so it has probably been closed. */
+export const WINDOW_CLOSED = {
+  message: said(
+    '业票的黑色窗口可能关掉了，请重新双击打开业票',
+    'Yepiao’s own window seems to be closed. Start it again',
+  ),
+  advice: said('打开以后，回到这里再试一次。', 'Once it is running, come back here and retry.'),
+};
+
+/** For staff who cannot see the health checks, which remind the operator. */
+export const BACKUP_REMINDER = said(
+  '今天用完请备份：插上 U 盘，到业票的黑色窗口里输入 2，按回车键。',
+  'Back up when you finish today: plug in a USB stick and choose 2 in Yepiao’s own window.',
+);
+
+export function adviceFor(situation: keyof typeof DESKTOP_ADVICE, onServer: Said): Said {
+  return service.isDesktop ? DESKTOP_ADVICE[situation] : onServer;
+}

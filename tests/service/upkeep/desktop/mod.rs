@@ -1,0 +1,6 @@
+//! Tests `yepiao desktop` through its menu.
+
+mod backups;
+mod polls;
+mod starting;
+mod window;

@@ -1,0 +1,56 @@
+//! What a restore does to an open poll. The backups come from a server, because the desktop's clock
+//! cannot skip the notice periods.
+
+use std::fs;
+use std::path::PathBuf;
+
+use super::window::{Laptop, NOTHING_TO_RESTORE, RESTORED};
+use crate::support::server::{Server, program};
+use crate::voting::casting::world::Open;
+
+/// Writes a stick as the menu would, and returns the path of the backup.
+fn write_stick(laptop: &Laptop, name: &str, server: &Server, open: &Open<'_>) -> PathBuf {
+    let data = laptop.plug_in(name).join("业票备份/data-1-00000000");
+    let checkpoints = data.join("backups/checkpoints");
+    fs::create_dir_all(&checkpoints).unwrap();
+    fs::copy(server.folder().join("secrets.toml"), data.join("secrets.toml")).unwrap();
+
+    let checkpoint = server.get(&open.path("log/checkpoint")).text;
+    fs::write(checkpoints.join(format!("{}.txt", open.poll.poll)), checkpoint).unwrap();
+
+    let backup = data.join("backups/yepiao-auto-20260401T000000Z.db");
+    program(&["backup", "--database", server.database(), backup.to_str().unwrap()]).ok();
+    backup
+}
+
+#[test]
+fn a_restored_poll_resumes_and_cannot_be_taken_back_without_a_public_trace() {
+    let server = Server::spawn(None);
+    let open = Open::new(&server, 4);
+    let poll = format!("polls/{}", open.poll.poll);
+    let voter = &open.voters[0];
+    let token = open.token(&open.poll.appoints("teller"), voter);
+
+    let laptop = Laptop::new();
+    write_stick(&laptop, "before", &server, &open);
+    open.cast(&token, &open.ballot(voter, 0, 1), None).ok(201);
+    let complete_backup = write_stick(&laptop, "with-ballot", &server, &open);
+
+    // Only the complete backup is offered.
+    let mut window = laptop.start();
+    window.shows("with-ballot").enter("2").shows("not one of the choices");
+    let public = window.enter("").shows(RESTORED).get_public(&poll);
+    assert!(public["restorations"][0]["resumed_at"].is_string(), "{public}");
+    assert!(public["losses"][0].is_null(), "{public}");
+
+    fs::remove_file(complete_backup).unwrap();
+    window.enter("3").shows(NOTHING_TO_RESTORE);
+
+    // With the newer data destroyed, the remaining checkpoint still proves the loss.
+    drop(window);
+    fs::remove_dir_all(laptop.home()).unwrap();
+    let mut window = laptop.start();
+    window.shows("lacks later log entries (1)").enter("").shows("Cancelled");
+    let public = window.enter("3").enter("1").shows("has lost log entries (1)").get_public(&poll);
+    assert_eq!(public["losses"][0]["entries"], 1);
+}
