@@ -29,6 +29,7 @@ mod paper_only;
 mod paths;
 mod poll;
 mod releases;
+mod restore;
 mod round_trips;
 mod service;
 mod stages;
@@ -45,6 +46,7 @@ use output::vote_json_output_matches_the_release;
 use paper_only::a_running_paper_only_poll_can_be_completed;
 use poll::{Poll, Trustee};
 use releases::{B8D6329, C2E1700F8, C77508635, C77508635_STAGES, CA8683CD, E0D8F23, RELEASES};
+use restore::a_backup_of_an_open_poll_is_restored_with_every_row;
 use service::{Service, program, yepiao};
 use stages::the_poll_elects_its_committee;
 use stored::Stored;
@@ -249,6 +251,7 @@ macro_rules! stories {
 stories! {
     e0d8f23, E0D8F23:
     an_open_poll_can_be_completed_and_counted: "open",
+    a_backup_of_an_open_poll_is_restored_with_every_row: "open",
     a_poll_with_a_published_roll_can_proceed_to_voting: "roll_published",
     a_published_result_can_be_finalised_and_filed: "published",
 }
@@ -256,6 +259,7 @@ stories! {
 stories! {
     b8d6329, B8D6329:
     an_open_poll_can_be_completed_and_counted: "open",
+    a_backup_of_an_open_poll_is_restored_with_every_row: "open",
     a_poll_with_a_published_roll_can_proceed_to_voting: "roll_published",
     a_published_result_can_be_finalised_and_filed: "published",
     a_filed_poll_can_be_exported_and_later_erased: "filed",
@@ -264,6 +268,7 @@ stories! {
 stories! {
     c2e1700f8, C2E1700F8:
     an_open_poll_can_be_completed_and_counted: "open",
+    a_backup_of_an_open_poll_is_restored_with_every_row: "open",
     a_poll_with_a_published_roll_can_proceed_to_voting: "roll_published",
     a_published_result_can_be_finalised_and_filed: "published",
     a_filed_poll_can_be_exported_and_later_erased: "filed",
@@ -273,6 +278,7 @@ stories! {
 stories! {
     c77508635, C77508635:
     an_open_poll_can_be_completed_and_counted: "open",
+    a_backup_of_an_open_poll_is_restored_with_every_row: "open",
     a_poll_with_a_published_roll_can_proceed_to_voting: "roll_published",
     a_published_result_can_be_finalised_and_filed: "published",
     a_filed_poll_can_be_exported_and_later_erased: "filed",
@@ -297,6 +303,7 @@ stories! { c77508635_final, C77508635_STAGES: the_poll_elects_its_committee: "fi
 stories! {
     ca8683cd, CA8683CD:
     an_open_poll_can_be_completed_and_counted: "open",
+    a_backup_of_an_open_poll_is_restored_with_every_row: "open",
     a_poll_with_a_published_roll_can_proceed_to_voting: "roll_published",
     a_published_result_can_be_finalised_and_filed: "published",
     a_filed_poll_can_be_exported_and_later_erased: "filed",

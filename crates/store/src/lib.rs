@@ -35,7 +35,9 @@ pub use base::connection::{
 pub use base::copy::{BackupFault, copy_to, open_and_verify_backup};
 pub use base::error::StoreError;
 pub use base::guards::unprotected_tables as missing_guards;
-pub use base::migrate::{MigrationFault, check_writable, migrate, pending_names};
+pub use base::migrate::{
+    MigrationFault, check_writable, migrate, migrate_in_transaction, pending_names,
+};
 pub use base::pool::{Durability, Pool};
 pub use base::postgres::{
     DumpFault, Link, dump_to, end_stalled_sessions, is_read_only, read_validity, waits_for_standby,

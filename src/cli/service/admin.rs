@@ -9,7 +9,7 @@ use yepiao_election::language::Language;
 use yepiao_election::log::note::Note;
 use yepiao_flows::voting::log::RestoreVerdict;
 
-use super::restore::describe_undone_changes;
+use super::restore::{check_complete, describe_undone_changes};
 use super::{describe_start_fault, erase, options, sms};
 use crate::cli::terminal::{print, printable, shown};
 use crate::cli::verify::parse_saved_note;
@@ -134,6 +134,11 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     }
     if let Some(outcome) = super::second_factor::run(name, matches, lang) {
         return outcome;
+    }
+
+    // A partly restored database may have lost its logs, and would then have nothing to compare.
+    if name == "resume" {
+        check_complete(&mut options::connect(matches, lang)?, lang)?;
     }
 
     let service = options::service(matches, lang)?;

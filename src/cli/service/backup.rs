@@ -3,21 +3,32 @@
 
 use std::io::{self, Read as _};
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use ring::digest::{Context, SHA256};
 use tempfile::NamedTempFile;
 use yepiao_api::describe_space_shortage;
-use yepiao_election::language::Language;
+use yepiao_election::language::{Language, Text};
 use yepiao_flows::accounts::audit::{self, ChainStatus};
 use yepiao_flows::upkeep::moving;
 use yepiao_store::base::identity;
-use yepiao_store::{self as store, BackupFault, Connection};
+use yepiao_store::{self as store, BackupFault, Connection, Millis, StoreError};
 
-use super::{options, rotate};
-use crate::cli::files::fault;
+use super::{describe_start_fault, options, rotate};
+use crate::cli::files::{fault, folder_of};
 use crate::cli::terminal::{print, print_error, shown};
-use crate::cli::{Exit, Unusable};
+use crate::cli::{Exit, Unusable, unix_seconds};
+
+/// The name prefix of the temporary files and folders that backups and restores create.
+pub(super) const UNFINISHED_PREFIX: &str = ".yepiao-unfinished-";
+/// An unfinished file that has not changed for this long was left behind by a killed process.
+const ABANDONED_AFTER: Duration = Duration::from_secs(12 * 3600);
+
+pub(super) const INSTALL_POSTGRES_TOOLS: Text = [
+    "请安装 pg_dump 和 pg_restore（postgresql-client），版本不能比数据库旧",
+    "install pg_dump and pg_restore (postgresql-client), no older than the server",
+];
 
 pub(super) fn command(lang: Language) -> Command {
     options::with_database(Command::new("backup"), lang)
@@ -56,7 +67,7 @@ pub(super) fn command(lang: Language) -> Command {
 }
 
 /// Converts a backup error into a message in the user's language.
-pub(super) fn describe_backup_fault(path: &Path, copy: &BackupFault, lang: Language) -> Unusable {
+fn describe_backup_fault(path: &Path, copy: &BackupFault, lang: Language) -> Unusable {
     let what = match copy {
         BackupFault::Postgres => lang.pick(
             "PostgreSQL 请用 yepiao backup --rotate 或 pg_dump --format=custom 备份",
@@ -68,8 +79,42 @@ pub(super) fn describe_backup_fault(path: &Path, copy: &BackupFault, lang: Langu
     Unusable(format!("{}: {what}: {copy}", shown(path)))
 }
 
-fn folder_of(path: &Path) -> &Path {
-    path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."))
+pub(super) fn describe_store_error(error: StoreError, lang: Language) -> Unusable {
+    describe_start_fault(&error.into(), lang)
+}
+
+pub(super) fn cannot_read(path: &Path, error: &io::Error, lang: Language) -> Unusable {
+    fault(path, lang.pick("不能读取", "cannot be read"), error, lang)
+}
+
+pub(super) fn cannot_write(path: &Path, error: &io::Error, lang: Language) -> Unusable {
+    fault(path, lang.pick("不能写入", "cannot be written"), error, lang)
+}
+
+/// The current time, rounded down to a second.
+pub(super) fn read_clock(lang: Language) -> Result<Millis, Unusable> {
+    Ok(Millis::try_from(unix_seconds(lang)?).unwrap_or(0).saturating_mul(1000))
+}
+
+/// Connects to a database without creating it.
+pub(super) fn connect(url: &str, lang: Language) -> Result<Connection, Unusable> {
+    options::check_sqlite_url(url, true, lang)?;
+
+    Connection::open(url).map_err(|error| describe_store_error(error, lang))
+}
+
+/// Deletes what interrupted backups and restores have left behind. Errors are ignored, because they
+/// must not prevent the next attempt.
+pub(super) fn remove_abandoned_files(folder: &Path) {
+    for entry in std::fs::read_dir(folder).into_iter().flatten().flatten() {
+        let age = || entry.metadata().ok()?.modified().ok()?.elapsed().ok();
+        if entry.file_name().to_string_lossy().starts_with(UNFINISHED_PREFIX)
+            && age().is_some_and(|age| age > ABANDONED_AFTER)
+        {
+            let path = entry.path();
+            drop(std::fs::remove_file(&path).or_else(|_| std::fs::remove_dir_all(&path)));
+        }
+    }
 }
 
 /// Fails if the backup would not fit into the folder of `path`.
@@ -85,13 +130,17 @@ pub(super) fn check_free_space(
     Err(Unusable(format!("{}: {what}: {}", shown(folder), lang.select(words))))
 }
 
-/// Creates an empty temporary file in the folder of `path`. Only the current user can read it.
+/// Creates an empty temporary file in the folder of `path`.
+///
+/// On Unix, only the current user can read it. On Windows it inherits the folder's permissions, so
+/// that another computer can read a backup on a USB drive.
 pub(super) fn create_temp_file_beside(
     path: &Path,
     lang: Language,
 ) -> Result<NamedTempFile, Unusable> {
-    NamedTempFile::new_in(folder_of(path))
-        .map_err(|error| fault(path, lang.pick("不能写入", "cannot be written"), &error, lang))
+    let file = tempfile::Builder::new().prefix(UNFINISHED_PREFIX).tempfile_in(folder_of(path));
+
+    file.map_err(|error| cannot_write(path, &error, lang))
 }
 
 /// Syncs a temporary file to disk and renames it to `path`. Fails if `path` exists.
@@ -104,9 +153,12 @@ pub(super) fn sync_and_rename(
         .as_file()
         .sync_all()
         .and_then(|()| file.persist_noclobber(path).map_err(|error| error.error));
-    persist_result
-        .map(drop)
-        .map_err(|error| fault(path, lang.pick("不能写入", "cannot be written"), &error, lang))
+    persist_result.map_err(|error| cannot_write(path, &error, lang))?;
+
+    // The new name must be on disk before older data is deleted. Errors are ignored, because some
+    // file systems cannot sync a folder.
+    drop(yepiao_platform::files::sync_folder(folder_of(path)));
+    Ok(())
 }
 
 /// Verifies the audit log in a database. `path` is used only in error messages.
@@ -154,7 +206,7 @@ pub(super) fn copy_sqlite(
 
 /// Computes the SHA-256 of a file in pieces, because a backup can be larger than the memory of a
 /// small server.
-fn hash_file(path: &Path) -> io::Result<String> {
+pub(super) fn hash_file(path: &Path) -> io::Result<String> {
     let mut file = std::fs::File::open(path)?;
     let mut hash = Context::new(&SHA256);
     let mut piece = Vec::new();
@@ -165,16 +217,15 @@ fn hash_file(path: &Path) -> io::Result<String> {
     Ok(hex::encode(hash.finish()))
 }
 
-/// Renames a verified backup to `path`. Prints the path, the file's SHA-256 and the head of each
-/// audit chain.
+/// Renames a verified backup to `path`. Returns a report with the path, the file's SHA-256 and the
+/// head of each audit chain.
 pub(super) fn save_and_report(
     file: NamedTempFile,
     path: &Path,
     chains: &[ChainStatus],
     lang: Language,
-) -> Result<(), Unusable> {
-    let digest = hash_file(file.path())
-        .map_err(|error| fault(path, lang.pick("不能读取", "cannot be read"), &error, lang))?;
+) -> Result<String, Unusable> {
+    let digest = hash_file(file.path()).map_err(|error| cannot_read(path, &error, lang))?;
     sync_and_rename(file, path, lang)?;
 
     let mut text = format!("{}\nSHA-256 {digest}\n", shown(path));
@@ -185,25 +236,34 @@ pub(super) fn save_and_report(
             chain.id, chain.valid_entry_count, chain.head_digest
         ));
     }
-    print(&text, lang)
+    Ok(text)
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let Some(path) = matches.get_one::<PathBuf>("file") else { return rotate::run(matches, lang) };
-    let mut connection = options::connect(matches, lang)?;
+
+    print(&back_up_sqlite(options::database(matches), path, lang)?, lang)?;
+    Ok(Exit::Good)
+}
+
+/// Writes a verified backup of a SQLite database to a new file, and returns a report.
+pub(in crate::cli) fn back_up_sqlite(
+    url: &str,
+    path: &Path,
+    lang: Language,
+) -> Result<String, Unusable> {
+    let mut connection = connect(url, lang)?;
     // Only warn, because a manual backup deletes no older ones, and the operator may want a copy of
     // an abandoned database.
     if let Ok(Some(advice)) = moving::find_startup_blocker(&mut connection) {
         print_error(&format!("{}{}", lang.pick("注意：", "warning: "), lang.select(advice)));
     }
 
-    let url = options::database(matches);
     if store::sqlite_path(url).is_some() {
         check_free_space(&mut connection, url, path, lang)?;
     }
 
     let file = create_temp_file_beside(path, lang)?;
     let chains = copy_sqlite(&mut connection, &file, path, lang)?;
-    save_and_report(file, path, &chains, lang)?;
-    Ok(Exit::Good)
+    save_and_report(file, path, &chains, lang)
 }

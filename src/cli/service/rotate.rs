@@ -2,30 +2,21 @@
 //! ones.
 
 use std::io;
-use std::path::Path;
-use std::time::Duration;
+use std::path::{Path, PathBuf};
 
 use clap::ArgMatches;
 use yepiao_api::BackupFolder;
 use yepiao_election::language::Language;
-use yepiao_flows::accounts::audit;
 use yepiao_flows::upkeep::moving;
-use yepiao_store::{self as store, DumpFault, Millis};
+use yepiao_store::upkeep::contents::{self, Contents};
+use yepiao_store::{self as store, Connection, DumpFault, Millis};
 
 use crate::cli::files::fault;
-use crate::cli::service::backup::{
-    check_free_space, copy_sqlite, save_and_report, verify_audit_log,
-};
-use crate::cli::service::{describe_start_fault, options};
+use crate::cli::service::{backup, options, restore};
 use crate::cli::terminal::{print, printable, shown};
-use crate::cli::{Exit, Unusable, unix_seconds};
+use crate::cli::{Exit, Unusable};
 
 const DEFAULT_KEEP_COUNT: usize = 14;
-/// The file name prefix of a backup that is not verified yet.
-const UNFINISHED_PREFIX: &str = ".yepiao-unfinished-";
-/// An unfinished backup that has not changed for this long is assumed to be left over from a killed
-/// process.
-const ABANDONED_AFTER: Duration = Duration::from_secs(12 * 3600);
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let Some(folder) = options::backup_folder(matches) else {
@@ -38,90 +29,159 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     };
 
     let keep = parse_keep_count(matches, lang)?;
-    let to_folder_error = |error: io::Error| {
-        let what = lang.pick(
-            "备份文件夹不能用，请检查它在不在、磁盘挂上没有、能不能写入",
-            "the backup folder cannot be used; check that it exists and is mounted and writable",
-        );
-        fault(folder.path(), what, &error, lang)
-    };
+    print(&back_up(options::database(matches), &folder, keep, lang)?.report, lang)?;
+    Ok(Exit::Good)
+}
 
-    let mut backups = folder.list_backups().map_err(to_folder_error)?;
-    let now = Millis::try_from(unix_seconds(lang)?).unwrap_or(0).saturating_mul(1000);
-    // Backups dated in the future were made while the clock was wrong. They are neither counted nor
-    // deleted.
-    backups.retain(|backup| backup.made_at < now.saturating_add(60_000));
-    // Two backups made in the same second must still get different names that sort in order.
-    let made_at = backups
-        .last()
-        .map_or(now, |newest_backup| now.max(newest_backup.made_at.saturating_add(1000)));
+/// A new backup.
+pub(in crate::cli) struct Rotation {
+    pub(in crate::cli) path: PathBuf,
+    /// What the command prints.
+    pub(in crate::cli) report: String,
+}
 
-    let url = options::database(matches);
+/// Makes a backup, and deletes all but the newest `keep`.
+pub(in crate::cli) fn back_up(
+    url: &str,
+    folder: &BackupFolder,
+    keep: usize,
+    lang: Language,
+) -> Result<Rotation, Unusable> {
+    let folder_error = |error: io::Error| describe_folder_error(folder, &error, lang);
+    let mut connection = backup::connect(url, lang)?;
+    let contents = check_database(&mut connection, folder, lang).map_err(|Unusable(cause)| {
+        let heading = lang.pick("没有备份，也没有删除", "nothing was backed up or deleted");
+        Unusable(format!("{heading}: {cause}"))
+    })?;
+
     let is_sqlite = store::sqlite_path(url).is_some();
-    let path = folder.backup_path(made_at, is_sqlite);
-    let mut connection = options::connect(matches, lang)?;
-    // After `yepiao move`, the old database has the same ID as the new one, so its backups would be
-    // mistaken for current ones.
-    if let Some(advice) = moving::find_startup_blocker(&mut connection)
-        .map_err(|error| describe_start_fault(&error.into(), lang))?
-    {
-        return Err(Unusable(format!(
-            "{}: {}",
-            lang.pick("没有备份，也没有删除", "nothing was backed up or deleted"),
-            lang.select(advice)
-        )));
-    }
+    let now = backup::read_clock(lang)?;
+    let Plan { path, outdated } =
+        plan(folder, &contents, is_sqlite, keep, now).map_err(folder_error)?;
 
-    let database_id = audit::database_id(&mut connection)
-        .map_err(|error| describe_start_fault(&error.into(), lang))?;
-    if folder.has_foreign_backups(database_id.as_deref()).map_err(to_folder_error)? {
-        let what = lang.pick(
-            "没有备份，也没有删除：这里的备份是另一个数据库的。原来的数据库丢了的话，请从备份恢复；确实要从头开始，请先把这些备份移到别处",
-            "nothing was backed up or deleted: the backups here belong to another database. If \
-             that one was lost, restore it; to start over, move these backups away first",
-        );
-        return Err(Unusable(format!("{}: {what}", shown(folder.path()))));
-    }
-    folder.save_database_id(database_id.as_deref()).map_err(to_folder_error)?;
-
-    remove_abandoned_backups(&folder);
-    check_free_space(&mut connection, url, &path, lang)?;
-    let file = tempfile::Builder::new()
-        .prefix(UNFINISHED_PREFIX)
-        .tempfile_in(folder.path())
-        .map_err(to_folder_error)?;
+    backup::remove_abandoned_files(folder.path());
+    backup::check_free_space(&mut connection, url, &path, lang)?;
+    let file = backup::create_temp_file_beside(&path, lang)?;
     let chains = if is_sqlite {
-        copy_sqlite(&mut connection, &file, &path, lang)?
+        backup::copy_sqlite(&mut connection, &file, &path, lang)?
     } else {
         // A dump cannot be queried without restoring it, so verify the audit log in the live
         // database instead.
-        let chains = verify_audit_log(&path, &mut connection, lang)?;
+        let chains = backup::verify_audit_log(&path, &mut connection, lang)?;
         store::dump_to(url, file.path())
             .map_err(|fault| describe_dump_fault(&path, &fault, lang))?;
         chains
     };
-    save_and_report(file, &path, &chains, lang)?;
 
-    // Sync the folder, so that the new backup is on disk before an old one is deleted. Errors are
-    // ignored, because some file systems cannot sync a folder.
-    drop(std::fs::File::open(folder.path()).and_then(|folder| folder.sync_all()));
-    for old_backup in backups.iter().rev().skip(keep.saturating_sub(1)) {
-        match std::fs::remove_file(&old_backup.path) {
-            Ok(()) => print(
-                &format!("{}: {}\n", lang.pick("已删除旧备份", "deleted"), shown(&old_backup.path)),
-                lang,
-            )?,
+    let report = backup::save_and_report(file, &path, &chains, lang)?;
+    Ok(Rotation { path, report: report + &delete_backups(&outdated, lang)? })
+}
+
+/// Checks that a backup of this database may take the place of those in the folder.
+fn check_database(
+    connection: &mut Connection,
+    folder: &BackupFolder,
+    lang: Language,
+) -> Result<Contents, Unusable> {
+    let store_error = |error| backup::describe_store_error(error, lang);
+    restore::check_complete(connection, lang)?;
+
+    // After `yepiao move`, the old database has the same ID as the new one, so its backups would be
+    // mistaken for current ones.
+    if let Some(advice) = moving::find_startup_blocker(connection).map_err(store_error)? {
+        return Err(Unusable(lang.select(advice).into()));
+    }
+
+    let contents = contents::read(connection).map_err(store_error)?;
+    claim_folder(folder, &contents, lang)?;
+    Ok(contents)
+}
+
+/// Records that the folder belongs to this database. Fails if it has backups of another one. An
+/// unused database claims nothing, because it may only be waiting for a restore.
+pub(super) fn claim_folder(
+    folder: &BackupFolder,
+    database: &Contents,
+    lang: Language,
+) -> Result<(), Unusable> {
+    let folder_error = |error: io::Error| describe_folder_error(folder, &error, lang);
+    let id = database.database_id.as_deref();
+    let mut is_foreign = folder.has_foreign_backups(id).map_err(folder_error)?;
+
+    // If backups were copied to a new machine, the recorded ID is missing or names that machine's
+    // first database. Reading a backup is slow, so we do it only when this may have happened.
+    let is_recorded = folder.read_database_id().map_err(folder_error)?.as_deref() == id;
+    if !database.is_unused()
+        && (!is_recorded || database.communities.is_empty())
+        && let Ok((_, newest)) = restore::find_newest(folder.path(), lang)
+    {
+        is_foreign = newest.database_id != database.database_id;
+        // This lets the health checks report the conflict too.
+        folder.save_database_id(newest.database_id.as_deref()).map_err(folder_error)?;
+    }
+
+    if is_foreign {
+        let what = lang.pick(
+            "这里的备份是另一个数据库的。原来的数据库丢了的话，请从备份恢复；确实要从头开始，请先把这些备份移到别处",
+            "the backups here belong to another database. If that one was lost, restore it; to \
+             start over, move these backups away first",
+        );
+        return Err(Unusable(format!("{}: {what}", shown(folder.path()))));
+    }
+
+    if database.is_unused() { Ok(()) } else { folder.save_database_id(id).map_err(folder_error) }
+}
+
+/// The name of a new backup, and the backups to delete once it has been verified.
+struct Plan {
+    path: PathBuf,
+    outdated: Vec<PathBuf>,
+}
+
+fn plan(
+    folder: &BackupFolder,
+    database: &Contents,
+    is_sqlite: bool,
+    keep: usize,
+    now: Millis,
+) -> io::Result<Plan> {
+    let mut outdated: Vec<PathBuf> =
+        folder.list_unused()?.into_iter().map(|old| old.path).collect();
+    if database.is_unused() {
+        return Ok(Plan { path: folder.unused_path(now, is_sqlite), outdated });
+    }
+
+    // Backups dated in the future were made while the clock was wrong. They are neither counted nor
+    // deleted.
+    let mut backups = folder.list_backups()?;
+    backups.retain(|backup| backup.made_at < now.saturating_add(60_000));
+
+    // Two backups made in the same second must still get different names that sort in order.
+    let made_at = backups.last().map_or(now, |newest| now.max(newest.made_at.saturating_add(1000)));
+    outdated.extend(backups.into_iter().rev().skip(keep.saturating_sub(1)).map(|old| old.path));
+
+    Ok(Plan { path: folder.backup_path(made_at, is_sqlite), outdated })
+}
+
+/// Deletes old backups, and returns a line for each.
+fn delete_backups(paths: &[PathBuf], lang: Language) -> Result<String, Unusable> {
+    let heading = lang.pick("已删除旧备份", "deleted");
+    let mut report = String::new();
+    for path in paths {
+        match std::fs::remove_file(path) {
+            Ok(()) => report.push_str(&format!("{heading}: {}\n", shown(path))),
             Err(error) if error.kind() == io::ErrorKind::NotFound => {}
             Err(error) => {
                 let what = lang.pick(
                     "新的备份已经做好，但这份旧的删不掉",
                     "the backup succeeded, but this old backup cannot be deleted",
                 );
-                return Err(fault(&old_backup.path, what, &error, lang));
+                return Err(fault(path, what, &error, lang));
             }
         }
     }
-    Ok(Exit::Good)
+
+    Ok(report)
 }
 
 /// The number of backups to keep. An empty value counts as unset, because unused environment
@@ -138,27 +198,20 @@ fn parse_keep_count(matches: &ArgMatches, lang: Language) -> Result<usize, Unusa
     })
 }
 
-/// Deletes the files left by interrupted backups. Errors are ignored, because they must not prevent
-/// the new backup.
-fn remove_abandoned_backups(folder: &BackupFolder) {
-    for entry in std::fs::read_dir(folder.path()).into_iter().flatten().flatten() {
-        let age = || entry.metadata().ok()?.modified().ok()?.elapsed().ok();
-        if entry.file_name().to_string_lossy().starts_with(UNFINISHED_PREFIX)
-            && age().is_some_and(|age| age > ABANDONED_AFTER)
-        {
-            drop(std::fs::remove_file(entry.path()));
-        }
-    }
+fn describe_folder_error(folder: &BackupFolder, error: &io::Error, lang: Language) -> Unusable {
+    let what = lang.pick(
+        "备份文件夹不能用，请检查它在不在、磁盘挂上没有、能不能写入",
+        "the backup folder cannot be used; check that it exists and is mounted and writable",
+    );
+
+    fault(folder.path(), what, error, lang)
 }
 
 fn describe_dump_fault(path: &Path, fault: &DumpFault, lang: Language) -> Unusable {
     let what = match fault {
         DumpFault::NoConnection(_) => lang.pick("数据库不能用", "database"),
-        DumpFault::CannotRun { .. } => lang.pick(
-            "请安装 pg_dump 和 pg_restore（postgresql-client），版本不能比数据库旧",
-            "install pg_dump and pg_restore (postgresql-client), no older than the server",
-        ),
-        DumpFault::Failed(_) => {
+        DumpFault::CannotRun { .. } => lang.select(backup::INSTALL_POSTGRES_TOOLS),
+        _ => {
             lang.pick("没有备份成，旧的备份都还在", "the backup failed; existing backups were kept")
         }
     };

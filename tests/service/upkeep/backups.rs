@@ -7,7 +7,7 @@ use std::process::Command;
 use std::time::{Duration, SystemTime};
 
 use crate::support::cluster::{Database, programs};
-use crate::support::server::{CommandOutput, program};
+use crate::support::server::{CommandOutput, Server, program};
 
 /// Runs `backup --rotate` as the timer does, with its settings in the environment. `tools` is the
 /// whole `PATH`.
@@ -24,7 +24,7 @@ pub(crate) fn rotate(database: &str, folder: &Path, keep: &str, tools: &Path) ->
 }
 
 /// Finds `pg_dump` next to the server binaries or on the `PATH`.
-fn find_dump_tools() -> Option<PathBuf> {
+pub(crate) fn find_dump_tools() -> Option<PathBuf> {
     let beside_server = programs()
         .and_then(|folder| Some(folder.join("initdb").canonicalize().ok()?.parent()?.to_owned()));
     let path = std::env::var_os("PATH").unwrap_or_default();
@@ -34,33 +34,28 @@ fn find_dump_tools() -> Option<PathBuf> {
         .find(|folder| folder.join("pg_dump").exists())
 }
 
-/// A `pg_dump` in `folder` that runs `script` in its place. `$REAL` is the real one.
-pub(crate) fn wrap_pg_dump(folder: &Path, script: &str) {
+/// Puts `pg_dump` and `pg_restore` into `folder`, with `script` in place of `tool`. The script finds
+/// the real tool in `$REAL`.
+pub(crate) fn wrap_tool(folder: &Path, tool: &str, script: &str) {
     let real = find_dump_tools().unwrap();
     let source = folder.join("script");
     fs::write(
         &source,
-        format!(
-            "#!/bin/sh\nPATH=/usr/bin:/bin REAL={}\n{script}\n",
-            real.join("pg_dump").display()
-        ),
+        format!("#!/bin/sh\nPATH=/usr/bin:/bin REAL={}\n{script}\n", real.join(tool).display()),
     )
     .unwrap();
 
     // A file that this process has had open for writing can be busy while another test starts a
     // program.
     assert!(
-        Command::new("install")
-            .arg(&source)
-            .arg(folder.join("pg_dump"))
-            .status()
-            .unwrap()
-            .success()
+        Command::new("install").arg(&source).arg(folder.join(tool)).status().unwrap().success()
     );
-    std::os::unix::fs::symlink(real.join("pg_restore"), folder.join("pg_restore")).unwrap();
+
+    let other = if tool == "pg_dump" { "pg_restore" } else { "pg_dump" };
+    std::os::unix::fs::symlink(real.join(other), folder.join(other)).unwrap();
 }
 
-fn list_names(folder: &Path) -> Vec<String> {
+pub(crate) fn list_names(folder: &Path) -> Vec<String> {
     let mut names: Vec<String> = fs::read_dir(folder)
         .unwrap()
         .map(|entry| entry.unwrap().file_name().into_string().unwrap())
@@ -69,8 +64,15 @@ fn list_names(folder: &Path) -> Vec<String> {
     names
 }
 
-fn new_backup(result: &CommandOutput) -> PathBuf {
+pub(crate) fn new_backup(result: &CommandOutput) -> PathBuf {
     result.ok().lines().next().unwrap().into()
+}
+
+/// Runs the service just long enough to create an account, so that the database counts as used.
+fn create_operator(database: &str) {
+    let server = Server::spawn(None).restarted_on(database);
+    server.operator();
+    server.stop_and_read_log();
 }
 
 #[test]
@@ -79,7 +81,7 @@ fn rotation_deletes_only_the_oldest_automatic_backups_after_a_successful_one() {
     let file = disk.path().join("yepiao.db");
     let folder = disk.path().join("backups");
     let database = format!("sqlite:{}", file.display());
-    program(&["migrate", "--database", &database]).ok();
+    create_operator(&database);
     let rotate = |keep: &str| rotate(&database, &folder, keep, disk.path());
 
     assert!(
@@ -113,13 +115,13 @@ fn rotation_deletes_only_the_oldest_automatic_backups_after_a_successful_one() {
 
     let first = new_backup(&rotate(""));
     assert_eq!(first.metadata().unwrap().permissions().mode() & 0o777, 0o600);
-    assert_eq!(list_names(&folder).len(), others.len() + 14);
+    assert_eq!(list_names(&folder).len(), others.len() + 14 + 1, "with database-id.txt");
     assert!(!folder.join(&old[0]).exists() && folder.join(&old[1]).exists());
 
     let [second, third] = ["2", "2"].map(|keep| new_backup(&rotate(keep)));
     let kept = list_names(&folder);
     assert!(
-        second < third && second.exists() && third.exists() && kept.len() == others.len() + 2,
+        second < third && second.exists() && third.exists() && kept.len() == others.len() + 2 + 1,
         "{kept:?}"
     );
     assert!(others.iter().all(|name| folder.join(name).exists()), "{kept:?}");
@@ -152,7 +154,6 @@ fn a_replacement_database_does_not_rotate_out_the_lost_databases_backups() {
     let run = |command: &[&str], database: &str| {
         program(&[command, &settings[..], &["--database", database][..]].concat())
     };
-    let invite = |database: &str| run(&["admin", "invite", "--role", "operator"], database).ok();
     let rotate = |database: &str| rotate(database, folder.path(), "1", disk.path());
 
     for database in [&lost, &new] {
@@ -160,12 +161,13 @@ fn a_replacement_database_does_not_rotate_out_the_lost_databases_backups() {
     }
     // As in `yepiao setup`, the first backup comes before the first invitation.
     rotate(&lost).ok();
-    invite(&lost);
+    assert!(run(&["doctor"], &lost).out.contains("good  automatic backups"));
+    create_operator(&lost);
     let good = new_backup(&rotate(&lost));
     let kept = list_names(folder.path());
 
     assert!(rotate(&new).expect_error().contains("belong to another database"));
-    invite(&new);
+    create_operator(&new);
     assert!(rotate(&new).expect_error().contains("belong to another database"));
     assert_eq!(list_names(folder.path()), kept);
     let result = run(&["doctor"], &new);
@@ -196,8 +198,9 @@ fn a_truncated_postgres_dump_does_not_replace_a_good_one() {
     assert!(!first.exists() && second.extension().unwrap() == "dump");
 
     assert!(rotate(broken_tools.path()).expect_error().contains("install pg_dump"));
-    wrap_pg_dump(
+    wrap_tool(
         broken_tools.path(),
+        "pg_dump",
         r#""$REAL" "$@"; for file; do :; done; truncate --size=-40 "$file""#,
     );
     assert!(rotate(broken_tools.path()).expect_error().contains("pg_restore"));

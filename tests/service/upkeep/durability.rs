@@ -177,7 +177,7 @@ fn a_live_backup_is_complete_and_is_marked_when_restored() {
     );
 }
 
-/// As docs/operate/backup.md says: pg_dump while the service runs, pg_restore, `yepiao restore`.
+/// The steps of earlier releases: pg_dump while the service runs, pg_restore, `yepiao restore`.
 #[test]
 #[ignore = "needs PostgreSQL"]
 fn a_live_postgres_dump_is_complete_and_is_marked_when_restored() {
@@ -218,11 +218,6 @@ fn a_live_postgres_dump_is_complete_and_is_marked_when_restored() {
         "a dump is recognised without the mark: {unmarked}"
     );
 
-    assert!(
-        program(&["restore", "--database", elsewhere.url(), file])
-            .expect_error()
-            .contains("pg_restore")
-    );
     assert!(
         program(&["restore", "--database", elsewhere.url()]).ok().contains("marked as restored")
     );

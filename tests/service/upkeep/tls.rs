@@ -8,7 +8,7 @@ use std::process::{Child, ChildStdout, Command, Stdio};
 
 use crate::support::cluster::{is_root, programs};
 use crate::support::server::program;
-use crate::upkeep::backups::{rotate, wrap_pg_dump};
+use crate::upkeep::backups::{rotate, wrap_tool};
 
 /// Starts a local cluster that requires TLS and a password. Its first certificate is for
 /// `localhost` and signed by `ca.crt`. Each line on standard input names a certificate to switch
@@ -135,7 +135,7 @@ fn tls_connections_follow_sslmode() {
 
     // Backups use the same TLS settings and keep the password off the command line.
     let backups = tempfile::tempdir().unwrap();
-    wrap_pg_dump(backups.path(), r#"echo "$@" > "$0.arguments"; exec "$REAL" "$@""#);
+    wrap_tool(backups.path(), "pg_dump", r#"echo "$@" > "$0.arguments"; exec "$REAL" "$@""#);
     rotate(&database.url("localhost", "verify-full", "ca.crt"), backups.path(), "", backups.path())
         .ok();
     let arguments = std::fs::read_to_string(backups.path().join("pg_dump.arguments")).unwrap();

@@ -53,12 +53,20 @@ impl From<VaultFault> for StartFault {
 
 impl From<MigrationFault> for StartFault {
     fn from(fault: MigrationFault) -> Self {
-        Self::Database(fault.to_string())
+        match fault {
+            MigrationFault::Store(error) => error.into(),
+            fault => Self::Database(fault.to_string()),
+        }
     }
 }
 
 impl From<StoreError> for StartFault {
     fn from(error: StoreError) -> Self {
+        if matches!(error, StoreError::Forbidden(_)) {
+            let [chinese, english] = StoreError::GRANT_ADVICE;
+            return Self::Database(format!("{error}: {chinese} ({english})"));
+        }
+
         Self::Database(error.to_string())
     }
 }

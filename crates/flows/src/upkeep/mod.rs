@@ -10,6 +10,7 @@ pub mod moving;
 pub mod overview;
 pub mod rehearsals;
 pub mod reseal;
+pub mod restoring;
 pub mod retention;
 pub mod system;
 pub mod tasks;

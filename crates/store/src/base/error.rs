@@ -1,6 +1,7 @@
 //! Errors of the database.
 
 use diesel::result::{DatabaseErrorKind, Error};
+use yepiao_election::language::Text;
 
 /// Why a database operation failed.
 #[derive(Debug, thiserror::Error)]
@@ -26,10 +27,37 @@ pub enum StoreError {
     ReadOnly,
     #[error("the disk of the database is full: {0}")]
     DiskFull(String),
+    /// The PostgreSQL role lacks a privilege. This holds the server's message.
+    #[error("{0}")]
+    Forbidden(String),
     /// Any other error. It holds the engine's message, but not the details, because they can
     /// contain row values.
     #[error("the database failed: {0}")]
     Other(String),
+}
+
+impl StoreError {
+    /// How to fix [`Self::Forbidden`].
+    pub const GRANT_ADVICE: Text = [
+        "请用这些表的所有者连接；新的数据库，请管理员在里面运行 GRANT ALL ON SCHEMA public TO 用户名",
+        "connect as the role that owns the tables. In a new database, ask its administrator to run \
+         GRANT ALL ON SCHEMA public TO your_role",
+    ];
+}
+
+/// Recognises PostgreSQL's errors 42501 (insufficient_privilege) and 3F000, which a role gets if it
+/// may not use any schema. Diesel has no error kind for them.
+fn is_forbidden(message: &str) -> bool {
+    let patterns = [
+        "permission denied for",
+        "must be owner of",
+        "no schema has been selected",
+        "权限不够",
+        "的属主",
+        "没有选择模式",
+    ];
+
+    patterns.iter().any(|pattern| message.contains(pattern))
 }
 
 /// Recognises PostgreSQL's error 40P01 (deadlock) by its details. Diesel does not expose the error
@@ -87,6 +115,9 @@ impl From<Error> for StoreError {
                 Self::DiskFull(info.message().to_owned())
             }
             Error::DatabaseError(_, info) if is_busy(info.message()) => Self::Busy,
+            Error::DatabaseError(_, info) if is_forbidden(info.message()) => {
+                Self::Forbidden(info.message().to_owned())
+            }
             Error::DatabaseError(kind, info) => {
                 let constraint_suffix =
                     info.constraint_name().map(|name| format!(", {name}")).unwrap_or_default();

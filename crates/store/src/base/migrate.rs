@@ -11,12 +11,15 @@ use yepiao_migrations::MIGRATIONS;
 use crate::base::connection::write;
 use crate::base::error::StoreError;
 use crate::base::prelude::*;
-use crate::base::{guards, storage};
+use crate::base::{catalog, guards, storage};
 use crate::{Connection, Result};
 
-/// Takes an advisory lock. Its key is "yepiao" in ASCII, which other users of the PostgreSQL server
-/// are unlikely to use.
-const LOCK_SQL: &str = "SELECT pg_advisory_xact_lock(133478225043823)";
+/// The key of the advisory lock that every instance takes when it starts. It is "yepiao" in ASCII,
+/// which other users of the PostgreSQL server are unlikely to use.
+pub(crate) const LOCK_KEY: i64 = 133_478_225_043_823;
+
+/// The table that lists the applied migrations.
+pub(crate) const TABLE: &str = "schema_migrations";
 
 const CREATE_TABLE_SQL: &str = "CREATE TABLE IF NOT EXISTS schema_migrations (number BIGINT PRIMARY KEY NOT NULL, digest TEXT NOT NULL)";
 
@@ -81,29 +84,64 @@ fn pending_migrations(
 /// Applies all pending migrations in one transaction and returns their names. Other instances wait
 /// meanwhile.
 pub fn migrate(conn: &mut Connection) -> Result<Vec<&'static str>, MigrationFault> {
-    write(conn, |conn| {
-        if matches!(conn, Connection::Postgres(_)) {
-            conn.batch_execute(LOCK_SQL).map_err(StoreError::from)?;
-        }
-        conn.batch_execute(CREATE_TABLE_SQL).map_err(StoreError::from)?;
+    write(conn, migrate_in_transaction)
+}
 
-        let mut names = Vec::new();
-        for (number, name, text) in pending_migrations(conn)? {
-            conn.batch_execute(text).map_err(StoreError::from)?;
-            let row = (
-                schema_migrations::number.eq(*number),
-                schema_migrations::digest.eq(text_digest(text)),
-            );
-            let insert_result =
-                diesel::insert_into(schema_migrations::table).values(row).execute(conn);
-            insert_result.map_err(StoreError::from)?;
-            names.push(*name);
-        }
+/// Like [`migrate`], for a caller that has already begun a transaction.
+pub fn migrate_in_transaction(conn: &mut Connection) -> Result<Vec<&'static str>, MigrationFault> {
+    if matches!(conn, Connection::Postgres(_)) {
+        let lock = format!("SELECT pg_advisory_xact_lock({LOCK_KEY})");
+        conn.batch_execute(&lock).map_err(StoreError::from)?;
+    }
+    conn.batch_execute(CREATE_TABLE_SQL).map_err(StoreError::from)?;
 
-        guards::install_triggers(conn)?;
-        storage::disable_compression(conn)?;
-        Ok(names)
-    })
+    let mut names = Vec::new();
+    for (number, name, text) in pending_migrations(conn)? {
+        conn.batch_execute(text).map_err(StoreError::from)?;
+        let row = (
+            schema_migrations::number.eq(*number),
+            schema_migrations::digest.eq(text_digest(text)),
+        );
+        let insert_result = diesel::insert_into(schema_migrations::table).values(row).execute(conn);
+        insert_result.map_err(StoreError::from)?;
+        names.push(*name);
+    }
+
+    guards::install_triggers(conn)?;
+    storage::disable_compression(conn)?;
+    Ok(names)
+}
+
+/// Returns the numbers of the applied migrations. The database need not have any tables.
+pub(crate) fn list_applied(conn: &mut Connection) -> Result<Vec<i64>> {
+    if !catalog::has_table(conn, TABLE)? {
+        return Ok(Vec::new());
+    }
+
+    Ok(schema_migrations::table.select(schema_migrations::number).load(conn)?)
+}
+
+/// Whether this program has all of these migrations.
+pub(crate) fn are_known(numbers: &[i64]) -> bool {
+    numbers.iter().all(|number| MIGRATIONS.iter().any(|(known, ..)| known == number))
+}
+
+/// Runs the selected migrations without recording them, to recreate an earlier schema.
+pub(crate) fn create_tables(conn: &mut Connection, select: impl Fn(i64) -> bool) -> Result<()> {
+    conn.batch_execute(CREATE_TABLE_SQL)?;
+    for (_, _, text) in MIGRATIONS.iter().filter(|(number, ..)| select(*number)) {
+        conn.batch_execute(text)?;
+    }
+
+    Ok(())
+}
+
+/// Builds an in-memory database that shows which tables and keys the selected migrations create.
+pub(crate) fn build_model(select: impl Fn(i64) -> bool) -> Result<Connection> {
+    let mut model = Connection::open("sqlite::memory:")?;
+    create_tables(&mut model, select)?;
+
+    Ok(model)
 }
 
 /// Runs an update that matches no row. Fails with [`StoreError::ReadOnly`] if the database is

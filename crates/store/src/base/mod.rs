@@ -1,6 +1,7 @@
 //! Shared database infrastructure: connections, the schema, migrations and column types.
 
 pub mod budget_limit;
+pub mod catalog;
 pub mod clock;
 pub(super) mod connection;
 pub(super) mod copy;

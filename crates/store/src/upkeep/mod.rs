@@ -1,6 +1,9 @@
 //! Queries across all areas: erasure, overviews, re-encryption, and moving data.
 
 pub mod alert;
+pub mod completeness;
+pub mod contents;
+pub mod dump;
 pub mod erasure;
 pub mod known_key;
 pub mod moving;

@@ -1,8 +1,8 @@
 //! The state of a move from SQLite to PostgreSQL. Both databases store it.
 
 use diesel::connection::SimpleConnection as _;
-use diesel::sql_types::{BigInt, Text};
 
+use crate::base::catalog::has_table;
 use crate::base::prelude::*;
 use crate::base::schema::{accounts, communities, moves};
 use crate::{Connection, Result, column_enum};
@@ -29,23 +29,6 @@ pub struct Move {
 /// A marker table that is created in the target first, because its migrations take long enough to
 /// be interrupted.
 const EARLY_MARK: &str = "move_begun";
-
-#[derive(QueryableByName)]
-struct TableCount {
-    #[diesel(sql_type = BigInt)]
-    found: i64,
-}
-
-fn has_table(conn: &mut Connection, name: &str) -> Result<bool> {
-    let sql = match conn {
-        Connection::Postgres(_) => "SELECT count(to_regclass($1)) AS found",
-        Connection::Sqlite(_) => {
-            "SELECT count(*) AS found FROM sqlite_master WHERE type = 'table' AND name = ?"
-        }
-    };
-    let count: TableCount = diesel::sql_query(sql).bind::<Text, _>(name).get_result(conn)?;
-    Ok(count.found > 0)
-}
 
 fn is_in_use(conn: &mut Connection) -> Result<bool> {
     Ok(has_table(conn, "accounts")? && has_accounts_or_communities(conn)?)

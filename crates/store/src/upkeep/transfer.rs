@@ -9,12 +9,11 @@ use std::collections::BTreeMap;
 use diesel::connection::{DefaultLoadingMode, SimpleConnection as _};
 use diesel::pg::PgRowByRowLoadingMode;
 use diesel::sql_types::Text;
-use diesel::{
-    PgConnection, QueryResult, QueryableByName, RunQueryDsl as _, SqliteConnection, sql_query,
-};
+use diesel::{PgConnection, QueryableByName, RunQueryDsl as _, SqliteConnection, sql_query};
 use serde_json::Value;
 use yepiao_crypto::hash::Digest;
 
+use crate::base::catalog::{TextRow, load_texts, quote_identifier};
 use crate::base::guards;
 use crate::{Connection, Result, StoreError};
 
@@ -31,12 +30,6 @@ const LIST_FOREIGN_KEYS_SQL: &str = "SELECT format('ALTER TABLE %s DROP CONSTRAI
 
 /// A batch of rows is inserted when its JSON reaches this many bytes.
 const BATCH_BYTES: usize = 1 << 22;
-
-#[derive(QueryableByName)]
-struct TextRow {
-    #[diesel(sql_type = Text)]
-    text: String,
-}
 
 #[derive(QueryableByName)]
 struct ForeignKey {
@@ -97,39 +90,62 @@ pub fn lock_exclusively(conn: &mut Connection) -> Result<()> {
 /// be in a transaction.
 pub fn copy_tables(source: &mut Connection, target: &mut Connection) -> Result<Vec<CopiedTable>> {
     guards::disable_triggers(target)?;
+    let tables = load_texts(source, LIST_TABLES_SQL)?;
     let (Connection::Sqlite(source), Connection::Postgres(target)) = (source, target) else {
         return Err(StoreError::Other("rows can only be copied from SQLite to PostgreSQL".into()));
     };
-    let tables: Vec<TextRow> = sql_query(LIST_TABLES_SQL).load(source)?;
 
-    // Drop the foreign keys, so that tables can be filled in any order. Adding them back validates
-    // every row.
-    let mut foreign_keys: Vec<ForeignKey> = Vec::new();
-    for table in &tables {
-        foreign_keys.extend(
-            sql_query(LIST_FOREIGN_KEYS_SQL)
-                .bind::<Text, _>(quote_identifier(&table.text))
-                .load(target)?,
-        );
-    }
-    foreign_keys.iter().try_for_each(|key| target.batch_execute(&key.drop_sql))?;
-
-    let mut copied_tables = Vec::new();
-    for TextRow { text: name } in tables {
-        let source_checksum = copy_table(source, target, &name)?;
-        copied_tables.push(CopiedTable {
-            is_equal: source_checksum == read_checksum(target, &name)?,
-            row_count: source_checksum.row_count,
-            name,
-        });
-    }
-
-    foreign_keys.iter().try_for_each(|key| target.batch_execute(&key.add_sql))?;
-    Ok(copied_tables)
+    refill_tables(target, &tables, |target| {
+        let mut copied_tables = Vec::new();
+        for name in &tables {
+            let source_checksum = copy_table(source, target, name)?;
+            copied_tables.push(CopiedTable {
+                is_equal: source_checksum == read_checksum(target, name)?,
+                row_count: source_checksum.row_count,
+                name: name.clone(),
+            });
+        }
+        Ok(copied_tables)
+    })
 }
 
-fn quote_identifier(name: &str) -> String {
-    format!("\"{}\"", name.replace('"', "\"\""))
+/// Empties the tables, and lets `fill` insert their rows in any order. The foreign keys are dropped
+/// meanwhile. Adding them back validates every row.
+pub(super) fn refill_tables<T, E: From<StoreError>>(
+    conn: &mut PgConnection,
+    tables: &[String],
+    fill: impl FnOnce(&mut PgConnection) -> Result<T, E>,
+) -> Result<T, E> {
+    let tables: Vec<String> = tables.iter().map(|name| quote_identifier(name)).collect();
+    let run =
+        |conn: &mut PgConnection, sql: &str| conn.batch_execute(sql).map_err(StoreError::from);
+
+    let mut foreign_keys = Vec::new();
+    for table in &tables {
+        let query = sql_query(LIST_FOREIGN_KEYS_SQL).bind::<Text, _>(table);
+        foreign_keys.extend(query.load::<ForeignKey>(conn).map_err(StoreError::from)?);
+    }
+    foreign_keys.iter().try_for_each(|key| run(conn, &key.drop_sql))?;
+    tables.iter().try_for_each(|table| run(conn, &format!("DELETE FROM {table}")))?;
+
+    let result = fill(conn)?;
+
+    // Otherwise the query planner assumes that the tables are empty until autovacuum analyses them.
+    run(conn, &format!("ANALYZE {}", tables.join(", ")))?;
+    foreign_keys.iter().try_for_each(|key| run(conn, &key.add_sql))?;
+
+    Ok(result)
+}
+
+/// Inserts rows that are given as a JSON array of objects.
+pub(super) fn insert_json(conn: &mut PgConnection, name: &str, rows: &str) -> Result<()> {
+    let table = quote_identifier(name);
+    let sql = format!(
+        "INSERT INTO {table} SELECT * FROM json_populate_recordset(NULL::{table}, $1::json)"
+    );
+    sql_query(sql).bind::<Text, _>(rows).execute(conn)?;
+
+    Ok(())
 }
 
 fn copy_table(
@@ -146,13 +162,8 @@ fn copy_table(
         .map(|column| format!("'{}', {}", column.text, quote_identifier(&column.text)))
         .collect();
 
-    target.batch_execute(&format!("DELETE FROM {table}"))?;
-    let mut insert_rows = |rows: &[String]| -> QueryResult<usize> {
-        let sql = format!(
-            "INSERT INTO {table} SELECT * FROM json_populate_recordset(NULL::{table}, $1::json)"
-        );
-        sql_query(sql).bind::<Text, _>(format!("[{}]", rows.join(","))).execute(target)
-    };
+    let mut insert_rows =
+        |rows: &[String]| insert_json(target, name, &format!("[{}]", rows.join(",")));
 
     let mut checksum = Checksum::default();
     let mut batch = Vec::new();
@@ -170,9 +181,6 @@ fn copy_table(
     }
     insert_rows(&batch)?;
 
-    // Update the statistics now. Otherwise the query planner assumes that the table is empty until
-    // autovacuum analyses it.
-    target.batch_execute(&format!("ANALYZE {table}"))?;
     Ok(checksum)
 }
 

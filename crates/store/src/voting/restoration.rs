@@ -141,6 +141,15 @@ pub fn oldest_pending_time(conn: &mut Connection) -> Result<Option<Millis>> {
     Ok(rows.select(restorations::at).first(conn).optional()?)
 }
 
+/// Whether the database was restored from this backup, and has not been resumed yet.
+pub fn is_pending_from(conn: &mut Connection, source_digest: &str) -> Result<bool> {
+    let rows = restorations::table
+        .filter(restorations::source_digest.eq(source_digest))
+        .filter(restorations::cleared_at.is_null());
+
+    Ok(rows.count().get_result::<i64>(conn)? > 0)
+}
+
 /// Marks all restorations as finished by setting `cleared_at`.
 pub fn mark_all_cleared(conn: &mut Connection, now: Millis) -> Result<()> {
     let rows = restorations::table.filter(restorations::cleared_at.is_null());

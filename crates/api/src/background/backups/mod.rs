@@ -17,12 +17,19 @@ use yepiao_store::upkeep::moving;
 use yepiao_store::{Connection, Millis};
 
 const BACKUP_PREFIX: &str = "yepiao-auto-";
+/// A backup of an unused database shows that backups work. It has another name, so that neither
+/// people nor scripts take it for the newest real one.
+const UNUSED_PREFIX: &str = "unused-";
+/// A database that a restore has replaced. These files are never deleted automatically.
+const REPLACED_PREFIX: &str = "replaced-";
 /// The time in a backup's name, in UTC, so that names sort by age.
 const TIME_FORMAT: &str = "%Y%m%dT%H%M%SZ";
 const SQLITE_EXTENSION: &str = "db";
 const POSTGRES_EXTENSION: &str = "dump";
 /// The file that identifies the database that the backups belong to.
 const DATABASE_ID_FILE: &str = "database-id.txt";
+/// When `yepiao desktop` last copied a backup to a USB stick, in Unix milliseconds.
+const COPY_TIME_FILE: &str = "copied-at.txt";
 
 /// The folder set with `--backup-dir`. The service never creates it, because that would hide an
 /// unmounted disk.
@@ -47,16 +54,48 @@ impl BackupFolder {
 
     /// The path of the backup that is made at this time.
     pub fn backup_path(&self, made_at: Millis, is_sqlite: bool) -> PathBuf {
+        self.build_path(BACKUP_PREFIX, made_at, is_sqlite)
+    }
+
+    /// Like [`Self::backup_path`], for a database that nobody has used yet.
+    pub fn unused_path(&self, made_at: Millis, is_sqlite: bool) -> PathBuf {
+        self.find_free_path(UNUSED_PREFIX, made_at, is_sqlite)
+    }
+
+    /// The path at which a restore saves the database that it replaces.
+    pub fn replaced_path(&self, made_at: Millis, is_sqlite: bool) -> PathBuf {
+        self.find_free_path(REPLACED_PREFIX, made_at, is_sqlite)
+    }
+
+    fn build_path(&self, prefix: &str, made_at: Millis, is_sqlite: bool) -> PathBuf {
         let extension = if is_sqlite { SQLITE_EXTENSION } else { POSTGRES_EXTENSION };
-        self.0.join(format!("{BACKUP_PREFIX}{}.{extension}", format_time(made_at)))
+        self.0.join(format!("{prefix}{}.{extension}", format_time(made_at)))
+    }
+
+    fn find_free_path(&self, prefix: &str, mut made_at: Millis, is_sqlite: bool) -> PathBuf {
+        while self.build_path(prefix, made_at, is_sqlite).exists() {
+            made_at = made_at.saturating_add(1000);
+        }
+
+        self.build_path(prefix, made_at, is_sqlite)
     }
 
     /// Lists the automatic backups, oldest first.
     pub fn list_backups(&self) -> io::Result<Vec<Backup>> {
+        self.list(BACKUP_PREFIX)
+    }
+
+    /// Lists the backups that were made before anybody used the database, oldest first.
+    pub fn list_unused(&self) -> io::Result<Vec<Backup>> {
+        self.list(UNUSED_PREFIX)
+    }
+
+    fn list(&self, prefix: &str) -> io::Result<Vec<Backup>> {
         let mut backups = Vec::new();
         for entry in std::fs::read_dir(&self.0)? {
             let entry = entry?;
-            if let Some(made_at) = entry.file_name().to_str().and_then(parse_backup_name)
+            if let Some(made_at) =
+                entry.file_name().to_str().and_then(|name| parse_backup_name(name, prefix))
                 && entry.file_type()?.is_file()
             {
                 backups.push(Backup { path: entry.path(), made_at });
@@ -68,14 +107,19 @@ impl BackupFolder {
     }
 
     /// Lists the backups, except those dated in the future by a wrong clock, which could otherwise
-    /// count as recent for years.
+    /// count as recent for years. Until its first night, a new service has only an unused backup.
     pub fn list_past_backups(&self, now: Millis) -> io::Result<Vec<Backup>> {
         let mut backups = self.list_backups()?;
+        if backups.is_empty() {
+            backups = self.list_unused()?;
+        }
+
         backups.retain(|backup| backup.made_at < now.saturating_add(HOUR_MS));
         Ok(backups)
     }
 
-    fn read_database_id(&self) -> io::Result<Option<String>> {
+    /// The ID of the database that the backups belong to, if one has been recorded.
+    pub fn read_database_id(&self) -> io::Result<Option<String>> {
         match std::fs::read_to_string(self.0.join(DATABASE_ID_FILE)) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(None),
             result => result.map(Some),
@@ -113,7 +157,16 @@ impl BackupFolder {
         )
     }
 
-    fn checkpoint_folder(&self) -> PathBuf {
+    /// Records that a backup made at this time has been copied off the computer.
+    pub fn save_copy_time(&self, time: Millis) -> io::Result<()> {
+        write_atomically(&self.0, &self.0.join(COPY_TIME_FILE), time.to_string().as_bytes())
+    }
+
+    pub(crate) fn read_copy_time(&self) -> Option<Millis> {
+        std::fs::read_to_string(self.0.join(COPY_TIME_FILE)).ok()?.parse().ok()
+    }
+
+    pub fn checkpoint_folder(&self) -> PathBuf {
         self.0.join("checkpoints")
     }
 
@@ -146,8 +199,8 @@ fn format_time(time: Millis) -> String {
 }
 
 /// Returns the time in the name of an automatic backup, or `None` for any other name.
-fn parse_backup_name(name: &str) -> Option<Millis> {
-    let (text, extension) = name.strip_prefix(BACKUP_PREFIX)?.split_once('.')?;
+fn parse_backup_name(name: &str, prefix: &str) -> Option<Millis> {
+    let (text, extension) = name.strip_prefix(prefix)?.split_once('.')?;
     let time = jiff::civil::DateTime::strptime(TIME_FORMAT, text).ok()?;
     let time = jiff::tz::Offset::UTC.to_timestamp(time).ok()?.as_millisecond();
 

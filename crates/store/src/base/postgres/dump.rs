@@ -2,14 +2,15 @@
 
 use std::io;
 use std::path::Path;
-use std::process::{Command, Stdio};
+use std::process::{Command, Output, Stdio};
 use std::sync::Arc;
 
 use crate::base::postgres::connect_server;
 use crate::base::postgres::tunnel::{Encryption, Tunnel, TunnelError};
 use crate::base::postgres::url::PostgresUrl;
+use crate::{MigrationFault, StoreError};
 
-/// Why a dump could not be created or verified.
+/// Why a dump could not be created, verified or loaded.
 #[derive(Debug, thiserror::Error)]
 pub enum DumpFault {
     #[error("{0}")]
@@ -19,6 +20,18 @@ pub enum DumpFault {
     /// The tool exited with an error. This holds its output.
     #[error("{0}")]
     Failed(String),
+    #[error("the dump cannot be read: {0}")]
+    Unreadable(io::Error),
+    #[error("the rows of the table {0} are cut off or malformed")]
+    Malformed(String),
+    #[error("the dump lacks the table {0}")]
+    LacksTable(String),
+    #[error("the dump has several installations in different schemas")]
+    SeveralSchemas,
+    #[error(transparent)]
+    Migration(#[from] MigrationFault),
+    #[error(transparent)]
+    Store(#[from] StoreError),
 }
 
 /// Writes a dump in PostgreSQL's custom format, then reads all of it back.
@@ -56,7 +69,14 @@ pub fn dump_to(url: &str, file: &Path) -> Result<(), DumpFault> {
         url.connection_string_and_password(server, tunnel.as_ref().map(|tunnel| tunnel.port));
     run("pg_dump", |command| {
         command
-            .args(["--format=custom", "--no-password", "--dbname", &connection, "--file"])
+            .args([
+                "--format=custom",
+                "--encoding=UTF8",
+                "--no-password",
+                "--dbname",
+                &connection,
+                "--file",
+            ])
             .arg(file);
         // Disable GSS encryption, which the tunnel does not support.
         command
@@ -75,6 +95,10 @@ fn run(program: &'static str, configure: impl FnOnce(&mut Command)) -> Result<()
 
     let output = command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::piped()).output();
     let output = output.map_err(|cause| DumpFault::CannotRun { program, cause })?;
+    check_status(program, &output)
+}
+
+pub(super) fn check_status(program: &str, output: &Output) -> Result<(), DumpFault> {
     if output.status.success() {
         return Ok(());
     }

@@ -7,6 +7,7 @@
 
 mod certificate;
 mod dump;
+pub(crate) mod dump_rows;
 mod tls;
 mod tunnel;
 mod url;

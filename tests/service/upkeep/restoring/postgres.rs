@@ -1,0 +1,174 @@
+//! Restores that concern PostgreSQL's tools and roles.
+
+use std::fs;
+use std::process::Command;
+
+use super::{Engine, Machine, assert_says, finish, read_contents, tools};
+use crate::support::server::CommandOutput;
+use crate::upkeep::backups::{new_backup, wrap_tool};
+
+fn run_tool(machine: &Machine, name: &str, arguments: &[&str]) -> CommandOutput {
+    let mut command = Command::new(tools().join(name));
+    command.current_dir(machine.folder.path()).args(["--dbname", &machine.url]);
+
+    finish(command.args(arguments))
+}
+
+/// Runs a restore in which `script` stands in for one of PostgreSQL's tools.
+fn replace_using(machine: &Machine, tool: &str, script: &str) -> CommandOutput {
+    let folder = tempfile::tempdir().unwrap();
+    wrap_tool(folder.path(), tool, script);
+
+    finish(machine.command(&["restore", &machine.backup, "--replace"]).env("PATH", folder.path()))
+}
+
+#[test]
+#[ignore = "needs PostgreSQL"]
+fn an_interrupted_restore_changes_nothing_and_can_be_repeated() {
+    let machine = Machine::in_use(Engine::Postgres);
+
+    // The rows are read twice. By the second time, the old tables have been dropped. The padding
+    // overfills the pipe, so the first tables have been loaded when the interruption comes.
+    for (interruption, code) in [("kill -9 $PPID", None), ("exit 1", Some(2))] {
+        let script = format!(
+            r#"if [ "$1" != --data-only ] || mkdir "$0.read"; then exec "$REAL" "$@"; fi
+            "$REAL" "$@" | sed '/^COPY public.roll_units /,$d'
+            yes | head -n 100000
+            {interruption}"#
+        );
+        let result = replace_using(&machine, "pg_restore", &script);
+
+        assert_eq!(result.code, code, "{result:?}");
+        assert_says(&result.out, "湖光小区");
+        machine.assert_unchanged();
+    }
+
+    machine.replace_with(&machine.backup).ok();
+    machine.assert_restored();
+}
+
+#[test]
+#[ignore = "needs PostgreSQL"]
+fn nothing_is_replaced_without_a_complete_dump_and_a_copy_of_the_database() {
+    let machine = Machine::in_use(Engine::Postgres);
+    assert_says(&replace_using(&machine, "pg_dump", "exit 1").expect_error(), "could not save");
+
+    let without_tools =
+        finish(machine.command(&["restore", "backups"]).env("PATH", machine.path("")));
+    assert_says(&without_tools.expect_error(), "install pg_dump and pg_restore");
+
+    let options = ["--format=custom", "--file=part.dump", "--exclude-table-data=memberships"];
+    run_tool(&machine, "pg_dump", &options).ok();
+    assert_says(&machine.replace_with("part.dump").expect_error(), "lacks the table memberships");
+
+    let other = Machine::new(Engine::Sqlite);
+    let [dump, file] = [&machine, &other].map(|owner| owner.path(&owner.backup));
+    assert_says(&machine.replace_with(file.to_str().unwrap()).expect_error(), "yepiao move");
+    assert_says(&other.replace_with(dump.to_str().unwrap()).expect_error(), "PostgreSQL URL");
+
+    machine.assert_unchanged();
+}
+
+#[test]
+#[ignore = "needs PostgreSQL"]
+fn special_characters_and_other_programs_tables_survive() {
+    let machine = Machine::in_use(Engine::Postgres);
+    machine.execute("CREATE TABLE notes (a INT)");
+
+    // Create a name for every sequence of three pieces that mean something to COPY or to JSON.
+    let pieces = [
+        "", " ", "\\", ".", "N", "t", "1", "\"", "'", "𠮷", "\t", "\r", "\n",
+        "\u{1}\u{8}\u{b}\u{c}", "COPY a.b (c) FROM stdin;",
+    ];
+    let values = pieces.map(|piece| format!("($${piece}$$)")).join(", ");
+    machine.execute(&format!(
+        "WITH pieces (piece) AS (VALUES {values}) \
+         INSERT INTO communities (id, version, name, address, rules, time_zone, created_at) \
+         SELECT row_number() OVER (), 1, a.piece || b.piece || c.piece, '', '', '', 0 \
+         FROM pieces a, pieces b, pieces c"
+    ));
+    let names = read_contents(&machine.url).communities;
+    assert_eq!(names.len(), pieces.len().pow(3) + 1);
+
+    let backup = new_backup(&machine.run(&["backup", "--rotate"]));
+    machine.execute("UPDATE communities SET name = ''; ALTER TABLE notes ADD COLUMN b INT");
+
+    machine.replace_with(backup.to_str().unwrap()).ok();
+
+    assert_eq!(read_contents(&machine.url).communities, names);
+    machine.execute("SELECT b FROM notes");
+}
+
+#[test]
+#[ignore = "needs PostgreSQL"]
+fn a_role_needs_only_the_grant_that_the_error_suggests() {
+    let admin = Machine::new(Engine::Postgres);
+    let role = format!("plain_{}", std::process::id());
+    admin.execute(&format!("CREATE ROLE {role} LOGIN NOCREATEDB PASSWORD 'test'"));
+    let separator = if admin.url.contains('?') { '&' } else { '?' };
+    let url = format!("{}{separator}user={role}&password=test", admin.url);
+    let machine = Machine { url, ..Machine::new(Engine::Postgres) };
+
+    let grant = "GRANT ALL ON SCHEMA public TO";
+    for privilege in ["CREATE", "USAGE"] {
+        admin.execute(&format!("REVOKE {privilege} ON SCHEMA public FROM PUBLIC"));
+        for command in
+            [&["migrate"][..], &["serve", "--listen=127.0.0.1:0"], &["restore", "backups"]]
+        {
+            assert_says(&machine.run(command).expect_error(), grant);
+        }
+    }
+
+    admin.execute(&format!("{grant} {role}"));
+    machine.run(&["restore", "backups"]).ok();
+    machine.replace_with("backups").ok();
+    machine.assert_restored();
+
+    admin.execute(&format!("REASSIGN OWNED BY {role} TO CURRENT_USER"));
+    assert_says(&machine.run(&["doctor"]).out, "the role that owns the tables");
+    admin.execute(&format!("DROP OWNED BY {role}; DROP ROLE {role}"));
+}
+
+/// Asserts that nothing accepts the database, and that the suggested command repairs it.
+fn assert_detected_and_repaired(machine: &Machine) {
+    let doctor = machine.run(&["doctor"]);
+    assert_eq!(doctor.code, Some(1));
+    assert_says(&doctor.out, "BAD   missing data: the database is only partly restored");
+
+    for command in [&["admin", "resume"][..], &["restore"], &["backup", "--rotate"]] {
+        assert_says(&machine.run(command).expect_error(), "yepiao restore BACKUP --replace");
+    }
+
+    machine.replace_with(&machine.backup).ok();
+    machine.assert_restored();
+    machine.run(&["admin", "resume"]).ok();
+}
+
+#[test]
+#[ignore = "needs PostgreSQL"]
+fn a_dump_loaded_into_existing_tables_is_detected() {
+    let machine = Machine::new(Engine::Postgres);
+    machine.run(&["migrate"]).ok();
+    machine.run(&["admin", "invite", "--role", "operator"]).ok();
+
+    // The manual of 0.5.0 led to this when its steps were repeated.
+    assert_eq!(run_tool(&machine, "pg_restore", &["--no-owner", &machine.backup]).code, Some(1));
+    let contents = read_contents(&machine.url);
+    assert_eq!((contents.communities.len(), contents.unit_count), (1, 0));
+
+    assert_detected_and_repaired(&machine);
+}
+
+#[test]
+#[ignore = "needs PostgreSQL"]
+fn an_interrupted_pg_restore_is_detected() {
+    for next_step in [" TABLE public polls ", " TABLE DATA public rolls ", " FK CONSTRAINT "] {
+        let machine = Machine::new(Engine::Postgres);
+        let steps = run_tool(&machine, "pg_restore", &["--list", &machine.backup]).ok();
+        let (done, _) = steps.rsplit_once(next_step).unwrap();
+        fs::write(machine.path("steps"), done.rsplit_once('\n').unwrap().0).unwrap();
+        run_tool(&machine, "pg_restore", &["--no-owner", "--use-list=steps", &machine.backup]).ok();
+
+        assert_detected_and_repaired(&machine);
+    }
+}
