@@ -1,4 +1,6 @@
-//! `yepiao doctor`: prints the findings of [`yepiao_api::background::checks`], one per line.
+//! `yepiao doctor`: prints the findings of [`yepiao_api::background::checks`].
+
+use std::io::IsTerminal as _;
 
 use clap::{Arg, ArgAction, ArgMatches, Command};
 use yepiao_api::background::checks::{self, Finding, KeyedSetup, Level, Setup};
@@ -23,6 +25,16 @@ pub(super) fn command(lang: Language) -> Command {
             "也连接公开网址检查证书，并向短信公司查询账号和模板",
             "also check the public URL's certificate, and the SMS account and templates",
         )))
+        .arg(
+            Arg::new("format")
+                .long("format")
+                .value_name("FORMAT")
+                .value_parser(["sentences", "lines"])
+                .help(lang.pick(
+                    "sentences 给人看，在终端里默认用它；lines 给脚本读，每项一行",
+                    "sentences for people (the default on a terminal), or stable lines for scripts",
+                )),
+        )
 }
 
 /// The loaded secrets, and the SMS sender built from them and the options.
@@ -49,12 +61,38 @@ fn load_secrets(matches: &ArgMatches, lang: Language) -> Result<LoadedSecrets, S
     Ok(LoadedSecrets { keys, is_test, vault, sender })
 }
 
-fn format_line(finding: &Finding, lang: Language) -> String {
-    let mark = match finding.level {
+const fn describe_level(level: Level, lang: Language) -> &'static str {
+    match level {
         Level::Good => lang.pick("正常", "good"),
         Level::Note => lang.pick("注意", "NOTE"),
         Level::Bad => lang.pick("不好", "BAD "),
-    };
+    }
+}
+
+/// Formats the findings for people. Problems come last, where a terminal leaves them on screen.
+fn format_sentences(findings: &[Finding], lang: Language) -> String {
+    let show = |text| printable(&lang.select::<String>(text), 600);
+    let colon = lang.pick("：", ": ");
+
+    let mut text = String::new();
+    for level in [Level::Good, Level::Note, Level::Bad] {
+        let mark = describe_level(level, lang);
+        for finding in findings.iter().filter(|finding| finding.level == level) {
+            let title = show(finding.title());
+            text.push_str(&format!("{mark}  {title}{colon}{}\n", show(finding.summary())));
+            text.extend(finding.instructions().map(|advice| format!("      {}\n", show(advice))));
+        }
+    }
+
+    if findings.iter().any(|finding| finding.level != Level::Good) {
+        text.push_str(&format!("\n{}\n", lang.select(checks::describe_administration())));
+    }
+    text
+}
+
+/// Formats a finding for scripts.
+fn format_line(finding: &Finding, lang: Language) -> String {
+    let mark = describe_level(finding.level, lang);
     let [subject, state, advice] = [&finding.subject, &finding.state, &finding.advice]
         .map(|text| printable(lang.select(text.each_ref().map(String::as_str)), 600));
     format!("{mark}  {subject}: {state}{advice}\n")
@@ -117,7 +155,14 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     };
 
     let findings = checks::run_all(&setup, database);
-    print(&findings.iter().map(|finding| format_line(finding, lang)).collect::<String>(), lang)?;
+    let format = matches.get_one::<String>("format");
+    let text = if format.map_or(std::io::stdout().is_terminal(), |format| format == "sentences") {
+        format_sentences(&findings, lang)
+    } else {
+        findings.iter().map(|finding| format_line(finding, lang)).collect()
+    };
+    print(&text, lang)?;
+
     Ok(if findings.iter().any(|finding| finding.level == Level::Bad) {
         Exit::Invalid
     } else {

@@ -27,6 +27,51 @@ fn find<'r>(report: &'r Value, subject: &str) -> &'r Value {
 }
 
 #[test]
+fn people_get_sentences_while_scripts_keep_their_values() {
+    let server = Server::spawn(None);
+    let report = server.operator().get(CHECKS).ok(200);
+    for finding in report["findings"].as_array().unwrap() {
+        let [zh, en] = ["zh", "en"].map(|lang| finding["summary"][lang].as_str().unwrap());
+        assert!(zh.ends_with('。') && zh.chars().count() > 5, "{finding}");
+        assert!(en.starts_with(char::is_uppercase) && en.ends_with('.'), "{finding}");
+        assert!(en.split(' ').count() > 3, "{finding}");
+    }
+
+    let guards = find(&report, "guards of the log");
+    assert_eq!(guards["state"]["en"], "there");
+    assert_eq!(guards["title"]["en"], "Log protection");
+
+    let doctor = ["doctor", "--database", server.database()];
+    assert!(program(&doctor).out.contains("good  guards of the log: there\n"));
+    let sentences = program(&[&doctor[..], &["--format", "sentences"]].concat()).out;
+    assert!(sentences.contains("good  Log protection: The database rejects"), "{sentences}");
+}
+
+#[test]
+fn doctor_suggests_setup_only_where_it_manages_the_service() {
+    let folder = tempfile::tempdir().unwrap();
+    let secrets = folder.path().join("secrets.toml");
+    program(&["secrets", "--out", secrets.to_str().unwrap()]).ok();
+    let database = crate::support::sqlite::create_sqlite_database(folder.path());
+
+    for (admin_command, advice) in [
+        ("", "yepiao serve"),
+        ("docker compose exec yepiao-1 yepiao", "docker compose up"),
+        ("sudo yepiaoctl", "sudo yepiao setup"),
+    ] {
+        for lang in ["zh", "en"] {
+            let mut doctor = Command::new(env!("CARGO_BIN_EXE_yepiao"));
+            doctor.args(["--lang", lang, "doctor", "--format=sentences", "--database", &database]);
+            doctor.env_clear().env("YEPIAO_ADMIN_COMMAND", admin_command);
+            let text = String::from_utf8(doctor.output().unwrap().stdout).unwrap();
+
+            assert!(text.contains("YEPIAO_SMS_PROVIDER") && text.contains(advice), "{text}");
+            assert_eq!(text.contains("sudo"), admin_command.starts_with("sudo"), "{text}");
+        }
+    }
+}
+
+#[test]
 fn the_system_page_matches_doctor_and_gives_advice() {
     let folder = tempfile::tempdir().unwrap();
     let backup_dir = ["--backup-dir", folder.path().to_str().unwrap()];

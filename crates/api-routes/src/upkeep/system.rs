@@ -19,6 +19,9 @@ struct SystemReport {
     findings: Vec<SystemFinding>,
     /// The program's version, followed by its commit in parentheses if that is known.
     version: String,
+    /// How to change settings and run commands on this installation.
+    #[schema(required = false)]
+    administration: BilingualText,
 }
 
 /// The result of one check.
@@ -28,20 +31,32 @@ struct SystemFinding {
     topic: Topic,
     /// The severity. `note` means that there is no problem yet, or that the check could not be run.
     level: Level,
+    /// What was checked. Scripts can rely on the English text.
     subject: BilingualText,
+    /// The result. Scripts can rely on the English text.
     state: BilingualText,
+    /// The subject as a heading for people. Its wording may change.
+    #[schema(required = false)]
+    title: BilingualText,
+    /// The result in sentences for people. Its wording may change.
+    #[schema(required = false)]
+    summary: BilingualText,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     advice: Option<BilingualText>,
 }
 
 impl From<Finding> for SystemFinding {
-    fn from(Finding { topic, level, subject, state, advice }: Finding) -> Self {
+    fn from(finding: Finding) -> Self {
+        let title = finding.title().into();
+        let summary = finding.summary().into();
+        let advice = finding.instructions().map(BilingualText::from);
+        let Finding { topic, level, subject, state, .. } = finding;
+
         // The page shows the advice on its own line, so remove the punctuation that joins the state
         // to the advice.
         let state = state.map(|text| text.trim_end_matches([' ', ';', '；', ':', '：']).to_owned());
-        let advice = Some(advice).filter(|[zh, _]| !zh.is_empty()).map(BilingualText::from);
-        Self { topic, level, subject: subject.into(), state: state.into(), advice }
+        Self { topic, level, subject: subject.into(), state: state.into(), title, summary, advice }
     }
 }
 
@@ -100,9 +115,10 @@ async fn show_checks(call: Call, query: QueryParams<ChecksQuery>) -> Answer {
 
     let findings = findings.into_iter().map(SystemFinding::from).collect();
     let version = call.service().version().to_owned();
+    let administration = checks::describe_administration().map(String::from).into();
     call.to_response(reply::json(
         200,
-        &SystemReport { checked_at: to_rfc3339(checked_at), findings, version },
+        &SystemReport { checked_at: to_rfc3339(checked_at), findings, version, administration },
     ))
 }
 

@@ -52,13 +52,10 @@ pub fn explain(reason: HoldReason, detail: &str) -> Text<String> {
             ],
         ],
         HoldReason::Keys => [
-            [
-                "短信公司不认这对密钥",
-                "请用 sudo yepiao setup 重新填写（或者改密钥文件里的 [sms]，再重启服务）",
-            ],
+            ["短信公司不认这对密钥", "请重新填写（密钥文件里的 [sms]），再重启服务"],
             [
                 "the provider does not accept the keys",
-                "Enter them again with sudo yepiao setup (or correct [sms] in the secrets file and restart the service)",
+                "Enter them again ([sms] in the secrets file), and restart the service",
             ],
         ],
         HoldReason::Permission => [
@@ -76,51 +73,48 @@ pub fn explain(reason: HoldReason, detail: &str) -> Text<String> {
         HoldReason::Signature => [
             [
                 "短信签名没有通过审核、已经停用，或者写错了",
-                "请到短信公司的网站核对；写错的，用 sudo yepiao setup 改正（或者改 --sms-signature）",
+                "请到短信公司的网站核对；写错的，在设置里改正（--sms-signature）",
             ],
             [
                 "the signature is not approved, is out of use or is misspelt",
-                "Compare it with the provider's website, and correct it with sudo yepiao setup (or in --sms-signature)",
+                "Compare it with the provider's website, and correct it in the settings (--sms-signature)",
             ],
         ],
         HoldReason::TestSignature => [
             [
                 "用的是短信公司的测试签名或测试模板，只能发给绑定过的手机",
-                "请申请单位自己的签名和模板，批下来以后用 sudo yepiao setup 填上",
+                "请申请单位自己的签名和模板，批下来以后在设置里填上",
             ],
             [
                 "the provider's test signature or template is in use, which reaches only phones that are bound to it",
-                "Register the organisation's own, and enter them with sudo yepiao setup",
+                "Register the organisation's own, and enter them in the settings",
             ],
         ],
         HoldReason::PresetSignature => [
             [
                 "阿里云不认这个签名或模板，以前赠送的签名可能已经停用",
-                "请到阿里云“短信认证”的控制台选一个现在可用的赠送签名，并核对模板编号，再用 sudo yepiao setup 填上（或者改 --sms-signature、--sms-template-ids）",
+                "请到阿里云“短信认证”的控制台选一个现在可用的赠送签名，并核对模板编号，再在设置里填上（--sms-signature、--sms-template-ids）",
             ],
             [
                 "Alibaba rejects the signature or template, and may have retired the signature",
-                "Pick a current signature in its SMS Authentication console, check the template ID, and enter them with sudo yepiao setup (or in --sms-signature and --sms-template-ids)",
+                "Pick a current signature in its SMS Authentication console, check the template ID, and enter them in the settings (--sms-signature and --sms-template-ids)",
             ],
         ],
         HoldReason::Template => [
             [
                 "模板没有通过审核，或者内容、编号、变量不对",
-                "请到短信公司的网站核对；编号填错的，用 sudo yepiao setup 改正（或者改 --sms-template-ids）",
+                "请到短信公司的网站核对；编号填错的，在设置里改正（--sms-template-ids）",
             ],
             [
                 "the template is not approved, or its text, id or variables are wrong",
-                "Compare it with the provider's website, and correct the id with sudo yepiao setup (or in --sms-template-ids)",
+                "Compare it with the provider's website, and correct the id in the settings (--sms-template-ids)",
             ],
         ],
         HoldReason::NoTemplateId => [
-            [
-                "有模板还没有填编号",
-                "审核通过后，请用 sudo yepiao setup 填上（或者改 --sms-template-ids，再重启服务）",
-            ],
+            ["有模板还没有填编号", "审核通过后，请在设置里填上（--sms-template-ids），再重启服务"],
             [
                 "the template has no id yet",
-                "Once it is approved, enter the id with sudo yepiao setup (or in --sms-template-ids, and restart the service)",
+                "Once it is approved, enter the id in the settings (--sms-template-ids), and restart the service",
             ],
         ],
     };

@@ -49,8 +49,11 @@ pub(super) fn start_all(
         "\n检查结果（以后在工作台的“系统”里看）：",
         "\nHealth checks (also on the staff console's System page):",
     ])?;
-    let doctor_outcome =
-        yepiao(if machine.has_systemd() { &["doctor", "--online"] } else { &["doctor"] });
+    let doctor_outcome = yepiao(if machine.has_systemd() {
+        &["doctor", "--format=sentences", "--online"]
+    } else {
+        &["doctor", "--format=sentences"]
+    });
     print(&format!("{}{}", doctor_outcome.output, doctor_outcome.errors), dialogue.lang)?;
     if dialogue.is_interactive && !plan.settings.get(ALERT_VARIABLE).is_empty() {
         report(dialogue, &yepiao(&["admin", "alert-test"]))?;
@@ -234,8 +237,9 @@ fn make_first_backup(
     plan: &SetupPlan,
 ) -> Result<(), Unusable> {
     let folder = plan.settings.get("YEPIAO_BACKUP_DIR");
-    let mut entries = std::fs::read_dir(machine.path(folder)).into_iter().flatten().flatten();
-    if entries.any(|entry| entry.file_name().to_string_lossy().starts_with("yepiao-auto-")) {
+    let backups = yepiao_api::BackupFolder::new(machine.path(folder));
+    if [backups.list_backups(), backups.list_unused()].iter().flatten().any(|list| !list.is_empty())
+    {
         return Ok(());
     }
 

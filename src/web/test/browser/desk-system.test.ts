@@ -58,6 +58,7 @@ it('the operator finds and fixes a failed health check, sends a test message, an
   await page.getByRole('button', { name: '重新检查' }).click();
   await page.getByText('正常的项目', { exact: true }).click();
   await backup.getByText(/最近一份是北京时间 \d+年\d+月\d+日/).waitFor();
+  await page.getByText('数据库已经是最新版本。').waitFor();
 
   await page.getByRole('button', { name: /账号：/ }).click();
   await page.getByRole('link', { name: '我的账号' }).click();

@@ -14,8 +14,8 @@ const BY_WEBHOOK: Subject<'static> =
     Subject(Topic::Alerts, ["故障提醒（群机器人）", "alerts by webhook"]);
 
 const ADD_WEBHOOK_ADVICE: Text = [
-    "请在企业微信、钉钉或飞书的群里添加机器人，再运行 sudo yepiao setup，填上它的网址",
-    "Add a bot to a WeCom, DingTalk or Feishu group, then enter its URL in sudo yepiao setup (or --alert-url)",
+    "请在企业微信、钉钉或飞书的群里添加机器人，再把它的网址填进设置（YEPIAO_ALERT_URL）",
+    "Add a bot to a WeCom, DingTalk or Feishu group, then set YEPIAO_ALERT_URL to its URL",
 ];
 
 pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
@@ -29,7 +29,7 @@ pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
                 BY_WEBHOOK.good([
                     "不好的项目会发到群里，每项每天一次",
                     "each bad finding is posted once a day",
-                ])
+                ]).in_english("Each failed check is posted to the group once a day")
             }),
         Ok(false) if sms_problem.is_none() => BY_WEBHOOK.note(
             [
@@ -37,24 +37,31 @@ pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
                 "not set up: when the SMS account is empty or fails, so does its alert, and nobody tells you. ",
             ],
             ADD_WEBHOOK_ADVICE,
-        ),
+        ).in_english("Chat alerts are not set up, so you will not be told if SMS stops working"),
         Ok(false) => BY_WEBHOOK.note(
             [
                 "没有设置，提醒短信也发不了：出了问题没有人会通知您，只能自己每天来看。",
                 "not set up, and no SMS can be sent either: nobody tells you of trouble, so look every day. ",
             ],
             ADD_WEBHOOK_ADVICE,
-        ),
+        ).in_english("No alerts can reach you, so look at these checks every day"),
     };
 
     let by_sms = match sms_problem {
-        Some([zh, en]) => BY_SMS
-            .explained(Level::Note, [&format!("发不了：{zh}"), &format!("none are sent: {en}")]),
+        Some([zh, en]) => {
+            let [_, cause] = BY_SMS.explained(Level::Note, [&zh, &en]).state;
+            let cause = cause.replace("service_trouble", "alert template (service_trouble)");
+            BY_SMS
+                .explained(Level::Note, [&format!("发不了：{zh}"), &format!("none are sent: {en}")])
+                .in_english(format!("Alerts cannot be sent by SMS, because {cause}"))
+        }
         None => describe_failure(conn, setup, AlertChannel::Sms, BY_SMS).unwrap_or_else(|| {
-            BY_SMS.good([
-                "有不好的项目，会发短信给系统管理员，每项每天一次",
-                "the operators get an SMS once a day for each bad finding",
-            ])
+            BY_SMS
+                .good([
+                    "有不好的项目，会发短信给系统管理员，每项每天一次",
+                    "the operators get an SMS once a day for each bad finding",
+                ])
+                .in_english("Operators get one SMS a day while a check is failing")
         }),
     };
 

@@ -31,8 +31,12 @@ pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
 
     let unlisted = log_count.saturating_sub(chains.len());
     let state = [format!("{unlisted} 份完整"), format!("{unlisted} are intact")];
-    let summary =
-        (unlisted > 0).then(|| Subject(Topic::AuditLog, ["操作记录", "audit logs"]).good(state));
+    let summary = (unlisted > 0).then(|| {
+        Subject(Topic::AuditLog, ["操作记录", "audit logs"]).good(state).worded([
+            format!("{unlisted} 份操作记录都完整"),
+            format!("{unlisted} audit logs are intact"),
+        ])
+    });
     summary.into_iter().chain(chains.iter().map(describe)).collect()
 }
 
@@ -49,10 +53,19 @@ fn describe(chain: &ChainStatus) -> Finding {
     let head = &chain.head_digest;
     match chain.fault {
         None => subject
-            .good([format!("{count} 条，完整。校验值 {head}"), format!("{count} entries, {head}")]),
-        Some(cause) => subject.bad(
-            [format!("断在 {count} {cause}；"), format!("broken at {count} {cause}; ")],
-            REPORT_TAMPERING,
-        ),
+            .good([format!("{count} 条，完整。校验值 {head}"), format!("{count} entries, {head}")])
+            .worded([
+                format!("记录完整，共 {count} 条。校验值是 {head}"),
+                format!("The log is intact. Its length is {count}, and its latest hash is {head}"),
+            ]),
+        Some(cause) => subject
+            .bad(
+                [format!("断在 {count} {cause}；"), format!("broken at {count} {cause}; ")],
+                REPORT_TAMPERING,
+            )
+            .worded([
+                format!("第 {count} 条以后的记录对不上（{cause}）"),
+                format!("The log is broken after entry {count} ({cause})"),
+            ]),
     }
 }

@@ -23,16 +23,18 @@ const BACK_UP_NOW: Text = [
 pub(super) fn check(setup: &Setup<'_>) -> Finding {
     let subject = Subject(Topic::Backup, ["自动备份", "automatic backups"]);
     let Some(folder) = setup.backup_folder else {
-        return subject.note(
-            [
-                "没有设置。服务器一坏，选票就找不回来了。",
-                "not set up: if this server fails, the votes are lost. ",
-            ],
-            [
-                "请运行 sudo yepiao setup；或者设置 YEPIAO_BACKUP_DIR，每晚运行 yepiao backup --rotate",
-                "Run sudo yepiao setup, or set YEPIAO_BACKUP_DIR, and run yepiao backup --rotate every night",
-            ],
-        );
+        return subject
+            .note(
+                [
+                    "没有设置。服务器一坏，选票就找不回来了。",
+                    "not set up: if this server fails, the votes are lost. ",
+                ],
+                [
+                    "请设置 YEPIAO_BACKUP_DIR，每晚运行 yepiao backup --rotate",
+                    "Set YEPIAO_BACKUP_DIR, and run yepiao backup --rotate every night",
+                ],
+            )
+            .in_english("Backups are not set up. If this server fails, the votes will be lost");
     };
 
     let path = folder.path().display();
@@ -58,15 +60,17 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
                     "请检查磁盘挂上没有、有没有空间，运行服务的用户能不能写入",
                     "Check that the disk is mounted, has free space and is writable by the service's user",
                 ],
-            );
+            ).in_english(format!("Backups and checkpoints cannot be saved in {path} ({error}). Voting is not affected"));
         }
     };
 
     let Some(last) = backups.last() else {
-        return subject.bad(
-            [format!("{path} 里还没有备份；"), format!("there is none in {path} yet; ")],
-            BACK_UP_NOW,
-        );
+        return subject
+            .bad(
+                [format!("{path} 里还没有备份；"), format!("there is none in {path} yet; ")],
+                BACK_UP_NOW,
+            )
+            .in_english(format!("There are no backups in {path} yet"));
     };
 
     let [local_time, time] = describe_time(last.made_at);
@@ -76,16 +80,19 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
             format!("最近一份是{local_time} 的，已经超过两天；"),
             format!("the last good one, of {time}, is older than two days; "),
         ];
-        return subject.bad(state, BACK_UP_NOW);
+        return subject
+            .bad(state, BACK_UP_NOW)
+            .in_english(format!("The latest backup is more than two days old ({time})"));
     }
 
-    let [zh, en] = if room::shares_disk(setup.database_url, folder.path()) {
+    let [zh, en, warning] = if room::shares_disk(setup.database_url, folder.path()) {
         [
             "。它和数据库在同一块磁盘上，请照使用说明定期复制到别处",
             ". That is the disk of the database, so copy them elsewhere regularly",
+            ". They are on the same disk as the database, so copy them elsewhere regularly",
         ]
     } else {
-        ["", ""]
+        ["", "", ""]
     };
     subject.good([
         format!(
@@ -94,7 +101,7 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
         format!(
             "the last good one is of {time}; {count} in {path}{en}. They cannot be read without the secrets file"
         ),
-    ])
+    ]).in_english(format!("The latest backup is from {time}. Backups are kept in {path} ({count} in all){warning}. You need the secrets file to use them"))
 }
 
 /// Checks that the backups belong to this database. Other checks report read errors.
@@ -112,7 +119,7 @@ pub(super) fn check_origin(conn: &mut Connection, setup: &Setup<'_>) -> Option<F
                 "原来的数据库丢了的话，请照使用说明从备份恢复；确实要从头开始，请把这些备份移到别处",
                 "If that database was lost, follow the manual to restore it. To start afresh, move these backups elsewhere",
             ],
-        )
+        ).in_english(format!("Backups have stopped, because those in {path} belong to another database"))
     })
 }
 

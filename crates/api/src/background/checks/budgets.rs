@@ -128,7 +128,7 @@ fn check_file_space(
                 "请在“系统”页的“用量和额度”里填上数据库的容量",
                 "enter the database's size under System, Usage and limits, or with --database-mib",
             ],
-        )));
+        ).in_english("No space is reserved for ballots, because the database's disk cannot be measured")));
     };
 
     let free_mib = free_bytes >> 20;

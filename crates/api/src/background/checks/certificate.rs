@@ -26,7 +26,7 @@ const MAX_ADDRESSES: usize = 3;
 const DAY_SECS: u64 = DAY_MS.unsigned_abs() / 1000;
 
 const RENEW: Text = [
-    "自动申请的证书：请检查域名解析到本机、80 和 443 端口开着。自己的证书：请换上新的，再运行 sudo yepiao setup",
+    "自动申请的证书：请检查域名解析到本机、80 和 443 端口开着。自己的证书：请换上新的",
     "If the proxy manages the certificate, check that the domain points to this server and that ports 80 and 443 are open. If you manage it yourself, install a new one",
 ];
 
@@ -39,29 +39,33 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
                 format!("none: the public address is {url}, which only this computer can open, so polls use paper only. "),
             ],
             [
-                "要让业主用手机，请运行 sudo yepiao setup 设置域名",
-                "To let owners use their phones, set a domain with sudo yepiao setup or --public-url",
+                "要让业主用手机，请在有域名的服务器上运行业票",
+                "To let owners use their phones, run Yepiao on a server with a domain name",
             ],
-        );
+        ).worded([format!("只有这台电脑能打开 {url}，表决只能用纸质选票"), format!("Only this computer can open {url}, so polls use paper ballots only")]);
     };
     if !setup.may_connect {
-        return SUBJECT.note(
-            ["没有检查；", "not checked; "],
-            ["加上 --online 就会连接公开网址", "add --online to connect to the public address"],
-        );
+        return SUBJECT
+            .note(
+                ["没有检查；", "not checked; "],
+                ["加上 --online 就会连接公开网址", "add --online to connect to the public address"],
+            )
+            .worded(["这次没有检查证书", "The certificate was not checked"]);
     }
 
     // Tests and trials may be configured with somebody else's address.
     let is_loopback =
         host == "localhost" || host.parse::<IpAddr>().is_ok_and(|address| address.is_loopback());
     if !is_loopback && !setup.secrets.as_ref().is_ok_and(|keyed| !keyed.is_test) {
-        return SUBJECT.note(
-            [
-                "没有检查：没有正式的密钥时，不连接别的机器；",
-                "not checked: no other machine is asked without secrets for production; ",
-            ],
-            ["正式使用请换成正式的密钥", "use production secrets for a real vote"],
-        );
+        return SUBJECT
+            .note(
+                [
+                    "没有检查：没有正式的密钥时，不连接别的机器；",
+                    "not checked: no other machine is asked without secrets for production; ",
+                ],
+                ["正式使用请换成正式的密钥", "use production secrets for a real vote"],
+            )
+            .in_english("The certificate is checked only when production secrets are in use");
     }
 
     let roots = match load_roots(setup.https_ca_file) {
@@ -147,25 +151,32 @@ fn describe_validity(validity: &RangeInclusive<u64>, now: u64, has_private_roots
     } else if days < 21 && left < lifetime.div_euclid(4) {
         Level::Note
     } else {
-        let [zh, en] = if has_private_roots {
+        let [zh, en, warning] = if has_private_roots {
             [
                 "。这次也信任了另外指定的证书机构，业主的手机未必信任它",
                 ". Phones may not know the authorities of --https-ca-file",
+                ". Phones may not trust the authorities in --https-ca-file",
             ]
         } else {
-            ["", ""]
+            ["", "", ""]
         };
-        return SUBJECT.good([
-            format!("可信，还有 {days} 天到期{zh}"),
-            format!("trusted, {days} days left{en}"),
-        ]);
+        return SUBJECT
+            .good([
+                format!("可信，还有 {days} 天到期{zh}"),
+                format!("trusted, {days} days left{en}"),
+            ])
+            .in_english(format!(
+                "The certificate is trusted, and expires in {days} days{warning}"
+            ));
     };
 
     let state = [
         format!("只剩 {days} 天就到期，到期后业主打不开投票页。"),
         format!("only {days} days left, after which owners cannot open the pages. "),
     ];
-    SUBJECT.finding(level, state, RENEW)
+    SUBJECT.finding(level, state, RENEW).in_english(format!(
+        "The certificate expires in {days} days. After that, owners cannot open the site"
+    ))
 }
 
 fn describe_failure(url: &str, error: &io::Error) -> Finding {
@@ -181,7 +192,7 @@ fn describe_failure(url: &str, error: &io::Error) -> Finding {
                 "请用手机打开这个网址。打不开的话，检查域名解析，以及安全组里的 80 和 443 端口",
                 "Open it on a phone. If that fails too, check the domain's DNS entry and ports 80 and 443 in the firewall",
             ],
-        );
+        ).in_english(format!("The certificate was not checked, because this server cannot reach {url} ({error})"));
     };
 
     match tls_error {
@@ -190,13 +201,13 @@ fn describe_failure(url: &str, error: &io::Error) -> Finding {
         ) => SUBJECT.bad(
             ["已经过期，业主打不开投票页。", "it has expired, and owners cannot open the pages. "],
             RENEW,
-        ),
+        ).in_english("The certificate has expired, so owners cannot open the site"),
         rustls::Error::InvalidCertificate(
             CertificateError::NotValidYet | CertificateError::NotValidYetContext { .. },
         ) => SUBJECT.bad(
             ["还没有生效；", "it is not valid yet; "],
             ["请核对服务器的时间", "check the clock of this server"],
-        ),
+        ).in_english("The certificate is not valid yet"),
         rustls::Error::InvalidCertificate(
             CertificateError::NotValidForName | CertificateError::NotValidForNameContext { .. },
         ) => SUBJECT.bad(
@@ -208,17 +219,17 @@ fn describe_failure(url: &str, error: &io::Error) -> Finding {
                 "请核对域名解析，或者换上这个域名的证书",
                 "check the domain's DNS entry, or install a certificate for this name",
             ],
-        ),
+        ).in_english(format!("The certificate does not cover {url}, so browsers block the site")),
         rustls::Error::InvalidCertificate(_) => SUBJECT.bad(
             ["不受信任，浏览器会拦住业主；", "it is not trusted, so browsers stop the owners; "],
             [
                 "请用公认的机构签发的证书，证书文件里要带上中间证书",
                 "use a certificate from a public authority, and include its intermediate certificates in the file",
             ],
-        ),
+        ).in_english("The certificate is not trusted, so browsers block the site"),
         _ => SUBJECT.bad(
             [format!("{url} 没有出示证书（{error}）。"), format!("{url} shows none ({error}). ")],
             RENEW,
-        ),
+        ).in_english(format!("{url} did not present a certificate ({error})")),
     }
 }

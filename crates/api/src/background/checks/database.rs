@@ -3,15 +3,16 @@
 use yepiao_election::language::Text;
 use yepiao_flows::accounts::estate_rules::holidays;
 use yepiao_flows::base::clock;
-use yepiao_flows::upkeep::moving;
+use yepiao_flows::upkeep::{moving, restoring};
 use yepiao_flows::voting::log::continuity::Replication;
 use yepiao_flows::voting::polls::{self, MissingHolidays};
+use yepiao_store::base::catalog;
 use yepiao_store::base::identity::{self, Identity};
 use yepiao_store::voting::restoration;
 use yepiao_store::{self as store, Connection, Link, StoreError};
 
 use crate::background::checks::finding::Subject;
-use crate::background::checks::{Finding, Setup, Topic, audit_logs, backup, sms};
+use crate::background::checks::{Finding, Level, Setup, Topic, audit_logs, backup, sms};
 use crate::state::clock::describe_time;
 
 /// The advice for a query that failed.
@@ -41,15 +42,22 @@ pub(super) fn check(
     let conn = &mut connection;
     let mut findings = Vec::new();
     if link.is_unencrypted() {
-        findings.push(subject.note(
-            ["到数据库的连接没有加密（TLS）。", "it is reached without TLS. "],
-            [
-                "不是专用网络的话，请在地址里加上 sslmode=verify-full",
-                "Unless the network is private, add sslmode=verify-full to its URL",
-            ],
-        ));
+        findings.push(
+            subject
+                .note(
+                    ["到数据库的连接没有加密（TLS）。", "it is reached without TLS. "],
+                    [
+                        "不是专用网络的话，请在地址里加上 sslmode=verify-full",
+                        "Unless the network is private, add sslmode=verify-full to its URL",
+                    ],
+                )
+                .in_english("The database connection is not encrypted"),
+        );
     }
 
+    if !setup.is_brief {
+        findings.extend(check_completeness(conn));
+    }
     match check_schema_version(conn) {
         Ok(good) => findings.push(good),
         // The other checks need the tables of this version.
@@ -80,20 +88,48 @@ pub(super) fn check(
     findings
 }
 
+/// Checks for a partly restored database. Other checks report read errors.
+fn check_completeness(conn: &mut Connection) -> Option<Finding> {
+    let [zh, en] = restoring::find_partial_restore(conn).ok()??;
+
+    Some(Subject(Topic::Database, ["资料不完整", "missing data"]).explained(Level::Bad, [&zh, &en]))
+}
+
 fn check_schema_version(conn: &mut Connection) -> Result<Finding, Box<Finding>> {
     let subject = Subject(Topic::Database, ["数据库版本", "form"]);
     let bad = match store::pending_names(conn) {
-        Ok(pending) if pending.is_empty() => return Ok(subject.good(["最新", "this program's"])),
+        Ok(pending) if pending.is_empty() => {
+            return Ok(subject
+                .good(["最新", "this program's"])
+                .worded(["数据库已经是最新版本", "The database is up to date"]));
+        }
         Ok(pending) => {
             let names = pending.join(", ");
-            subject.bad(
-                ["", ""],
+            subject
+                .bad(
+                    ["", ""],
+                    [
+                        format!("请运行 yepiao migrate： {names}"),
+                        format!("run yepiao migrate: {names}"),
+                    ],
+                )
+                .worded([
+                    "数据库还没有更新到本程序的版本",
+                    "The database has not been upgraded to this version",
+                ])
+        }
+        Err(store::MigrationFault::Store(error @ StoreError::Forbidden(_))) => {
+            subject.failed(&error, StoreError::GRANT_ADVICE)
+        }
+        Err(fault) if matches!(catalog::has_table(conn, "schema_migrations"), Ok(false)) => subject
+            .failed(
+                &fault,
                 [
-                    format!("请运行 yepiao migrate： {names}"),
-                    format!("run yepiao migrate: {names}"),
+                    "请运行 yepiao migrate，或者从备份恢复",
+                    "run yepiao migrate, or restore a backup",
                 ],
             )
-        }
+            .worded(["数据库里还没有业票的表", "Yepiao's tables were not found"]),
         Err(fault) => subject.failed(
             &fault,
             ["请使用最后更新过这个数据库的程序版本", "use the version that last migrated it"],
@@ -105,8 +141,17 @@ fn check_schema_version(conn: &mut Connection) -> Result<Finding, Box<Finding>> 
 fn check_guards(conn: &mut Connection) -> Finding {
     let subject = Subject(Topic::Database, ["记录的防改保护", "guards of the log"]);
     match store::missing_guards(conn) {
-        Ok(missing) if missing.is_empty() => subject.good(["有", "there"]),
-        Ok(missing) => subject.failed(&missing.join(", "), REPORT_TAMPERING),
+        Ok(missing) if missing.is_empty() => subject.good(["有", "there"]).worded([
+            "已经开启，数据库不接受对已有记录的修改",
+            "The database rejects changes to existing log entries",
+        ]),
+        Ok(missing) => {
+            let tables = missing.join(", ");
+            subject.failed(&tables, REPORT_TAMPERING).worded([
+                format!("这些表的防改保护不见了：{tables}"),
+                format!("These tables are no longer protected against changes: {tables}"),
+            ])
+        }
         Err(error) => subject.failed(&error, CHECK_DATABASE_ADVICE),
     }
 }
@@ -120,7 +165,9 @@ fn check_clock(conn: &mut Connection, setup: &Setup<'_>) -> Finding {
     let jump = if setup.has_test_clock { Ok(None) } else { detect_jump(conn, setup.now) };
 
     match jump {
-        Ok(None) => subject.good([&local_now, &now]),
+        Ok(None) => subject
+            .good([&local_now, &now])
+            .worded([format!("现在是{local_now}"), format!("The time is {now}")]),
         Ok(Some(seen)) => {
             let [local_seen, seen] = describe_time(seen);
             subject.bad(
@@ -136,7 +183,7 @@ fn check_clock(conn: &mut Connection, setup: &Setup<'_>) -> Finding {
                         "Correct the clock if it is wrong; if it is right, confirm it in the staff console or run yepiao admin confirm-clock. The service last ran at {seen}"
                     ),
                 ],
-            )
+            ).in_english(format!("All polls are paused, because the clock has jumped to {now}"))
         }
         Err(error) => subject.failed(&error, CHECK_DATABASE_ADVICE),
     }
@@ -146,7 +193,9 @@ fn check_writing(conn: &mut Connection) -> Finding {
     let subject = Subject(Topic::Database, ["数据库写入", "writing"]);
     match store::check_writable(conn) {
         // `Busy` means that another connection is writing, so the database is writable.
-        Ok(()) | Err(StoreError::Busy) => subject.good(["可以", "the database takes changes"]),
+        Ok(()) | Err(StoreError::Busy) => subject
+            .good(["可以", "the database takes changes"])
+            .worded(["数据库可以正常写入", "The database accepts changes"]),
         Err(StoreError::ReadOnly) => subject.bad(
             [
                 "数据库是只读的，不能登录，也不能投票。",
@@ -188,7 +237,7 @@ fn check_identity(conn: &mut Connection, replication: Replication) -> Vec<Findin
                 "the server does not tell its timeline, so a failover goes unnoticed: ",
             ],
             ["每次切换以后请运行 yepiao restore", "run yepiao restore after each failover"],
-        ));
+        ).in_english("Yepiao cannot detect a failover, because the server does not report its timeline"));
     }
 
     if replication == Replication::Synchronous && !store::waits_for_standby(conn).unwrap_or(false) {
@@ -211,7 +260,11 @@ fn check_identity(conn: &mut Connection, replication: Replication) -> Vec<Findin
 fn check_move(conn: &mut Connection) -> Option<Finding> {
     let subject = Subject(Topic::Database, ["搬迁", "move"]);
     match moving::find_startup_blocker(conn) {
-        Ok(blocker) => blocker.map(|advice| subject.bad(["", ""], advice)),
+        Ok(blocker) => blocker.map(|advice| {
+            subject
+                .bad(["", ""], advice)
+                .worded(["服务不能使用这个数据库", "The service cannot use this database"])
+        }),
         Err(error) => Some(subject.failed(&error, CHECK_DATABASE_ADVICE)),
     }
 }
@@ -222,11 +275,18 @@ fn check_restoration(conn: &mut Connection) -> Finding {
     match restoration::oldest_pending_time(conn)
         .and_then(|mark| Ok((mark, restoration::waiting_polls(conn)?)))
     {
-        Ok((None, _)) => subject.good(["没有", "none"]),
-        Ok((Some(_), waiting)) if waiting.is_empty() => subject.bad(
-            ["有，但没有表决在等：", "there, and no poll waits: "],
-            ["运行 yepiao admin resume", "run yepiao admin resume"],
-        ),
+        Ok((None, _)) => subject
+            .good(["没有", "none"])
+            .worded(["没有等待确认的恢复", "No restore is waiting to be confirmed"]),
+        Ok((Some(_), waiting)) if waiting.is_empty() => subject
+            .bad(
+                ["有，但没有表决在等：", "there, and no poll waits: "],
+                ["运行 yepiao admin resume", "run yepiao admin resume"],
+            )
+            .worded([
+                "数据库从备份恢复过，还没有确认",
+                "The database was restored, and the restore has not been confirmed yet",
+            ]),
         Ok((Some(_), waiting)) => {
             let polls = waiting.join(", ");
             subject.bad(
@@ -237,7 +297,7 @@ fn check_restoration(conn: &mut Connection) -> Finding {
                         "these polls are paused until you provide their last signed checkpoints (yepiao admin resume FILE…): {polls}"
                     ),
                 ],
-            )
+            ).worded(["数据库从备份恢复过，表决还没有继续", "The database was restored, and its polls have not resumed yet"])
         }
         Err(error) => subject.failed(&error, CHECK_DATABASE_ADVICE),
     }
@@ -273,11 +333,9 @@ fn check_holidays(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
         ];
         // Only a running service reports a failure, which alerts the operator. `doctor` reports a
         // note, because scripts depend on its exit code.
-        if setup.is_running && holidays::is_urgent(year, setup.now) {
-            subject.bad(state, advice)
-        } else {
-            subject.note(state, advice)
-        }
+        let is_urgent = setup.is_running && holidays::is_urgent(year, setup.now);
+        let level = if is_urgent { Level::Bad } else { Level::Note };
+        subject.finding(level, state, advice).worded([format!("还没有 {year} 年的放假安排，新的表决到时算不出期限"), format!("The holidays for {year} are missing, so new polls cannot calculate their deadlines")])
     }));
 
     for MissingHolidays { poll, year, is_fixable } in &polls {
@@ -294,7 +352,7 @@ fn check_holidays(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
                     "先录入这一年，再请负责人退回草案、重新公示名册",
                     "Enter that year's holidays, then ask the chair to go back to the draft and publish the roll again",
                 ],
-            )
+            ).worded([format!("这次表决的规则里没有 {year} 年的放假安排，会算不出期限"), format!("This poll's rules lack the holidays for {year}")])
         } else {
             subject.note(
                 [
@@ -305,12 +363,15 @@ fn check_holidays(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
                     "到时不会自动进行，由负责人写明理由后办理，理由会公开",
                     "the poll will not advance automatically, so the chair must publish a reason to continue",
                 ],
-            )
+            ).worded([format!("这次表决的规则里没有 {year} 年的放假安排，规则已经不能改了"), format!("This poll's rules lack the holidays for {year}, and can no longer be changed")])
         });
     }
 
     if findings.is_empty() {
-        findings.push(subject.good(["够用", "long enough"]));
+        findings.push(subject.good(["够用", "long enough"]).worded([
+            "表决要用到的放假安排都有了",
+            "The calendar covers every year that polls need",
+        ]));
     }
     findings
 }

@@ -44,6 +44,8 @@ pub struct Finding {
     pub state: Text<String>,
     /// How to fix the problem. Empty if there is no problem.
     pub advice: Text<String>,
+    /// The state as people are shown it. Unlike the state, it can be reworded at any time.
+    pub(super) wording: Text<String>,
 }
 
 /// The topic and name of the thing being checked.
@@ -90,6 +92,7 @@ impl Subject<'_> {
     /// A failure whose cause is not translated.
     pub(super) fn failed(self, cause: &impl Display, advice: Text<&str>) -> Finding {
         self.bad([format!("{cause}；"), format!("{cause}; ")], advice)
+            .worded([format!("检查没有通过：{cause}"), format!("The check failed: {cause}")])
     }
 
     pub(super) fn finding(
@@ -99,11 +102,14 @@ impl Subject<'_> {
         advice: Text<impl Into<String>>,
     ) -> Finding {
         let Self(topic, name) = self;
+        let state: Text<String> = state.map(Into::into);
+
         Finding {
             topic,
             level,
             subject: name.map(str::to_owned),
-            state: state.map(Into::into),
+            wording: state.clone(),
+            state,
             advice: advice.map(Into::into),
         }
     }

@@ -50,5 +50,5 @@ fn describe(fault: &KeyFault) -> Finding {
             "请从另外存着的密钥文件里把这一行抄回去，再重启服务。旧密钥要等 yepiao admin reseal 做完才能删",
             "Restore that line from your copy of the secrets file, and restart the service. Only remove an old key after running yepiao admin reseal",
         ],
-    )
+    ).in_english(format!("{en}, so the data encrypted with it cannot be read"))
 }

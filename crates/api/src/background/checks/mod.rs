@@ -2,7 +2,7 @@
 //! the staff console shows them on its System page.
 //!
 //! Scripts parse the English output of `doctor`, so the wording of subjects and states must not
-//! change.
+//! change. `wording.rs` turns them into sentences for people.
 
 mod alerts;
 mod audit_logs;
@@ -10,18 +10,22 @@ mod backup;
 mod budgets;
 mod certificate;
 mod database;
+mod desktop;
 mod finding;
 mod holiday_gaps;
+mod installation;
 mod keys;
 pub(crate) mod report_cache;
 mod running;
 mod slips;
 mod sms;
 mod time_stamps;
+mod wording;
 
 use std::path::Path;
 
 pub use finding::{Finding, Level, Topic};
+pub use installation::describe_administration;
 pub use report_cache::Report;
 pub use running::report;
 pub(crate) use running::run_brief;
@@ -116,17 +120,23 @@ fn check_secrets(setup: &Setup<'_>) -> Vec<Finding> {
         Err(cause) => return vec![subject.bad([cause, cause], ["", ""])],
     };
 
-    let mut findings = vec![subject.good(if keyed.is_test {
-        ["测试用", "for tests"]
+    let mut findings = vec![if keyed.is_test {
+        subject.good(["测试用", "for tests"]).worded(["用的是测试密钥", "Test secrets are in use"])
     } else {
-        ["正式", "for production"]
-    })];
+        subject
+            .good(["正式", "for production"])
+            .worded(["用的是正式密钥", "Production secrets are in use"])
+    }];
     findings.extend(sms::check(setup, &keyed.sms));
 
     let subject = Subject(Topic::RealNames, ["实名认证", "real-name service"]);
     findings.push(match &keyed.has_real_names {
-        Ok(true) => subject.good(["有", "there"]),
-        Ok(false) => subject.good(["不使用", "none (no --identity-url)"]),
+        Ok(true) => subject
+            .good(["有", "there"])
+            .worded(["已经接入实名认证", "A real-name service is configured"]),
+        Ok(false) => subject
+            .good(["不使用", "none (no --identity-url)"])
+            .worded(["没有使用实名认证", "No real-name service is in use"]),
         Err(cause) => subject.failed(cause, CORRECT_SETTING),
     });
     findings
@@ -141,7 +151,7 @@ fn check_proxies(setup: &Setup<'_>) -> Option<Finding> {
                 "前面的代理写 X-Forwarded-For 的话，请设为 1，否则全体业主共用一个访问限额",
                 "If the reverse proxy adds to X-Forwarded-For, set --proxies 1, or all owners will share one rate limit",
             ],
-        )
+        ).worded(["网址是 HTTPS 的，却没有设置代理", "The service uses HTTPS, but is not configured for a reverse proxy"])
     })
 }
 
@@ -157,13 +167,23 @@ fn check_disk(name: Text<&str>, disk: Option<DiskSpace>) -> Option<Finding> {
     };
 
     let level = match disk.free_space_level() {
-        FreeSpace::Enough => return Some(subject.good([free, format!("{free_mib} MiB free")])),
+        FreeSpace::Enough => {
+            return Some(
+                subject
+                    .good([free, format!("{free_mib} MiB free")])
+                    .in_english(format!("The disk has {free_mib} MiB free")),
+            );
+        }
         FreeSpace::Low => Level::Note,
         FreeSpace::Full => Level::Bad,
     };
-    Some(subject.finding(
-        level,
-        [format!("{free}；"), format!("{free_mib} MiB free; ")],
-        [format!("请腾出空间：{folder}"), format!("free up space in {folder}")],
-    ))
+    Some(
+        subject
+            .finding(
+                level,
+                [format!("{free}；"), format!("{free_mib} MiB free; ")],
+                [format!("请腾出空间：{folder}"), format!("free up space in {folder}")],
+            )
+            .in_english(format!("The disk has only {free_mib} MiB free")),
+    )
 }

@@ -35,7 +35,12 @@ pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> V
 
     let mut findings = match sender.way() {
         Way::Outbox => {
-            return vec![SUBJECT.good(["测试：只留在内存里", "for tests: kept in memory"])];
+            return vec![SUBJECT.good(["测试：只留在内存里", "for tests: kept in memory"]).worded(
+                [
+                    "短信只是模拟的，不会发到手机上",
+                    "Messages are simulated, and are not sent to phones",
+                ],
+            )];
         }
         Way::Nowhere => {
             let note = Subject(Topic::Messages, ["验证码", "codes to phones"]).note(
@@ -44,14 +49,24 @@ pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> V
                     "elections work without SMS, because staff check owners in person, but petitions and recorded votes need paper. ",
                 ],
                 [
-                    "要发短信，请运行 sudo yepiao setup，选择短信公司",
-                    "To send SMS, run sudo yepiao setup and choose a provider",
+                    "要发短信，请设置短信公司（YEPIAO_SMS_PROVIDER）",
+                    "To send SMS, configure a provider (YEPIAO_SMS_PROVIDER)",
                 ],
             );
-            return vec![SUBJECT.good(["不发送", "none are sent (no --sms-url)"]), note];
+            return vec![
+                SUBJECT.good(["不发送", "none are sent (no --sms-url)"]).worded([
+                    "没有设置短信，所以不发送",
+                    "SMS is not set up, so no messages are sent",
+                ]),
+                note,
+            ];
         }
         Way::Webhook if sender.provider() == Provider::Webhook => {
-            vec![SUBJECT.good(["发到网关", "to the gateway"])]
+            vec![
+                SUBJECT
+                    .good(["发到网关", "to the gateway"])
+                    .worded(["短信通过您的网关发送", "Messages are sent through your gateway"]),
+            ]
         }
         Way::Webhook => check_provider(setup, sender),
     };
@@ -71,7 +86,7 @@ pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> V
                 "还没有报备的话，请报 yepiao admin sms-templates 的第 4 套",
                 "If none is registered yet, register set 4 of yepiao admin sms-templates",
             ],
-        ));
+        ).in_english("Template set 1 is in use. It has no staff sign-in codes, password reset notices or alerts"));
     } else if notices::daily_quota(sender.coverage()) == 0 {
         findings.push(TEMPLATES.note(
             [
@@ -82,7 +97,7 @@ pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> V
                 "请补报 yepiao admin sms-templates --sms-templates 4 多出来的模板，再改用第 4 套",
                 "Register the extra templates listed by yepiao admin sms-templates --sms-templates 4, then switch to set 4",
             ],
-        ));
+        ).in_english("This template set has no phone change notices, staff sign-in codes, password reset notices or alerts"));
     }
 
     let subject = Subject(Topic::Messages, ["短信签名", "message signature"]);
@@ -96,8 +111,14 @@ pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> V
 /// Checks the settings of a built-in provider, and asks it about the account if that is allowed.
 fn check_provider(setup: &Setup<'_>, sender: &SmsSender) -> Vec<Finding> {
     // Missing template ids are the only possible failure at this point.
-    let describe_setting = |finding: SmsFinding| {
-        describe(if finding.level == SmsLevel::Bad { TEMPLATES } else { SUBJECT }, finding)
+    let describe_setting = |finding: SmsFinding| match finding.level {
+        SmsLevel::Bad => describe(TEMPLATES, finding),
+        SmsLevel::Note => describe(SUBJECT, finding),
+        SmsLevel::Good => {
+            let [_, route] = &finding.words;
+            let sentence = format!("Messages are sent {route}");
+            describe(SUBJECT, finding).in_english(sentence)
+        }
     };
     let mut findings: Vec<Finding> =
         sender.check_settings().into_iter().map(describe_setting).collect();
@@ -108,7 +129,11 @@ fn check_provider(setup: &Setup<'_>, sender: &SmsSender) -> Vec<Finding> {
         );
     } else {
         let advice = ["加上 --online 就会向短信公司查询", "add --online to ask the provider"];
-        findings.push(ACCOUNT.note(["没有检查；", "not checked; "], advice));
+        findings.push(
+            ACCOUNT
+                .note(["没有检查；", "not checked; "], advice)
+                .worded(["这次没有向短信公司查询", "The account was not checked"]),
+        );
     }
     findings
 }
@@ -217,7 +242,7 @@ fn describe_queue(waiting: i64, overdue: Millis, has_cause: bool) -> Finding {
         "fix the other SMS problems and these messages will be sent",
     ];
 
-    match (overdue >= OVERDUE_MS, has_cause) {
+    let finding = match (overdue >= OVERDUE_MS, has_cause) {
         (true, true) => QUEUE.bad(state, see_cause),
         (true, false) => QUEUE.bad(
             state,
@@ -230,5 +255,16 @@ fn describe_queue(waiting: i64, overdue: Millis, has_cause: bool) -> Finding {
             QUEUE.note([format!("{waiting} 条在等；"), format!("{waiting}; ")], see_cause)
         }
         (false, _) => QUEUE.good([format!("{waiting} 条"), waiting.to_string()]),
+    };
+
+    let [mut zh, mut en] = match waiting {
+        0 => ["没有等待发送的短信", "No messages are waiting"].map(String::from),
+        1 => ["有 1 条短信等待发送", "One message is waiting"].map(String::from),
+        _ => [format!("有 {waiting} 条短信等待发送"), format!("{waiting} messages are waiting")],
+    };
+    if overdue >= OVERDUE_MS {
+        zh.push_str(&format!("，已经 {minutes} 分钟没有发出"));
+        en.push_str(&format!(", and sending is {minutes} minutes behind"));
     }
+    finding.worded([zh, en])
 }

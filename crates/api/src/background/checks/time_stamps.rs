@@ -34,17 +34,19 @@ pub(super) fn check_password(setup: &Setup<'_>) -> Option<Finding> {
                 "请向机构要 https:// 的网址，这个密码不要用在别处",
                 "Ask the authority for an https:// URL, and do not use this password anywhere else",
             ],
-        )
+        ).worded(["密码没有加密就发出，网络上的人能看到", "The password is sent unencrypted"])
     })
 }
 
 fn describe_queue(conn: &mut Connection, now: Millis) -> store::Result<Finding> {
     let count = time_stamp::count_waiting(conn)?;
     let Some((since, failure)) = time_stamp::find_oldest_failure(conn)? else {
-        return Ok(SUBJECT.good([
-            format!("没有失败的申请，{count} 个在排队"),
-            format!("no request has failed, {count} waiting"),
-        ]));
+        return Ok(SUBJECT
+            .good([
+                format!("没有失败的申请，{count} 个在排队"),
+                format!("no request has failed, {count} waiting"),
+            ])
+            .in_english(format!("No request has failed, and the queue holds {count}")));
     };
 
     Ok(SUBJECT.finding(
@@ -58,5 +60,5 @@ fn describe_queue(conn: &mut Connection, now: Millis) -> store::Result<Finding> 
             "表决和公告不受影响，系统会自己重试。请核对网址（--tsa-url）和在机构的余额",
             "Nothing is held up, and requests are retried automatically. Check the address (--tsa-url) and your account there",
         ],
-    ))
+    ).in_english(format!("The authority did not issue a timestamp ({failure}), and the queue holds {count}")))
 }

@@ -19,8 +19,8 @@ use crate::outside::gateway::{GatewayMessage, SmsFault, SmsSender};
 use crate::state::transaction;
 
 const NOT_SET_UP: [&str; 2] = [
-    "还没有设置短信。请运行 sudo yepiao setup（或者设置 --sms-provider、--sms-url）",
-    "SMS are not set up. Run sudo yepiao setup (or set --sms-provider or --sms-url)",
+    "还没有设置短信。请设置短信公司（YEPIAO_SMS_PROVIDER）或短信网关（YEPIAO_SMS_URL）",
+    "SMS are not set up. Configure a provider (YEPIAO_SMS_PROVIDER) or a gateway (YEPIAO_SMS_URL)",
 ];
 
 fn to_fault(error: impl std::fmt::Display) -> SmsFault {
@@ -47,10 +47,10 @@ impl SmsSender {
         } else if !self.is_codes_only() && !self.templates.is_fourth() {
             Err(SmsFault::new(
                 format!(
-                    "现在用的这套短信模板里没有“{title}”。请运行 sudo yepiao setup --sms-templates 4，补上第 4 套多出来的模板"
+                    "现在用的这套短信模板里没有“{title}”。请补报第 4 套多出来的模板，再改用这一套（--sms-templates 4）"
                 ),
                 format!(
-                    "the set of templates in use has no {name}. Run sudo yepiao setup --sms-templates 4, and register the extra templates"
+                    "the set of templates in use has no {name}. Register the extra templates in set 4, then switch to it (--sms-templates 4)"
                 ),
             ))
         } else {

@@ -41,15 +41,15 @@ impl Site {
         let mut findings = Vec::new();
         if self.operator.is_none() || self.contact.is_none() {
             findings.push([
-                "没有填运营单位或联系方式。法律要求告诉业主是谁在处理个人信息；请用 sudo yepiao setup 填上（或者设置 YEPIAO_OPERATOR 和 YEPIAO_OPERATOR_CONTACT）",
-                "the operator's name or contact is not set. The law requires you to tell owners who processes their data; run sudo yepiao setup (or set YEPIAO_OPERATOR and YEPIAO_OPERATOR_CONTACT)",
+                "没有填运营单位或联系方式。法律要求告诉业主是谁在处理个人信息；请在设置里填上（YEPIAO_OPERATOR 和 YEPIAO_OPERATOR_CONTACT）",
+                "the operator's name or contact is not set. The law requires you to tell owners who processes their data. Set YEPIAO_OPERATOR and YEPIAO_OPERATOR_CONTACT",
             ]);
         }
 
         match &self.icp {
             None => findings.push([
-                "没有填 ICP 备案号。在中国大陆开办的网站要把它写在首页底部；请用 sudo yepiao setup 填上（或者设置 YEPIAO_ICP）",
-                "no ICP number is set. A website in mainland China has to show it at the foot of its home page; run sudo yepiao setup (or set YEPIAO_ICP)",
+                "没有填 ICP 备案号。在中国大陆开办的网站要把它写在首页底部；请在设置里填上（YEPIAO_ICP）",
+                "no ICP number is set. A website in mainland China has to show it at the foot of its home page. Set YEPIAO_ICP",
             ]),
             Some(number) if !is_icp_number(number) => findings.push([
                 "ICP 备案号的写法不对。请照备案通知写全，例如 吉ICP备2026000001号-1",

@@ -48,11 +48,11 @@ const WHAT_TO_DO = said('怎么办：', 'What to do: ');
 
 <template>
   <ul class="list findings">
-    <li v-for="({ topic, level, subject, state, advice }, index) in findings" :key="index">
+    <li v-for="({ topic, level, subject, state, title, summary, advice }, index) in findings" :key="index">
       <span class="tile" :class="LEVELS[level].tone"><AppIcon :icon="ICONS[topic]" /></span>
       <div class="grow">
-        <b>{{ say(subject) }}</b>
-        <p>{{ say(withLocalTimes(state)) }}</p>
+        <b>{{ say(title ?? subject) }}</b>
+        <p>{{ say(withLocalTimes(summary ?? state)) }}</p>
         <p v-if="advice" class="advice"><b>{{ say(WHAT_TO_DO) }}</b>{{ say(withLocalTimes(advice)) }}</p>
       </div>
       <span class="tag" :class="LEVELS[level].tone">{{ say(LEVELS[level].name) }}</span>

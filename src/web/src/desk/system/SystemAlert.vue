@@ -12,7 +12,7 @@ const report = ask(() => loadReport(false));
 watch(reportRevision, () => report.again());
 const alert = computed(() => {
   const subjects = new Map(
-    filterByLevel(report.value?.findings ?? [], 'bad').map(({ subject }) => [subject.en, subject]),
+    filterByLevel(report.value?.findings ?? [], 'bad').map(({ subject, title }) => [subject.en, title ?? subject]),
   );
   if (subjects.size === 0) return undefined;
   const { zh, en } = listed([...subjects.values()]);

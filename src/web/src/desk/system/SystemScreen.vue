@@ -8,7 +8,7 @@ import { say } from '../../base/lang.ts';
 import AppIcon from '../../base/parts/AppIcon.vue';
 import AskedPart from '../../base/parts/AskedPart.vue';
 import FoldPart from '../../base/parts/FoldPart.vue';
-import { hasSms } from '../../base/service.ts';
+import { hasSms, service } from '../../base/service.ts';
 import { moment } from '../calendar.ts';
 import PageActions from '../parts/PageActions.vue';
 import UsagePart from '../usage/UsagePart.vue';
@@ -54,10 +54,6 @@ const T = {
   checkInProgress: said('正在检查…', 'Checking…'),
   checkedAt: said('检查时间：', 'Checked: '),
   version: said('业票版本：', 'Yepiao version: '),
-  commands: said(
-    '命令要登录服务器运行。用安装包或 yepiao setup 装的：除了 sudo yepiao setup，其他命令请把 yepiao 换成 sudo yepiaoctl。',
-    'Run these commands on the server. If you installed with the package or yepiao setup, replace yepiao with sudo yepiaoctl, except in sudo yepiao setup.',
-  ),
   goodFindings: said('正常的项目', 'Passed checks'),
 };
 </script>
@@ -79,7 +75,7 @@ const T = {
         </header>
         <template v-if="groups.bad.length + groups.notes.length > 0">
           <FindingLines :findings="[...groups.bad, ...groups.notes]" />
-          <p class="soft small">{{ say(T.commands) }}</p>
+          <p v-if="value.administration && !service.isDesktop" class="soft small">{{ say(value.administration) }}</p>
         </template>
         <p class="soft small">{{ say(T.version) }}{{ value.version }}</p>
       </section>
