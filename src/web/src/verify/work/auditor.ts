@@ -7,7 +7,7 @@ import { conclusion, isValid } from '../../audit/archive/report.ts';
 import type { Checker } from '../../audit/checker.ts';
 import { auditEvidence } from '../../audit/evidence/audit.ts';
 import { openEvidenceContainer } from '../../audit/evidence/files.ts';
-import { inputOf, type Source } from '../../audit/input.ts';
+import { inputOf, sourceOf, type Source } from '../../audit/input.ts';
 import { archiveObject, recordObject } from '../../audit/machine.ts';
 import { auditRecord } from '../../audit/record/audit.ts';
 import { compare } from '../../audit/record/compare.ts';
@@ -24,14 +24,18 @@ import { namesOtherPoll } from '../../audit/saved.ts';
 import { STAMP_FAULTS } from '../../audit/stamp.ts';
 import { hex, textOf } from '../../crypto/bytes.ts';
 import { Hasher } from '../../crypto/hash.ts';
-import type { Held, Opened, RecordView, Reply, Task, Update } from './messages.ts';
+import type { FileContent, Held, Opened, RecordView, Reply, Task, Update } from './messages.ts';
 
 /** Only workers have it. */
 declare const FileReaderSync: new () => { readAsArrayBuffer(blob: Blob): ArrayBuffer };
 
 /** A file of the device, read where it is asked for. */
-export function sourceOfBlob(file: Blob): Source {
+function sourceOfFile(file: FileContent): Source {
+  if (file instanceof ArrayBuffer) return sourceOf(new Uint8Array(file));
+
   const reader = new FileReaderSync();
+  // Fail now if the file is unreadable, because a later check could mistake that for a fault in the record.
+  reader.readAsArrayBuffer(file.slice(0, 1));
   return { size: file.size, read: (from, length) => new Uint8Array(reader.readAsArrayBuffer(file.slice(from, from + length))) };
 }
 
@@ -55,7 +59,7 @@ export class Auditor {
     try {
       switch (task.kind) {
         case 'audit':
-          return this.reply({ kind: 'opened', opened: await this.audit({ ...sourceOfBlob(task.file), listing: task.listing }, task.name) });
+          return this.reply({ kind: 'opened', opened: await this.audit({ ...sourceOfFile(task.file), listing: task.listing }, task.name) });
         case 'note':
           return this.reply({ kind: 'held', held: holdNote(task.bytes, this.needRecord(), task.later) });
         case 'later':
@@ -65,7 +69,7 @@ export class Auditor {
           return this.reply({ kind: 'held', held: { what: 'stamp', ...verdict } });
         }
         case 'older':
-          return this.reply({ kind: 'held', held: older(sourceOfBlob(task.file), this.needRecord()) });
+          return this.reply({ kind: 'held', held: older(sourceOfFile(task.file), this.needRecord()) });
         case 'reveal':
           return this.reply({ kind: 'revealed', revealed: rebuild(task.text, task.election ?? this.election) });
       }

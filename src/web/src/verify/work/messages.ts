@@ -27,10 +27,13 @@ export type CheckReply =
   | { readonly kind: 'ballots'; readonly checked: readonly Checked[] }
   | { readonly kind: 'points'; readonly faults: readonly ({ readonly code: Code; readonly message: string } | undefined)[] };
 
+/** A file, or a copy of its bytes if the browser does not let workers read it. */
+export type FileContent = Blob | ArrayBuffer;
+
 /** From the page to the auditor, one at a time. */
 export type Task =
   /** Audit a file: a record, an archive or an evidence file. */
-  | { readonly kind: 'audit'; readonly file: Blob; readonly name: string; readonly listing: readonly UnpackedFile[] | undefined }
+  | { readonly kind: 'audit'; readonly file: FileContent; readonly name: string; readonly listing: readonly UnpackedFile[] | undefined }
   /** Hold a receipt or a kept head of the log against the record that was audited, and entries that the log got later. */
   | { readonly kind: 'note'; readonly bytes: Uint8Array; readonly later: readonly Uint8Array[] }
   /** Update the disclosure of the record called `name` with entries that were logged after it was made. */
@@ -38,7 +41,7 @@ export type Task =
   /** Hold a time stamp against the record. */
   | { readonly kind: 'stamp'; readonly bytes: Uint8Array; readonly name: string }
   /** Hold an older copy of the record against it. */
-  | { readonly kind: 'older'; readonly file: Blob }
+  | { readonly kind: 'older'; readonly file: FileContent }
   /** Rebuild a checked ballot: with the election of the file that was audited, or with these bytes. */
   | { readonly kind: 'reveal'; readonly text: string; readonly election: Uint8Array | undefined };
 

@@ -16,6 +16,15 @@ export interface Progress {
 /** The work was given up: by the user, or because a worker died. */
 export class GivenUp extends Error {}
 
+/**
+ * Repeats a task with the file's bytes, because WebKit does not let the workers of a `file:` page read files. This is
+ * only a fallback, since it holds the whole file in memory.
+ */
+async function sendCopy(auditor: Worker, task: Extract<Task, { file: unknown }>): Promise<void> {
+  const file = task.file instanceof Blob ? await task.file.arrayBuffer() : task.file;
+  auditor.postMessage({ ...task, file }, [file]);
+}
+
 export class Team {
   #workers: Worker[] = [];
   #auditor: Worker | undefined;
@@ -70,9 +79,16 @@ export class Team {
   ): Promise<Extract<Reply, { kind: K }>> {
     const auditor = (this.#auditor ??= this.#start());
     return new Promise((resolve, reject) => {
+      let wasCopied = false;
       this.#reject = reject;
       auditor.onmessage = ({ data }: MessageEvent<Reply>) => {
         if (data.kind === 'progress') return progress?.(data);
+        if (data.kind === 'failed' && data.reason === 'NotReadableError' && 'file' in task && !wasCopied) {
+          wasCopied = true;
+          sendCopy(auditor, task).catch(() => reject(new GivenUp(data.reason)));
+          return;
+        }
+
         this.#reject = undefined;
         if (data.kind === kind) resolve(data as Extract<Reply, { kind: K }>);
         else reject(new GivenUp(data.kind === 'failed' ? data.reason : data.kind));
