@@ -52,7 +52,9 @@ impl Letterhead {
     pub(super) fn build_margin_style(&self) -> String {
         match self.trial_mark.as_str() {
             "" => String::new(),
-            mark => format!("@page{{@bottom-left{{content:'{mark}';font-size:8pt}}}}"),
+            mark => {
+                format!("@page{{@bottom-left{{content:'{mark}';font-size:8pt;margin-left:15mm}}}}")
+            }
         }
     }
 }

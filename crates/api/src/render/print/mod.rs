@@ -56,6 +56,8 @@ use ring::digest::{SHA256, digest};
 use crate::render::print::frame::Letterhead;
 use crate::render::qr;
 
+/// The body is as wide as the paper, and its padding provides the side margins. WebKit enlarges a
+/// narrower body when it prints, which pushes the end of each sheet onto another page.
 const BASE_STYLE: &str = include_str!("styles/base.css");
 const PAGE_NUMBER_STYLE: &str = "@page{@bottom-center{content:'第 ' counter(page) ' 页，共 ' counter(pages) ' 页';font-size:8pt}}";
 /// Number of hex digits in a printed digest. With only 16, the author of a text could find a
