@@ -9,6 +9,7 @@ import AppIcon from '../base/parts/AppIcon.vue';
 import FoldPart from '../base/parts/FoldPart.vue';
 import TextField from '../base/parts/TextField.vue';
 import QrCode from '../base/QrCode.vue';
+import { canSaveFiles, OPEN_IN_BROWSER } from '../base/save.ts';
 import GuideFrame from '../guide/GuideFrame.vue';
 import PassphraseForm from '../guide/PassphraseForm.vue';
 import { runTask } from '../guide/task.ts';
@@ -42,7 +43,8 @@ const goToPrint = (): boolean => delete state.fresh;
 <template>
   <GuideFrame :title="T.title" :stages="STAGES" :at="STEPS[step][0]" :heading="STEPS[step][1]">
     <template #about><p v-if="size" class="soft">{{ say(size) }}</p></template>
-    <template v-if="step === 'start'">
+    <p v-if="!canSaveFiles()" class="note warn"><AppIcon :icon="TriangleAlert" />{{ say(OPEN_IN_BROWSER) }}</p>
+    <template v-else-if="step === 'start'">
       <p>{{ say(T.what) }}</p>
       <p>{{ say(T.why) }}</p>
       <FilePick :label="T.first" main @files="takeFile" />

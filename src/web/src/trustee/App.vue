@@ -1,12 +1,13 @@
 <script setup lang="ts">
 /** The trustee's page. It shows the current step, with the other trustees' progress below it. */
-import { Archive, CircleX, Download, KeyRound, WifiOff } from 'lucide';
+import { Archive, CircleX, Download, KeyRound, TriangleAlert, WifiOff } from 'lucide';
 import { computed } from 'vue';
 import { say } from '../base/lang.ts';
 import { remembered, TRUSTEE_FROM_DESK_KEY } from '../base/memory.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
 import FoldPart from '../base/parts/FoldPart.vue';
 import OfflinePage from '../base/parts/OfflinePage.vue';
+import { canSaveFiles } from '../base/save.ts';
 import { W } from '../base/words.ts';
 import { saveFile } from '../guide/files.ts';
 import GuideFrame from '../guide/GuideFrame.vue';
@@ -28,12 +29,15 @@ import { STAGES, STEPS, T } from './words.ts';
 begin();
 const isFromStaffConsole = remembered(TRUSTEE_FROM_DESK_KEY) !== undefined;
 const isAt = (...steps: Step[]): boolean => steps.includes(step.value);
+/** Making a key and signing both save a new key file, so the page stops before it even asks for the key. */
+const needsOtherBrowser = computed(() => !canSaveFiles() && !isAt('start', 'ready', 'done', 'cancelled'));
 const stage = computed(() => {
   const isChecking = isAt('check') || (isAt('open') && isCounting.value);
   // The record is checked again on each visit, which must not look like a second request to sign.
   return STEPS[isChecking ? (me.value?.signature ? 'decrypt' : 'check') : step.value][0];
 });
 const heading = computed(() => {
+  if (needsOtherBrowser.value) return T.otherBrowser;
   if (isSingleFile && state.share) return T.lastFile;
   return isAt('rounds') && board.value?.trustees.length === 1 ? T.prepareAlone : STEPS[step.value][1];
 });
@@ -52,6 +56,7 @@ const heading = computed(() => {
     }}</button>
 
     <p v-if="isAt('start')">{{ say(isSingleFile ? T.offline : link && !state.unreached ? W.waiting : T.noLink) }}</p>
+    <p v-else-if="needsOtherBrowser" class="note warn"><AppIcon :icon="TriangleAlert" />{{ say(T.weChat) }}</p>
     <PromiseStep v-else-if="isAt('promise')" />
     <KeepStep v-else-if="isAt('keep') && state.fresh" :file="state.fresh" />
     <KeyOpener v-else-if="isAt('open')" />

@@ -137,6 +137,7 @@ export const T = {
     '钥匙是一个小文件，投票结束后要用它才能算出结果。不要和别的保管人共用一台手机或电脑。',
     'Your key is a small file that is needed to produce the result. Do not make it on a phone or computer that another trustee uses.',
   ),
+  otherBrowser: said('请换一个浏览器', 'Use another browser'),
   weChat: said(
     '微信里存不了钥匙文件。请改用手机自带的浏览器或者电脑：登录工作台，或者打开负责人发来的链接。',
     'WeChat cannot save a key file. Use your phone’s own browser or a computer, and sign in to the staff console or open the chair’s link there.',
