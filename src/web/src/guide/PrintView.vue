@@ -5,6 +5,7 @@ import { onBeforeUnmount, onMounted, useTemplateRef } from 'vue';
 import { said, type Said } from '../audit/said.ts';
 import { say } from '../base/lang.ts';
 import AppIcon from '../base/parts/AppIcon.vue';
+import FitToScreen from '../base/parts/FitToScreen.vue';
 import './preview.css';
 
 defineProps<{ note: Said }>();
@@ -38,7 +39,7 @@ const BACK = said('返回', 'Back');
         >
         <button type="button" class="button" @click="$emit('close')">{{ say(BACK) }}</button>
       </div>
-      <div class="sheets"><slot /></div>
+      <FitToScreen><div class="sheets"><slot /></div></FitToScreen>
     </main>
   </Teleport>
 </template>

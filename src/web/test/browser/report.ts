@@ -8,7 +8,7 @@ import { axeViolations, shoot } from './site.ts';
 export async function printReport(page: Page, name: string, [print, back] = ['打印核验报告', '返回']): Promise<string> {
   await page.getByRole('button', { name: print }).click();
   // The sheet is fitted to the page one frame after it appears.
-  const text = await page.locator('.report-sheet[style*="--scale"]').innerText();
+  const text = await page.locator('.report-sheet[style*="font-size"]').innerText();
   expect(await axeViolations(page)).toEqual([]);
 
   await shoot(page, `report-${name}`);

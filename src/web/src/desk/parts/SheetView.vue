@@ -6,6 +6,7 @@
 import { onBeforeUnmount, onMounted, ref, useTemplateRef } from 'vue';
 import { said } from '../../audit/said.ts';
 import { say } from '../../base/lang.ts';
+import FitToScreen from '../../base/parts/FitToScreen.vue';
 import './sheet.css';
 
 const { html, name, printsAtOnce } = defineProps<{
@@ -112,7 +113,7 @@ const T = {
         <button v-if="isSupported" type="button" class="button main" @click="print">{{ say(T.print) }}</button>
         <button type="button" class="button" @click="$emit('close')">{{ say(T.close) }}</button>
       </div>
-      <div ref="host" class="sheet-paper" lang="zh-CN"></div>
+      <FitToScreen><div ref="host" class="sheet-paper" lang="zh-CN"></div></FitToScreen>
     </main>
   </Teleport>
 </template>

@@ -81,7 +81,6 @@ function fitToPage(): void {
     element.style.fontSize = `${size}pt`;
     if (element.offsetHeight <= element.offsetWidth * A4_HEIGHT_BY_WIDTH) break;
   }
-  element.style.setProperty('--scale', String(Math.min(1, document.documentElement.clientWidth / element.offsetWidth)));
 }
 
 // The demo adds its English subtitles just after mounting, and they need room on the page too.
