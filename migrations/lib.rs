@@ -96,6 +96,7 @@ pub const MIGRATIONS: &[(i64, &str, &str)] = &[
     (97, "owner-changes", include_str!("0097-owner-changes.sql")),
     (98, "authenticators", include_str!("0098-authenticators.sql")),
     (99, "unsupported-places", include_str!("0099-unsupported-places.sql")),
+    (100, "token-scopes", include_str!("0100-token-scopes.sql")),
 ];
 
 #[cfg(test)]

@@ -139,6 +139,8 @@ pub struct Context<'w> {
     pub budgets: base::budgets::Limits,
     /// The rights that were checked so far in this transaction.
     pub checked_rights: Vec<accounts::access::CheckedRight>,
+    /// The id of the API token that the caller sent or signed in with, for the audit log.
+    pub api_token: Option<String>,
 }
 
 impl Context<'_> {
@@ -172,6 +174,7 @@ impl<'w> Context<'w> {
             has_public_address: true,
             budgets: base::budgets::Limits::DEFAULT,
             checked_rights: Vec::new(),
+            api_token: None,
         }
     }
 }

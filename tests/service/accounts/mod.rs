@@ -1,5 +1,6 @@
 //! Tests of accounts, communities, staff and permissions.
 
+pub(crate) mod api_tokens;
 mod authenticator;
 pub(crate) mod holiday_years;
 pub(crate) mod names;

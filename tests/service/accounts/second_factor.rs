@@ -289,6 +289,9 @@ fn an_api_client_can_sign_in_with_a_token_until_it_is_revoked(server: &Server) {
     assert_eq!(operator.get(SWITCH).ok(200)["programs"], json!([operator.login]));
     assert!(server.raw_database().is_none_or(|disk| !disk.contains(token)));
 
+    let bearer = format!("Bearer {token}");
+    server.request("GET", "/api/v1/me").header("Authorization", &bearer).send().ok(200);
+
     server.try_sign_in(&operator.login, token).problem(401, "sign_in_failed");
     let program = server.sign_in(&chair.login, token);
     program.get(&format!("/api/v1/communities/{community}")).ok(200);

@@ -3,12 +3,14 @@
 
 mod across;
 mod annexes;
+mod api_tokens;
 mod board;
 mod casting;
 mod claims;
 mod cost;
 mod counting;
 mod credentials;
+mod described_roles;
 mod doors;
 mod filing;
 mod identity_checks;
@@ -448,6 +450,7 @@ struct Route {
     takes_file: bool,
     versioned: bool,
     credential: Credential,
+    description: String,
 }
 
 impl Route {
@@ -511,6 +514,7 @@ fn routes() -> Vec<Route> {
                 takes_file,
                 versioned,
                 credential: Credential::declared_by(operation),
+                description: operation["description"].as_str().unwrap_or_default().to_owned(),
             }
         })
         .collect()

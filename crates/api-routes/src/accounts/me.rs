@@ -101,7 +101,7 @@ pub(crate) fn routes(router: &mut Router) {
 )]
 fn show_account(call: Call) -> PendingAnswer {
     call.query_signed_in(|ctx, caller| {
-        let (_, account) = access::authenticate(ctx, &caller.session)?;
+        let account = access::load_account(ctx, caller)?;
         let roles = me::roles(ctx, caller)?;
         let roles = roles.into_iter().map(|row| CommunityRole {
             community: row.community,
@@ -194,7 +194,7 @@ fn update_profile(call: Call, body: Body<Profile>) -> PendingAnswer {
 )]
 async fn change_password(call: Call, body: Body<NewPassword>) -> Answer {
     let account = call
-        .write_signed_in_value(|ctx, caller| Ok(access::authenticate(ctx, &caller.session)?.1))
+        .write_signed_in_value(|ctx, caller| Ok(access::load_account(ctx, caller)?))
         .await?;
     call.check_attempt_limit()?;
 

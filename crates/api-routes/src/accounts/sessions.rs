@@ -28,7 +28,7 @@ pub(crate) struct SignIn {
     /// The login name. It is case-insensitive.
     #[schema(value_type = String, max_length = 100)]
     login: Zeroizing<String>,
-    /// The password, or an API token from `POST /api/v1/me/tokens`.
+    /// The password, or an API token from `POST /api/v1/me/tokens` that is not read-only.
     #[schema(value_type = String, format = Password, max_length = 1024)]
     password: Zeroizing<String>,
     /// The code from `POST /api/v1/sessions/codes`, or one issued by the operator. An account with
@@ -69,8 +69,8 @@ pub(crate) fn routes(router: &mut Router) {
 ///
 /// If two-factor authentication is enabled, signing in from a new browser with the correct password
 /// returns 403 `sign_in_code_required`, or `phone_required` if the account has no phone number. In
-/// that case, request a code and repeat the request with it. API clients send their token as the
-/// password and do not need a code.
+/// that case, request a code and repeat the request with it. An API token needs no code, whether
+/// you send it as the password or use it directly as a bearer token.
 ///
 /// An account with an authenticator app gets 403 `authenticator_code_required` instead, whether or
 /// not SMS codes are enabled.
@@ -200,7 +200,8 @@ async fn refresh_session(call: Call) -> Answer {
 
 /// Sign out.
 ///
-/// The session's tokens become invalid.
+/// The session's tokens become invalid. If the bearer token is an API token, there is no session
+/// and the response is 404. Revoke the token instead.
 #[utoipa::path(
     delete,
     path = "/api/v1/sessions/current",

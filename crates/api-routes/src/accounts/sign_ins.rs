@@ -19,6 +19,7 @@ struct SignInEntry {
     #[schema(format = DateTime)]
     at: String,
     /// The kind of event. `password`, `code`, `known_browser` and `token` are successful sign-ins.
+    /// A bearer token is recorded once an hour, and `revoked_token` includes expired tokens.
     /// More kinds may be added later.
     event: SignInEvent,
     /// The login name. Missing if it did not match any account.

@@ -1,16 +1,18 @@
-//! API tokens, which let clients sign in without a password.
+//! API tokens, which let clients call the API without a password.
 
 use actix_web::web::Bytes;
 use serde::{Deserialize, Serialize};
+use serde_json::json;
 use utoipa::ToSchema;
 use yepiao_api::http::password_attempts::{begin_reauthentication, try_password};
 use yepiao_api::http::reply;
+use yepiao_api::state::clock::parse_time_field;
 use yepiao_api::{
     Answer, Body, Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Result,
     Router, add_routes, to_rfc3339,
 };
 use yepiao_flows::accounts::idempotency::Reply;
-use yepiao_flows::accounts::program_tokens::{self, ListedToken};
+use yepiao_flows::accounts::program_tokens::{self, ListedToken, NewToken, TokenScope};
 use yepiao_flows::accounts::second_factor::Credentials;
 use zeroize::Zeroizing;
 
@@ -36,13 +38,21 @@ struct NewProgramToken {
     #[serde(default)]
     #[schema(value_type = Option<String>, max_length = 40)]
     code: Option<Zeroizing<String>>,
+    /// Whether to limit the token to the operations that accept read-only tokens. The default is
+    /// false.
+    #[serde(default)]
+    read_only: Option<bool>,
+    /// When the token expires, along with any session that it opened. By default, it never does.
+    #[serde(default)]
+    #[schema(format = DateTime)]
+    expires_at: Option<String>,
 }
 
 /// A new token. It cannot be shown again.
 #[derive(Serialize, ToSchema)]
 struct CreatedProgramToken {
     id: String,
-    /// The token. Send it as the `password` of `POST /api/v1/sessions`, with the account's login.
+    /// The token. Send it in the header `Authorization: Bearer TOKEN`.
     token: String,
 }
 
@@ -56,17 +66,34 @@ struct ProgramToken {
     login: String,
     #[schema(format = DateTime)]
     created_at: String,
-    /// When the token was last used to sign in. Missing if it has never been used.
+    /// When the token was last used, to within an hour. Missing if it has never been used.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false, format = DateTime)]
     used_at: Option<String>,
+    /// Whether the token is limited to the operations that accept read-only tokens.
+    #[schema(required = false)]
+    read_only: bool,
+    /// Whether the token is from before version 0.6.0, and so cannot be used as a bearer token.
+    #[schema(required = false)]
+    sign_in_only: bool,
+    /// Missing if the token never expires.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[schema(nullable = false, format = DateTime)]
+    expires_at: Option<String>,
 }
 
 impl From<ListedToken> for ProgramToken {
     fn from(ListedToken { token, login }: ListedToken) -> Self {
-        let created_at = to_rfc3339(token.created_at);
-        let used_at = token.used_at.map(to_rfc3339);
-        Self { id: token.id, name: token.name, login, created_at, used_at }
+        Self {
+            id: token.id,
+            name: token.name,
+            login,
+            created_at: to_rfc3339(token.created_at),
+            used_at: token.used_at.map(to_rfc3339),
+            read_only: token.scope == TokenScope::ReadOnly,
+            sign_in_only: token.scope == TokenScope::SignIn,
+            expires_at: token.expires_at.map(to_rfc3339),
+        }
     }
 }
 
@@ -83,9 +110,12 @@ fn page_reply(tokens: Vec<ListedToken>, limit: i64) -> Result<Reply> {
 
 /// Create an API token.
 ///
-/// A client signs in with the token instead of the password. It needs no code and has the same
-/// permissions as the caller's account. A token is valid until it is revoked, or until the password
-/// is set through a reset link.
+/// Use the token (API key) as a bearer token. It needs no code and has your account's current
+/// roles. Unless it is read-only, it also works as the password in `POST /api/v1/sessions`. It is
+/// valid until it expires or is revoked, or until the password is set through a reset link.
+///
+/// The token is shown once. If the response is lost, only the same session can get it again with
+/// the same `Idempotency-Key`.
 #[utoipa::path(
     post,
     path = "/api/v1/me/tokens",
@@ -95,11 +125,21 @@ fn page_reply(tokens: Vec<ListedToken>, limit: i64) -> Result<Reply> {
 )]
 async fn create_token(call: Call, body: Body<NewProgramToken>) -> Answer {
     let login = begin_reauthentication(&call).await?;
-    let NewProgramToken { name, password, code } =
+    let NewProgramToken { name, password, code, read_only, expires_at } =
         body.read().map_err(|failure| call.problem(failure))?;
+    let expires_at = expires_at
+        .map(|time| parse_time_field("expires_at", &time))
+        .transpose()
+        .map_err(|refusal| call.problem(refusal.into()))?;
+    let input = NewToken { name, is_read_only: read_only.unwrap_or(false), expires_at };
 
-    // Leave out the password, because a stored reply keeps only a fast hash of its request.
-    let request = Bytes::from(name.clone());
+    // Leave out the password, because a stored reply keeps only a fast hash of its request. Include
+    // the credential, so that the account's other sessions and tokens cannot fetch the new token.
+    let credential = call
+        .query_signed_in_value(|ctx, caller| Ok(json!([caller.session, ctx.api_token])))
+        .await?;
+    let request = json!([credential, input.name, input.is_read_only, input.expires_at]);
+    let request = Bytes::from(request.to_string());
     if let Some(stored_reply) = call.find_stored_reply(request.clone()).await? {
         return Ok(reply::send(stored_reply));
     }
@@ -109,7 +149,7 @@ async fn create_token(call: Call, body: Body<NewProgramToken>) -> Answer {
         let code = code.as_deref().map(String::as_str);
         let credentials = Credentials { attempt: &attempt, password_ok, code };
 
-        match program_tokens::create(ctx, caller, &credentials, &name)? {
+        match program_tokens::create(ctx, caller, &credentials, &input)? {
             Ok((id, token)) => {
                 reply::json(201, &CreatedProgramToken { id, token: token.to_string() }).map(Ok)
             }
@@ -140,8 +180,6 @@ fn list_own_tokens(call: Call, query: QueryParams<PageQuery>) -> PendingAnswer {
 }
 
 /// List the valid tokens of all accounts.
-///
-/// Only operators may do this.
 #[utoipa::path(
     get,
     path = "/api/v1/system/tokens",

@@ -13,9 +13,7 @@ use crate::http::session::read_origin;
 /// Applies the rate limit to a request that repeats the caller's password, and returns their login.
 pub async fn begin_reauthentication(call: &Call) -> Result<Zeroizing<String>, Problem> {
     let login = call
-        .query_signed_in_value(|ctx, caller| {
-            Ok(access::authenticate(ctx, &caller.session)?.1.login)
-        })
+        .query_signed_in_value(|ctx, caller| Ok(access::load_account(ctx, caller)?.login))
         .await?;
 
     call.check_attempt_limit()?;

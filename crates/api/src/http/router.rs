@@ -14,6 +14,7 @@ use utoipa::openapi::{HttpMethod, OpenApi};
 use utoipa_actix_web::OpenApiFactory;
 
 use crate::http::call::Answer;
+use crate::http::document;
 
 /// Adds handlers to a [`Router`], with the method and path of their `#[utoipa::path]`.
 #[macro_export]
@@ -41,6 +42,21 @@ struct Route {
     method: Method,
     path: String,
     handler: BoxedHandler,
+    description: RouteDescription,
+}
+
+/// A route's part of the OpenAPI document, if it has one.
+struct RouteDescription(Option<&'static dyn OpenApiFactory>);
+
+/// The operation ID of the route that handles a request. `None` if the route is undocumented.
+pub(super) fn find_operation_id(request: &HttpRequest) -> Option<String> {
+    let description = request.app_data::<RouteDescription>()?.0?;
+    let mut item = description.paths().paths.into_values().next()?;
+    let (_, operation) = document::operation_slots(&mut item)
+        .into_iter()
+        .find(|(method, _)| method == request.method())?;
+
+    document::qualify_operation_id(operation.as_ref()?)
 }
 
 /// A list of routes. Those below [`SCOPE_PREFIXES`] are tried first. Within each group, routes keep
@@ -62,7 +78,7 @@ impl Router {
         Args: FromRequest + 'static,
     {
         self.descriptions.push(description);
-        self.add_methods(&D::methods(), &D::path(), &box_handler(handler));
+        self.add_methods(description, &D::methods(), &D::path(), &box_handler(handler));
     }
 
     /// Adds a route that the OpenAPI document does not describe.
@@ -74,14 +90,26 @@ impl Router {
     ) where
         Args: FromRequest + 'static,
     {
-        self.routes.push(Route { method, path: path.to_owned(), handler: box_handler(handler) });
+        self.routes.push(Route {
+            method,
+            path: path.to_owned(),
+            handler: box_handler(handler),
+            description: RouteDescription(None),
+        });
     }
 
-    fn add_methods(&mut self, methods: &[HttpMethod], path: &str, handler: &BoxedHandler) {
+    fn add_methods(
+        &mut self,
+        description: &'static dyn OpenApiFactory,
+        methods: &[HttpMethod],
+        path: &str,
+        handler: &BoxedHandler,
+    ) {
         let route = |method| Route {
             method: convert_method(method),
             path: path.to_owned(),
             handler: handler.clone(),
+            description: RouteDescription(Some(description)),
         };
         self.routes.extend(methods.iter().map(route));
     }
@@ -118,12 +146,13 @@ impl Router {
 
 impl Route {
     fn into_resource(self, prefix: &str) -> Resource {
-        let Self { method, path, handler } = self;
-        web::resource(path.trim_start_matches(prefix)).guard(guard::Method(method)).to(
-            move |request: HttpRequest, payload: web::Payload| {
+        let Self { method, path, handler, description } = self;
+        web::resource(path.trim_start_matches(prefix))
+            .guard(guard::Method(method))
+            .app_data(description)
+            .to(move |request: HttpRequest, payload: web::Payload| {
                 handler(request, payload.into_inner())
-            },
-        )
+            })
     }
 }
 

@@ -162,6 +162,12 @@ impl Limits {
     pub(crate) fn allow_account(&self, account: &str) -> bool {
         self.account.try_acquire(&account.to_owned())
     }
+
+    /// Counts a request whose bearer token is one of an account's API tokens. They share a quota of
+    /// their own, so that a runaway client cannot stop its owner from revoking its token.
+    pub(crate) fn allow_api_tokens(&self, account: &str) -> bool {
+        self.account.try_acquire(&format!("{account}/tokens"))
+    }
 }
 
 /// An IPv6 address is reduced to its /64 network, because one household has 2^64 addresses.

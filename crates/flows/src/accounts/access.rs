@@ -6,20 +6,27 @@ use yepiao_assembly::role::Role as Office;
 use yepiao_store::Millis;
 use yepiao_store::accounts::account::{self, Account};
 use yepiao_store::accounts::office::{self, Office as OfficeRow};
-use yepiao_store::accounts::{community, company_staff, membership, session};
+use yepiao_store::accounts::{community, company_staff, membership, program_token, session};
 use yepiao_store::voting::poll_staff;
 
 use crate::accounts::buildings::normalize_buildings;
 use crate::accounts::committee::guards;
-use crate::accounts::roles;
 use crate::accounts::roles::{Right, Role, handles_votes, operator_has_right};
+use crate::accounts::{program_tokens, roles};
 use crate::{Context, Error, Refusal, Result};
+
+/// The id of the session or API token that a request's bearer token stands for.
+pub enum Credential {
+    Session(String),
+    ApiToken(String),
+}
 
 /// A signed-in staff member.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Caller {
     pub account: String,
-    pub session: String,
+    /// `None` if the caller sent an API token as the bearer token.
+    pub session: Option<String>,
     /// Whether the account belongs to an operator, who runs the service.
     pub(crate) is_operator: bool,
 }
@@ -194,7 +201,7 @@ impl CommunityAccess {
     pub fn has_right(&self, right: Right) -> bool {
         self.roles.iter().any(|&role| roles::has_right(role, right))
             || (self.caller.is_operator && operator_has_right(right))
-            || (self.is_office_staff && matches!(right, Right::Invite | Right::Change))
+            || (self.is_office_staff && roles::office_staff_has_right(right))
     }
 
     /// Whether the caller may work in a building. The name must be spelled as on the roll.
@@ -227,16 +234,37 @@ impl CommunityAccess {
     }
 }
 
-/// Returns the caller and account of an active session. Roles are read on every request, so
+/// Returns the caller if the credential is still valid. Roles are read on every request, so
 /// removals apply immediately.
-pub fn authenticate(ctx: &mut Context<'_>, session_id: &str) -> Result<(Caller, Account)> {
-    let stored = session::by_id(ctx.conn, session_id)?.filter(|stored| is_valid(stored, ctx.now));
-    let Some(stored) = stored else { return Err(Refusal::SessionEnded.into()) };
+pub fn authenticate(ctx: &mut Context<'_>, credential: &Credential) -> Result<Caller> {
+    let (account_id, session, api_token) = match credential {
+        Credential::Session(id) => {
+            let stored = session::by_id(ctx.conn, id)?
+                .filter(|stored| is_valid(stored, ctx.now))
+                .ok_or(Refusal::SessionEnded)?;
+            let opened_with = match &stored.credential_id {
+                Some(id) => program_token::by_id(ctx.conn, id)?,
+                None => None,
+            };
+            if opened_with.as_ref().is_some_and(|token| token.revoked_at.is_some()) {
+                return Err(Refusal::SessionEnded.into());
+            }
+            (stored.account_id, Some(stored.id), opened_with)
+        }
+        Credential::ApiToken(id) => {
+            let token = program_token::by_id(ctx.conn, id)?.ok_or(Refusal::TokenRevoked)?;
+            program_tokens::check_valid(&token, ctx.now)?;
+            (token.account_id.clone(), None, Some(token))
+        }
+    };
+    ctx.api_token = api_token.map(|token| token.id);
 
-    let account = account::by_id(ctx.conn, &stored.account_id)?.ok_or(Refusal::SessionEnded)?;
-    let caller =
-        Caller { account: account.id.clone(), session: stored.id, is_operator: account.operator };
-    Ok((caller, account))
+    let account = account::by_id(ctx.conn, &account_id)?.ok_or(Refusal::SessionEnded)?;
+    Ok(Caller { account: account.id, session, is_operator: account.operator })
+}
+
+pub fn load_account(ctx: &mut Context<'_>, caller: &Caller) -> Result<Account> {
+    account::by_id(ctx.conn, &caller.account)?.ok_or(Error::NotFound)
 }
 
 pub(crate) fn is_valid(session: &session::Session, now: Millis) -> bool {
@@ -446,7 +474,7 @@ mod tests {
     use super::*;
 
     fn access_with(roles: &[Role]) -> CommunityAccess {
-        let caller = Caller { account: "a".into(), session: "s".into(), is_operator: false };
+        let caller = Caller { account: "a".into(), session: None, is_operator: false };
         CommunityAccess {
             caller,
             community: "c".into(),

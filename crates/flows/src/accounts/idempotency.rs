@@ -71,8 +71,7 @@ impl IdempotentRequest {
     /// key includes the request. A visitor gets a stored reply only by repeating the same request,
     /// and two visitors can use the same key without conflict.
     pub fn for_visitor(key: &str, request: &[&[u8]]) -> Self {
-        let visitor =
-            Caller { account: "visitor".into(), session: String::new(), is_operator: false };
+        let visitor = Caller { account: "visitor".into(), session: None, is_operator: false };
         let base = Self::new(&visitor, key, request);
         Self {
             key: token::sha256_hex(&format!("{}|{}", base.key, base.digest)),

@@ -1,10 +1,13 @@
-//! API tokens, for clients that cannot receive an SMS code. A client sends its token instead of the
-//! password, so older clients need only a configuration change. A token has the account's rights,
-//! except that it cannot create another token or change the password.
+//! API tokens, for clients that cannot enter a second factor. A client sends its token as a bearer
+//! token, or signs in with it instead of the password.
+//!
+//! A token acts as its account, so it is never a second person and has no rights of its own. It
+//! cannot create another token or change the password, because both need the password.
 
-use yepiao_store as store;
-use yepiao_store::accounts::account;
-use yepiao_store::accounts::program_token::{self, ProgramToken};
+use yepiao_election::time::HOUR_MS;
+pub use yepiao_store::accounts::program_token::{ProgramToken, TokenScope};
+use yepiao_store::accounts::{account, program_token};
+use yepiao_store::{self as store, Millis};
 use zeroize::Zeroizing;
 
 use crate::accounts::access::{self, Caller};
@@ -16,11 +19,21 @@ use crate::accounts::sign_in_log::{self, Origin, SignInEvent};
 use crate::base::fields::{self, MAX_NAME_LEN};
 use crate::base::limits::MAX_PROGRAM_TOKENS;
 use crate::base::token;
-use crate::{Context, Error, Refusal, Result};
+use crate::{Context, Error, FieldFault, Refusal, Result};
 
 /// Distinguishes a token from a password, both for the service and for anyone who finds one in a
 /// file.
 const PREFIX: &str = "yepiao_";
+
+/// The use of a bearer token is recorded only this often, so that most reads write nothing.
+const USE_RECORD_INTERVAL_MS: Millis = HOUR_MS;
+
+/// The settings of a new token.
+pub struct NewToken {
+    pub name: String,
+    pub is_read_only: bool,
+    pub expires_at: Option<Millis>,
+}
 
 /// A token with the login of its account.
 pub struct ListedToken {
@@ -34,20 +47,23 @@ pub fn create(
     ctx: &mut Context<'_>,
     caller: &Caller,
     credentials: &Credentials<'_>,
-    name: &str,
+    input: &NewToken,
 ) -> Result<Result<(String, Zeroizing<String>), Refusal>> {
     if let Err(refusal) = sign_in::conclude(ctx, credentials.attempt, credentials.password_ok)? {
         return Ok(Err(refusal));
     }
 
     // Return the refusal inside `Ok`, so that the correct password is not counted as a failure.
-    let name = match fields::line("name", name, MAX_NAME_LEN) {
+    let name = match fields::line("name", &input.name, MAX_NAME_LEN) {
         Ok(name) => name,
         Err(refusal) => return Ok(Err(refusal)),
     };
+    if input.expires_at.is_some_and(|expiry| expiry <= ctx.now) {
+        return Ok(Err(Refusal::Field { field: "expires_at", reason: FieldFault::Past }));
+    }
 
     let existing_tokens =
-        program_token::page(ctx.conn, Some(&caller.account), "", MAX_PROGRAM_TOKENS)?;
+        program_token::page(ctx.conn, Some(&caller.account), "", MAX_PROGRAM_TOKENS, ctx.now)?;
     if i64::try_from(existing_tokens.len())? >= MAX_PROGRAM_TOKENS {
         return Ok(Err(Refusal::TooManyTokens));
     }
@@ -65,6 +81,8 @@ pub fn create(
         created_at: ctx.now,
         used_at: None,
         revoked_at: None,
+        scope: if input.is_read_only { TokenScope::ReadOnly } else { TokenScope::Full },
+        expires_at: input.expires_at,
     };
     program_token::add(ctx.conn, &row)?;
 
@@ -74,7 +92,7 @@ pub fn create(
         Some(&caller.account),
         Action::TokenCreated,
         &row.id,
-        &[],
+        &[("read_only", input.is_read_only.into()), ("expires_at", input.expires_at.into())],
     )?;
     Ok(Ok((row.id, secret)))
 }
@@ -82,7 +100,7 @@ pub fn create(
 /// Opens a session if `secret` is one of this login's tokens. Otherwise returns `None`, and the
 /// caller must check it as a password.
 ///
-/// A token cannot be guessed, so it works even while the login is locked. A revoked token does not
+/// A token cannot be guessed, so it works even while the login is locked. A refused token does not
 /// count as a wrong password, because a client that keeps retrying would lock the user out.
 pub fn open_session(
     ctx: &mut Context<'_>,
@@ -99,12 +117,19 @@ pub fn open_session(
         return Ok(None);
     }
 
-    if !program_token::mark_used(ctx.conn, &row.id, ctx.now)? {
-        sign_in_log::record(ctx, Some(&row.account_id), SignInEvent::RevokedToken, origin, None)?;
-        return Ok(Some(Err(Refusal::TokenRevoked)));
+    // A session has all of its account's rights.
+    if row.scope == TokenScope::ReadOnly {
+        return Ok(Some(Err(Refusal::TokenReadOnly)));
     }
 
-    let tokens = session::open(ctx, &row.account_id, Some(row.id))?;
+    let row = mark_used(ctx, &row.id)?;
+    if let Err(refusal) = check_valid(&row, ctx.now) {
+        sign_in_log::record(ctx, Some(&row.account_id), SignInEvent::RevokedToken, origin, None)?;
+        return Ok(Some(Err(refusal)));
+    }
+
+    let deadline = row.expires_at.unwrap_or(Millis::MAX);
+    let tokens = session::open_until(ctx, &row.account_id, Some(row.id), deadline)?;
     sign_in_log::record(
         ctx,
         Some(&row.account_id),
@@ -113,6 +138,43 @@ pub fn open_session(
         Some(&tokens.session),
     )?;
     Ok(Some(Ok(tokens)))
+}
+
+/// Finds the token with this secret, even if it is no longer valid. Tokens from before 0.6.0 are
+/// left out, because their owners were told that they work only together with the login.
+pub fn find_bearer_token(ctx: &mut Context<'_>, secret: &str) -> Result<Option<ProgramToken>> {
+    let row = program_token::by_digest(ctx.conn, &token::sha256_hex(secret))?;
+    Ok(row.filter(|row| row.scope != TokenScope::SignIn))
+}
+
+/// Refuses a token that was revoked or has expired.
+pub fn check_valid(token: &ProgramToken, now: Millis) -> Result<(), Refusal> {
+    if token.revoked_at.is_some() {
+        return Err(Refusal::TokenRevoked);
+    }
+    if token.expires_at.is_some_and(|expiry| expiry <= now) {
+        return Err(Refusal::TokenExpired);
+    }
+    Ok(())
+}
+
+/// Whether it is time to call [`record_use`] again.
+pub fn should_record_use(token: &ProgramToken, now: Millis) -> bool {
+    token.used_at.is_none_or(|used_at| now.saturating_sub(used_at) >= USE_RECORD_INTERVAL_MS)
+}
+
+/// Adds the use of a bearer token to its account's sign-in history.
+pub fn record_use(ctx: &mut Context<'_>, id: &str, origin: &Origin) -> Result<()> {
+    let row = mark_used(ctx, id)?;
+    let is_valid = check_valid(&row, ctx.now).is_ok();
+    let event = if is_valid { SignInEvent::Token } else { SignInEvent::RevokedToken };
+    sign_in_log::record(ctx, Some(&row.account_id), event, origin, None)
+}
+
+/// Returns the token as it is once its row is locked.
+fn mark_used(ctx: &mut Context<'_>, id: &str) -> Result<ProgramToken> {
+    program_token::mark_used(ctx.conn, id, ctx.now)?;
+    program_token::by_id(ctx.conn, id)?.ok_or(Error::NotFound)
 }
 
 /// Whether this looks like a token.
@@ -147,7 +209,7 @@ fn load_page(
     after: &str,
     limit: i64,
 ) -> Result<Vec<ListedToken>> {
-    let tokens = program_token::page(ctx.conn, account, after, limit)?;
+    let tokens = program_token::page(ctx.conn, account, after, limit, ctx.now)?;
     let ids: Vec<&str> = tokens.iter().map(|token| token.account_id.as_str()).collect();
     let logins = account::logins(ctx.conn, &ids)?;
 

@@ -181,7 +181,7 @@ pub(crate) const fn may_grant(role: Role, other: Role) -> bool {
 /// Whether an operator has this right in every community. Operators may set up a community and
 /// appoint the people responsible, but may not see personal data. They only run the server; the
 /// owners run the election.
-pub(crate) const fn operator_has_right(right: Right) -> bool {
+pub const fn operator_has_right(right: Right) -> bool {
     matches!(
         right,
         Right::See
@@ -194,6 +194,11 @@ pub(crate) const fn operator_has_right(right: Right) -> bool {
             | Right::TakeDown
             | Right::Rule
     )
+}
+
+/// Whether the staff of a subdistrict or district office have this right in its communities.
+pub const fn office_staff_has_right(right: Right) -> bool {
+    has_right(Role::Supervisor, right) || matches!(right, Right::Invite | Right::Change)
 }
 
 /// Whether this role handles slips, ballots or counts. People with an interest in the outcome must

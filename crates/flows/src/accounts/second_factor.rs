@@ -19,6 +19,7 @@ use crate::accounts::audit::{self, Action};
 use crate::accounts::sign_in::{self, SignInAttempt};
 use crate::accounts::{authenticator, me, session};
 use crate::base::fields;
+use crate::base::limits::MAX_PROGRAM_TOKENS;
 use crate::{Context, Error, Fault, Refusal, Result, reactions};
 
 /// How far back to look for API clients that signed in with a password, in milliseconds.
@@ -245,7 +246,9 @@ pub fn load_readiness(ctx: &mut Context<'_>) -> Result<Readiness> {
     let since = ctx.now.saturating_sub(PROGRAM_LOOKBACK_MS);
     let mut without_token = Vec::new();
     for id in accounts::sign_in::list_program_accounts(ctx.conn, since, MAX_NAMED_PROGRAMS)? {
-        if program_token::page(ctx.conn, Some(&id), "", 1)?.is_empty() {
+        // A read-only token cannot take the place of a password.
+        let tokens = program_token::page(ctx.conn, Some(&id), "", MAX_PROGRAM_TOKENS, ctx.now)?;
+        if tokens.iter().all(|token| token.scope == program_token::TokenScope::ReadOnly) {
             without_token.push(id);
         }
     }

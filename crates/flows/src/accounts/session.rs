@@ -18,7 +18,7 @@ use crate::accounts::access::{Caller, is_valid};
 use crate::accounts::audit::{self, Action};
 use crate::accounts::sign_in::{self, SignInAttempt};
 use crate::base::token;
-use crate::{Context, Refusal, Result};
+use crate::{Context, Error, Refusal, Result};
 
 /// A session ends after this time without a refresh, in milliseconds: 12 hours.
 const IDLE_TIMEOUT_MS: i64 = 12 * HOUR_MS;
@@ -54,18 +54,28 @@ fn issue(
 }
 
 /// Opens a session for a user who is already authenticated. `credential_id` identifies a remembered
-/// browser or an API token.
+/// browser.
 pub(super) fn open(
     ctx: &mut Context<'_>,
     account: &str,
     credential_id: Option<String>,
+) -> Result<SessionTokens> {
+    open_until(ctx, account, credential_id, Millis::MAX)
+}
+
+/// Like [`open`], for a session that must not outlive the API token with which it was opened.
+pub(super) fn open_until(
+    ctx: &mut Context<'_>,
+    account: &str,
+    credential_id: Option<String>,
+    deadline: Millis,
 ) -> Result<SessionTokens> {
     session::delete_expired(ctx.conn, ctx.now)?;
     let session = Session {
         id: ctx.new_id(),
         account_id: account.to_owned(),
         created_at: ctx.now,
-        expires_at: ctx.now.saturating_add(MAX_LIFETIME_MS),
+        expires_at: ctx.now.saturating_add(MAX_LIFETIME_MS).min(deadline),
         ended: None,
         credential_id,
     };
@@ -130,13 +140,15 @@ pub fn refresh(
 
 /// Ends the caller's session (sign-out).
 pub fn end(ctx: &mut Context<'_>, caller: &Caller) -> Result<()> {
-    session::end(ctx.conn, &caller.session, SessionEndReason::SignedOut)?;
+    let id = caller.session.as_deref().ok_or(Error::NotFound)?;
+    session::end(ctx.conn, id, SessionEndReason::SignedOut)?;
     Ok(())
 }
 
 /// How many other sessions the caller's account has.
 pub fn count_others(ctx: &mut Context<'_>, caller: &Caller) -> Result<i64> {
-    Ok(session::count_others(ctx.conn, &caller.account, &caller.session, ctx.now)?)
+    let own_session = caller.session.as_deref().unwrap_or_default();
+    Ok(session::count_others(ctx.conn, &caller.account, own_session, ctx.now)?)
 }
 
 /// Signs the caller out everywhere else.
@@ -156,11 +168,12 @@ pub fn end_others(ctx: &mut Context<'_>, caller: &Caller) -> Result<()> {
 
 /// Ends the caller's other sessions, and forgets their other browsers.
 fn end_all_but_own(ctx: &mut Context<'_>, caller: &Caller, reason: SessionEndReason) -> Result<()> {
-    let own_browser = session::by_id(ctx.conn, &caller.session)?
+    let own_session = caller.session.as_deref().unwrap_or_default();
+    let own_browser = session::by_id(ctx.conn, own_session)?
         .and_then(|own| own.credential_id)
         .unwrap_or_default();
     known_browser::delete_all_except(ctx.conn, &caller.account, &own_browser)?;
-    Ok(session::end_all_except(ctx.conn, &caller.account, &caller.session, reason)?)
+    Ok(session::end_all_except(ctx.conn, &caller.account, own_session, reason)?)
 }
 
 /// Ends all sessions of an account, and forgets all its browsers.

@@ -110,7 +110,7 @@ fn load_page(
                 origin: ctx
                     .vault
                     .open_json(StorageLocation(ORIGIN_COLUMN, &row.id), &row.origin)?,
-                is_current: row.session_id.as_ref() == Some(&caller.session),
+                is_current: caller.session.is_some() && row.session_id == caller.session,
                 id: row.id,
             })
         })

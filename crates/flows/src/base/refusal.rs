@@ -188,13 +188,28 @@ refusals! {
                 "We cannot text you a code right now. Ask the operator to give you a temporary code and to check the “System” page"
             ]
         ),
-        /// A program signed in with a token that was revoked.
         TokenRevoked => (
             401,
             "token_revoked",
             [
                 "这个程序令牌已经作废；请在工作台的“我的账号”里重新生成",
                 "This API token was revoked. Create a new one under “My account”"
+            ]
+        ),
+        TokenExpired => (
+            401,
+            "token_expired",
+            [
+                "这个程序令牌已经过期；请在工作台的“我的账号”里重新生成",
+                "This API token has expired. Create a new one under “My account”"
+            ]
+        ),
+        TokenReadOnly => (
+            403,
+            "token_read_only",
+            [
+                "这个程序令牌只能查看，不能用来登录、修改、打印、导出，也不能读取凭证和个人信息；请换用有全部权限的令牌",
+                "A read-only API token cannot sign in, make changes, print, export, or read credentials or personal data. Use a token with full access"
             ]
         ),
         TooManyTokens => (

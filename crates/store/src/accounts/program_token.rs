@@ -1,8 +1,20 @@
-//! Sign-in tokens for API clients.
+//! API tokens.
 
 use crate::base::prelude::*;
 use crate::base::schema::program_tokens::{self, dsl};
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Millis, Result, column_enum};
+
+column_enum! {
+    /// What an API token can be used for.
+    pub enum TokenScope {
+        /// It can only be exchanged for a session. All tokens from before 0.6.0 have this scope.
+        SignIn,
+        /// It is a bearer token, and can also be exchanged for a session.
+        Full,
+        /// It is a bearer token for reading, and cannot be exchanged.
+        ReadOnly,
+    }
+}
 
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = program_tokens, treat_none_as_default_value = false)]
@@ -15,9 +27,11 @@ pub struct ProgramToken {
     /// A label for the client that uses the token.
     pub name: String,
     pub created_at: Millis,
-    /// When a program last signed in with it.
+    /// When its use was last recorded.
     pub used_at: Option<Millis>,
     pub revoked_at: Option<Millis>,
+    pub scope: TokenScope,
+    pub expires_at: Option<Millis>,
 }
 
 pub fn add(conn: &mut Connection, token: &ProgramToken) -> Result<()> {
@@ -44,8 +58,10 @@ pub fn page(
     account: Option<&str>,
     after: &str,
     limit: i64,
+    now: Millis,
 ) -> Result<Vec<ProgramToken>> {
     let rows = program_tokens::table.filter(dsl::id.gt(after)).filter(dsl::revoked_at.is_null());
+    let rows = rows.filter(dsl::expires_at.is_null().or(dsl::expires_at.gt(now)));
     let rows = rows.order(dsl::id).limit(limit).select(ProgramToken::as_select());
     Ok(match account {
         Some(account) => rows.filter(dsl::account_id.eq(account)).load(conn)?,
@@ -53,11 +69,10 @@ pub fn page(
     })
 }
 
-/// Records a use, or returns false if the token is revoked. It locks the row, so that a concurrent
-/// revocation cannot miss the new session.
-pub fn mark_used(conn: &mut Connection, id: &str, now: Millis) -> Result<bool> {
-    let row = program_tokens::table.find(id).filter(dsl::revoked_at.is_null());
-    Ok(diesel::update(row).set(dsl::used_at.eq(now)).execute(conn)? == 1)
+/// Records a use. It locks the row, so that a concurrent revocation cannot miss a new session.
+pub fn mark_used(conn: &mut Connection, id: &str, now: Millis) -> Result<()> {
+    diesel::update(program_tokens::table.find(id)).set(dsl::used_at.eq(now)).execute(conn)?;
+    Ok(())
 }
 
 /// Returns false if the token was revoked already.

@@ -13,7 +13,7 @@ column_enum! {
         Code,
         /// Signed in with a password in a browser that had already been verified with a code.
         KnownBrowser,
-        /// A program signed in with its token.
+        /// An API client used its token.
         Token,
         /// The password was right, and a code was asked for.
         CodeAsked,
@@ -21,7 +21,7 @@ column_enum! {
         WrongPassword,
         /// The password was right and the code was not.
         WrongCode,
-        /// An API client presented a revoked token.
+        /// An API client presented a revoked or expired token.
         RevokedToken,
         /// The login was temporarily locked after too many wrong passwords.
         Locked,

@@ -616,6 +616,8 @@ diesel::table! {
         created_at -> BigInt,
         used_at -> Nullable<BigInt>,
         revoked_at -> Nullable<BigInt>,
+        scope -> Text,
+        expires_at -> Nullable<BigInt>,
     }
 }
 

@@ -16,7 +16,7 @@ const ISSUES: &str = "/api/v1/communities/{community}/issues";
 pub(super) struct Issues<'s> {
     pub(super) raised: Raised,
     photo: String,
-    company: Person<'s>,
+    pub(super) company: Person<'s>,
 }
 
 impl<'s> Issues<'s> {

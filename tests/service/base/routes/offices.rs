@@ -16,7 +16,7 @@ const BOTH: Who = Roles(&["street", "operator"]);
 
 /// The test community's subdistrict office, with a pending invitation.
 pub(super) struct Office {
-    id: String,
+    pub(super) id: String,
     district: String,
     invitation: String,
 }

@@ -7,6 +7,7 @@ use super::{
     list_questions, make_chair_a_teller, open_proposal, publish, receive, request_reset,
     reset_teller, warns_about,
 };
+use crate::accounts::api_tokens::create_client;
 use crate::stories;
 use crate::support::identity_check::owner;
 use crate::support::owner::Browser;
@@ -74,6 +75,22 @@ fn a_team_of_three_can_recount_after_a_teller_counted_with_a_reset_password(serv
     confirm(colleague, &open.poll.path, "reset", forgetful).ok(200);
     open.enter_totals(forgetful, &totals).ok(200);
     open.seal_sheet([&open.poll.chair, forgetful]);
+}
+
+fn a_token_is_no_second_person_and_ends_with_a_confirmation(server: &Server) {
+    let mut desk = open_proposal(server);
+    reset_teller(&mut desk, 0);
+    let path = &desk.open.poll.path;
+    let [teller, colleague] = &desk.tellers;
+    let client = create_client(teller, json!({}));
+    let session = server.sign_in(&teller.login, &client.token);
+
+    let question = find_question(colleague, path, "reset", teller);
+    answer(&client, path, &question).problem(409, "same_person");
+    answer(colleague, path, &question).ok(200);
+
+    client.get("/api/v1/me").problem(401, "token_revoked");
+    session.get("/api/v1/me").problem(401, "session_ended");
 }
 
 fn consent_to_a_removal_lasts_a_day_and_allows_no_reset(server: &Server) {
@@ -199,6 +216,7 @@ fn resets_from_before_the_upgrade_link_nobody(server: &Server) {
 }
 
 stories!(
+    a_token_is_no_second_person_and_ends_with_a_confirmation,
     a_teller_who_forgets_her_password_before_sealing_finishes_that_day,
     a_team_of_three_can_recount_after_a_teller_counted_with_a_reset_password,
     consent_to_a_removal_lasts_a_day_and_allows_no_reset,

@@ -5,6 +5,7 @@
 //! `Idempotency-Key`, access to the community (404), role (403), version (428, 412) and body (400,
 //! 422). This way, callers learn nothing about objects that they cannot access.
 
+mod authentication;
 mod passwords;
 mod responses;
 mod transactions;

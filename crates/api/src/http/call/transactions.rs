@@ -3,7 +3,6 @@
 use actix_web::web::Bytes;
 use yepiao_flows::accounts::access::{self, Caller};
 use yepiao_flows::accounts::idempotency::{self, IdempotentRequest, Reply};
-use yepiao_flows::accounts::program_tokens;
 use yepiao_flows::{Context, Error};
 use yepiao_store::StoreError;
 
@@ -27,8 +26,11 @@ impl Call {
     where
         F: Fn(&mut Context<'_>, &Caller) -> Result<Reply> + Send + 'static,
     {
-        let job = self.authenticate(Box::new(job));
-        self.query_and_respond(job)
+        self.query_signed_in_and_respond(Box::new(job))
+    }
+
+    fn query_signed_in_and_respond(self, job: CallerFlow<Reply>) -> PendingAnswer {
+        Box::pin(async move { Ok(self.send_conditional(self.run_signed_in(false, job).await?)) })
     }
 
     /// Runs a read-only query that needs no sign-in.
@@ -71,8 +73,8 @@ impl Call {
         F: Fn(&mut Context<'_>, &Caller) -> Result<Reply> + Send + 'static,
     {
         let service = self.service.clone();
-        let job = self.authenticate(Box::new(job));
         Box::pin(async move {
+            let job = self.authenticate(true, Box::new(job)).await?;
             let result = run_blocking(move || transaction::dry_run(&service, job)).await;
             result
                 .unwrap_or(Err(Failure::Code(Code::Busy)))
@@ -121,9 +123,9 @@ impl Call {
         let method = self.request.method().to_string();
         let path = self.request.path().to_owned();
 
-        self.run_transaction(
+        self.run_signed_in(
             true,
-            self.authenticate(Box::new(move |ctx, caller| {
+            Box::new(move |ctx, caller| {
                 let request = key.as_ref().map_err(|code| *code)?.as_ref();
                 let request = request.map(|key| {
                     IdempotentRequest::new(
@@ -133,7 +135,7 @@ impl Call {
                     )
                 });
                 run_idempotent(ctx, request.as_ref(), |ctx| job(ctx, caller))
-            })),
+            }),
         )
         .await
     }
@@ -192,7 +194,7 @@ impl Call {
         T: Send + 'static,
         F: Fn(&mut Context<'_>, &Caller) -> Result<T> + Send + 'static,
     {
-        self.run_transaction(true, self.authenticate(Box::new(job))).await
+        self.run_signed_in(true, Box::new(job)).await
     }
 
     /// Runs a query for a signed-in caller and returns a value, for handlers whose further work
@@ -202,23 +204,16 @@ impl Call {
         T: Send + 'static,
         F: Fn(&mut Context<'_>, &Caller) -> Result<T> + Send + 'static,
     {
-        self.run_transaction(false, self.authenticate(Box::new(job))).await
+        self.run_signed_in(false, Box::new(job)).await
     }
 
-    /// Returns the session id from the access token. Roles are not taken from the token but from
-    /// the database.
-    fn session_id(&self) -> Result<String, Code> {
-        let token = self.bearer_token.as_deref().ok_or(Code::NotSignedIn)?;
-        if program_tokens::has_prefix(token) {
-            return Err(Code::TokenNotExchanged);
-        }
-
-        let claims =
-            self.service.tokens().verify(token, self.service.now()).ok_or(Code::NotSignedIn)?;
-        if !self.service.limits().allow_account(&claims.sub) {
-            return Err(Code::TooMany);
-        }
-        Ok(claims.sid)
+    async fn run_signed_in<T: Send + 'static>(
+        &self,
+        is_write: bool,
+        job: CallerFlow<T>,
+    ) -> Result<T, Problem> {
+        let job = self.authenticate(is_write, job).await?;
+        self.run_transaction(is_write, job).await
     }
 
     async fn run_transaction<T: Send + 'static>(
@@ -241,14 +236,18 @@ impl Call {
             .map_err(|failure| self.problem(failure))
     }
 
-    /// Returns a flow that checks the request's session and then runs `job` for its account.
-    fn authenticate<T: 'static>(&self, job: CallerFlow<T>) -> Flow<T> {
-        let session_id = self.session_id();
-        Box::new(move |ctx| {
-            let (caller, _) =
-                access::authenticate(ctx, session_id.as_ref().map_err(|code| *code)?)?;
+    /// Returns a flow that checks the request's credential and then runs `job` for its account.
+    async fn authenticate<T: 'static>(
+        &self,
+        is_write: bool,
+        job: CallerFlow<T>,
+    ) -> Result<Flow<T>, Problem> {
+        let credential = self.read_credential(is_write).await?;
+        let flow: Flow<T> = Box::new(move |ctx| {
+            let caller = access::authenticate(ctx, &credential)?;
             job(ctx, &caller)
-        })
+        });
+        Ok(flow)
     }
 }
 

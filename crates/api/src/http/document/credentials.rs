@@ -10,6 +10,7 @@ use utoipa::openapi::security::{
 use utoipa::openapi::{Components, OpenApi, RefOr, Required, Schema};
 
 use super::{append_paragraph, find_parameter, operation_id};
+use crate::http::permissions;
 use crate::http::session::COOKIE_NAME;
 
 const SESSION: &str = "session";
@@ -27,7 +28,7 @@ const BODY_CREDENTIALS: [&str; 4] = ["secret", "session", "proof", "password"];
 /// Adds the security schemes, and makes a staff session the default.
 pub(super) fn add_schemes(document: &mut OpenApi) {
     let bearer = |description: &str| {
-        let builder = HttpBuilder::new().scheme(HttpAuthScheme::Bearer).bearer_format("JWT");
+        let builder = HttpBuilder::new().scheme(HttpAuthScheme::Bearer);
         SecurityScheme::Http(builder.description(Some(description)).build())
     };
     let header = |name: &str, description: &str| {
@@ -35,8 +36,10 @@ pub(super) fn add_schemes(document: &mut OpenApi) {
     };
 
     let session = bearer(
-        "A staff member's `access_token` from `POST /api/v1/sessions`. To use an API token, send \
-         it to that route as the password.",
+        "An API token from `POST /api/v1/me/tokens`, or an `access_token` from \
+         `POST /api/v1/sessions`. Each operation lists the roles that may call it. `office_staff` \
+         are the staff of the community's subdistrict or district office. Tellers and canvassers \
+         may also need to be appointed to the poll.",
     );
     let voting_token = bearer(
         "A voter's `access_token` from `POST …/cast-sessions/confirm` or `…/cast-sessions/token`. \
@@ -65,9 +68,12 @@ pub(super) fn add_schemes(document: &mut OpenApi) {
     document.security = Some(vec![require(SESSION)]);
 }
 
-/// Declares the credentials of an operation that needs no staff account.
+/// Declares the roles that may call a staff operation, or the credentials of any other operation.
 pub(super) fn declare(operation: &mut Operation, components: &Components) {
     if operation.security.is_none() {
+        if let Some(paragraphs) = permissions::describe(operation_id(operation)) {
+            append_paragraph(operation, &paragraphs);
+        }
         return;
     }
 

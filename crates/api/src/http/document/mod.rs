@@ -93,6 +93,16 @@ fn operation_id(operation: &Operation) -> &str {
     operation.operation_id.as_deref().unwrap_or_default()
 }
 
+fn first_tag(operation: &Operation) -> &str {
+    operation.tags.iter().flatten().next().map_or("", String::as_str)
+}
+
+/// Prefixes a handler's operation ID with its tag, because handlers in different files can have the
+/// same name.
+pub(super) fn qualify_operation_id(operation: &Operation) -> Option<String> {
+    operation.operation_id.as_ref().map(|name| format!("{}_{name}", first_tag(operation)))
+}
+
 pub(super) fn parameters(operation: &Operation) -> impl Iterator<Item = &Parameter> {
     operation.parameters.iter().flatten().filter_map(|parameter| match parameter {
         RefOr::T(parameter) => Some(parameter),
@@ -170,10 +180,8 @@ fn add_common_parts(operation: &mut Operation, is_post: bool, is_public: bool) {
     add_workbook_response(operation);
     describe_file_bodies(operation);
 
-    // Handlers in different files can have the same name, so the tag is added as a prefix to make
-    // the operation id unique.
-    let tag = operation.tags.iter().flatten().next().cloned().unwrap_or_default();
-    operation.operation_id = operation.operation_id.take().map(|name| format!("{tag}_{name}"));
+    let tag = first_tag(operation).to_owned();
+    operation.operation_id = qualify_operation_id(operation);
     // A summary is shown on one line, even if its doc comment is wrapped.
     operation.summary = operation.summary.take().map(|summary| summary.replace('\n', " "));
 

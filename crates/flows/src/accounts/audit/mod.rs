@@ -65,8 +65,12 @@ pub fn record(
     let (seq, previous) = audit::reserve_next_number(ctx.conn, chain)?
         .ok_or(Fault::Impossible("a community without an audit chain"))?;
 
-    let details: Map<String, Value> =
+    let mut details: Map<String, Value> =
         details.iter().map(|(name, value)| ((*name).to_owned(), value.clone())).collect();
+    if let Some(id) = &ctx.api_token {
+        details.insert("api_token".to_owned(), id.as_str().into());
+    }
+
     let mut entry = Entry {
         chain: chain.to_owned(),
         seq,

@@ -1,0 +1,97 @@
+//! Who may call each staff operation, and whether it accepts read-only API tokens.
+//!
+//! The table names the right that an operation's handler checks, and the roles with that right come
+//! from [`roles`]. An integration test compares the result with the server's responses.
+
+mod table;
+
+use yepiao_flows::accounts::roles::{self, Right, Role};
+use yepiao_store::TextEnum as _;
+
+use self::table::{EXCEPTIONS, GROUPS};
+
+const OPERATOR: &str = "operator";
+const OFFICE_STAFF: &str = "office_staff";
+const PROPERTY_COMPANY: &str = "property_company";
+
+#[derive(Clone, Copy)]
+enum Callers {
+    AnyAccount,
+    /// Everyone with this right in the community.
+    With(Right),
+    /// Everyone with this right, and one other kind of account.
+    WithOr(Right, &'static str),
+    Supervisors,
+    /// These kinds of account, whatever their roles in a community.
+    Only(&'static [&'static str]),
+}
+
+/// Operations with the same callers, by their IDs.
+struct Group {
+    callers: Callers,
+    /// The operations that accept read-only tokens.
+    read_only: &'static [&'static str],
+    /// The operations that need full access.
+    full: &'static [&'static str],
+}
+
+/// Further rights that give access to part of what these operations cover.
+struct Exception {
+    operations: &'static [&'static str],
+    condition: &'static str,
+    rights: &'static [Right],
+}
+
+/// An operation that is missing from the table does not accept them.
+pub(super) fn accepts_read_only_tokens(operation: &str) -> bool {
+    GROUPS.iter().any(|group| group.read_only.contains(&operation))
+}
+
+/// The Markdown paragraphs for an operation's description. `None` if it is not in the table.
+pub(super) fn describe(operation: &str) -> Option<String> {
+    let group = GROUPS
+        .iter()
+        .find(|group| group.read_only.contains(&operation) || group.full.contains(&operation))?;
+
+    let roles = describe_callers(group.callers, operation);
+    let verdict = if accepts_read_only_tokens(operation) { "accepted" } else { "not accepted" };
+    Some(format!("**Roles:** {roles}.\n\n**Read-only tokens:** {verdict}."))
+}
+
+fn describe_callers(callers: Callers, operation: &str) -> String {
+    let names = match callers {
+        Callers::AnyAccount => return "any staff account".to_owned(),
+        Callers::With(right) => list_holders(&[right]),
+        Callers::WithOr(right, other) => [list_holders(&[right]), vec![other]].concat(),
+        Callers::Supervisors => vec![Role::Supervisor.as_str(), OFFICE_STAFF],
+        Callers::Only(names) => names.to_vec(),
+    };
+
+    let exception = EXCEPTIONS.iter().find(|exception| exception.operations.contains(&operation));
+    let Some(exception) = exception else { return format_names(&names) };
+
+    let mut others = list_holders(exception.rights);
+    others.retain(|name| !names.contains(name));
+    format!("{}. {}, also {}", format_names(&names), exception.condition, format_names(&others))
+}
+
+/// The names of the roles that have any of these rights.
+fn list_holders(rights: &[Right]) -> Vec<&'static str> {
+    let mut names: Vec<&'static str> = Role::ALL
+        .iter()
+        .filter(|&&role| rights.iter().any(|&right| roles::has_right(role, right)))
+        .map(|role| role.as_str())
+        .collect();
+
+    if rights.iter().copied().any(roles::office_staff_has_right) {
+        names.push(OFFICE_STAFF);
+    }
+    if rights.iter().copied().any(roles::operator_has_right) {
+        names.push(OPERATOR);
+    }
+    names
+}
+
+fn format_names(names: &[&str]) -> String {
+    format!("`{}`", names.join("`, `"))
+}

@@ -1,0 +1,203 @@
+//! API tokens as bearer tokens. `base/routes/api_tokens.rs` tries them on every route.
+
+use jiff::SignedDuration;
+use serde_json::{Value, json};
+use yepiao::api::Rates;
+
+use crate::base::lists::{WORKBOOK, escaped};
+use crate::base::routes::OVERLAPPING;
+use crate::stories;
+use crate::support::server::{PASSWORD, Person, Server};
+
+const ME: &str = "/api/v1/me";
+const TOKENS: &str = "/api/v1/me/tokens";
+
+fn token_request(mut settings: Value) -> Value {
+    settings["name"] = json!("每周报表");
+    settings["password"] = json!(PASSWORD);
+    settings
+}
+
+/// Creates a token with these settings, and returns a client that sends it as its bearer token.
+pub(crate) fn create_client<'s>(owner: &Person<'s>, settings: Value) -> Person<'s> {
+    let created = owner.post(TOKENS, &token_request(settings)).ok(201);
+    let mut client = owner.clone();
+    client.token = created["token"].as_str().unwrap().to_owned();
+    client
+}
+
+/// The settings of a token that expires after this many seconds.
+pub(crate) fn expiring_in(server: &Server, seconds: i64) -> Value {
+    json!({ "expires_at": (server.now() + SignedDuration::from_secs(seconds)).to_string() })
+}
+
+/// Returns the operator, a community's path and its chair.
+fn set_up(server: &Server) -> (Person<'_>, String, Person<'_>) {
+    let operator = server.operator();
+    let community = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community, "chair");
+    chair.import_roll(&community, OVERLAPPING.as_bytes());
+    (operator, format!("/api/v1/communities/{community}"), chair)
+}
+
+fn first_token(owner: &Person<'_>) -> Value {
+    owner.get(TOKENS).ok(200)["items"][0].take()
+}
+
+fn revoke_first_token(owner: &Person<'_>) {
+    let path = format!("/api/v1/tokens/{}", first_token(owner)["id"].as_str().unwrap());
+    owner.request("DELETE", &path).send().ok(204);
+}
+
+fn a_token_works_as_a_bearer_token_until_it_is_revoked(server: &Server) {
+    let (_, community, chair) = set_up(server);
+    let client = create_client(&chair, json!({}));
+
+    client.post(&format!("{community}/invitations"), &json!({ "role": "member" })).ok(201);
+    client.request("DELETE", "/api/v1/sessions/current").send().problem(404, "not_found");
+    assert!(!client.get(TOKENS).ok(200).to_string().contains(&client.token));
+
+    let without_password = json!({ "name": "备用", "password": client.token });
+    client.post(TOKENS, &without_password).problem(401, "sign_in_failed");
+
+    revoke_first_token(&chair);
+    client.get(ME).problem(401, "token_revoked");
+}
+
+fn a_token_loses_a_role_with_its_account(server: &Server) {
+    let operator = server.operator();
+    let id = operator.create_community("湖光小区");
+    let community = format!("/api/v1/communities/{id}");
+    let member = operator.add_staff(&id, "member");
+    let client = create_client(&member, json!({ "read_only": true }));
+    client.get(&community).ok(200);
+
+    let role = format!("{community}/staff/{}/roles/member", member.id);
+    operator.request("DELETE", &role).header("If-Match", "\"1\"").send().ok(204);
+    client.get(&community).problem(404, "not_found");
+}
+
+fn a_token_and_its_sessions_expire_together(server: &Server) {
+    let operator = server.operator();
+    for settings in [expiring_in(server, -1), json!({ "expires_at": "tomorrow" })] {
+        operator.post(TOKENS, &token_request(settings)).problem(422, "field_invalid");
+    }
+
+    let settings = expiring_in(server, 400);
+    let client = create_client(&operator, settings.clone());
+    let session = server.sign_in(&operator.login, &client.token);
+    assert_eq!(first_token(&client)["expires_at"], settings["expires_at"]);
+    session.get(ME).ok(200);
+
+    server.wait(400);
+    client.get(ME).problem(401, "token_expired");
+    session.get(ME).problem(401, "session_ended");
+    server.refresh(&session.cookie).problem(401, "session_ended");
+    server.try_sign_in(&operator.login, &client.token).problem(401, "token_expired");
+    assert_eq!(operator.get(TOKENS).ok(200)["items"], json!([]));
+}
+
+fn a_read_only_token_cannot_be_exchanged_for_anything_stronger(server: &Server) {
+    let (_, community, chair) = set_up(server);
+    let client = create_client(&chair, json!({ "read_only": true }));
+    assert_eq!(first_token(&chair)["read_only"], true);
+
+    server.try_sign_in(&chair.login, &client.token).problem(403, "token_read_only");
+    client.post(TOKENS, &token_request(json!({}))).problem(403, "token_read_only");
+
+    // The reply that is stored for the chair contains an invitation link.
+    let invite = |person: &Person<'_>| {
+        let request = person.request("POST", &format!("{community}/invitations"));
+        request.header("Idempotency-Key", "one").json(&json!({ "role": "member" })).send()
+    };
+    invite(&chair).ok(201);
+    invite(&client).problem(403, "token_read_only");
+}
+
+fn a_read_only_token_cannot_export_a_list_or_search_it_by_name(server: &Server) {
+    let (_, community, chair) = set_up(server);
+    let client = create_client(&chair, json!({ "read_only": true }));
+    let units = format!("{community}/roll/units");
+
+    client.get(&units).ok(200);
+    client.request("GET", &units).header("Accept", WORKBOOK).send().problem(403, "token_read_only");
+    // The response must not reveal that only the first name is on the roll.
+    for name in ["张三", "赵六"] {
+        client.get(&format!("{units}?q={}", escaped(name))).problem(403, "token_read_only");
+    }
+}
+
+fn only_the_session_that_created_a_token_can_replay_the_response(server: &Server) {
+    let operator = server.operator();
+    let create = |person: &Person<'_>, settings: Value| {
+        let request = person.request("POST", TOKENS).header("Idempotency-Key", "one");
+        request.json(&token_request(settings)).send()
+    };
+    let created = create(&operator, json!({})).ok(201);
+    assert_eq!(create(&operator, json!({})).ok(201), created);
+
+    let other_session = server.sign_in(&operator.login, PASSWORD);
+    let other_token = create_client(&operator, json!({}));
+    for refused in [
+        create(&other_session, json!({})),
+        create(&other_token, json!({})),
+        create(&operator, json!({ "read_only": true })),
+        create(&operator, expiring_in(server, 3600)),
+    ] {
+        refused.problem(422, "idempotency_key_reused");
+    }
+}
+
+fn the_audit_log_names_the_account_and_the_token(server: &Server) {
+    let (_, community, chair) = set_up(server);
+    let client = create_client(&chair, json!({}));
+    let session = server.sign_in(&chair.login, &client.token);
+    let id = first_token(&chair)["id"].take();
+
+    for (person, expected) in [(&client, &id), (&chair, &Value::Null), (&session, &id)] {
+        person.post(&format!("{community}/invitations"), &json!({ "role": "member" })).ok(201);
+
+        let log = chair.get(&format!("{community}/audit?limit=200")).ok(200);
+        let entries = log["items"].as_array().unwrap();
+        let latest = entries.iter().max_by_key(|entry| entry["seq"].as_i64()).unwrap();
+        assert_eq!(latest["account"], chair.id);
+        assert_eq!(&latest["details"]["api_token"], expected);
+    }
+}
+
+fn the_sign_in_history_shows_a_bearer_token_once_an_hour(server: &Server) {
+    let client = create_client(&server.operator(), json!({}));
+    let count_uses = || {
+        let history = client.get("/api/v1/me/sign-ins").ok(200);
+        let entries = history["items"].as_array().unwrap();
+        entries.iter().filter(|entry| entry["event"] == "token").count()
+    };
+
+    assert_eq!([count_uses(), count_uses()], [1, 1]);
+    assert!(first_token(&client)["used_at"].is_string());
+
+    server.wait(3600);
+    assert_eq!(count_uses(), 2);
+}
+
+#[test]
+fn a_token_that_reaches_its_rate_limit_can_still_be_revoked() {
+    let server = Server::with(None, Rates { address: 1000, attempts: 100, account: 8 });
+    let operator = server.operator();
+    let client = create_client(&operator, json!({ "read_only": true }));
+
+    assert!((0..100).any(|_| client.get(ME).status == 429));
+    revoke_first_token(&operator);
+    client.get(ME).problem(401, "token_revoked");
+}
+
+stories!(
+    a_token_works_as_a_bearer_token_until_it_is_revoked,
+    a_token_loses_a_role_with_its_account,
+    a_token_and_its_sessions_expire_together,
+    a_read_only_token_cannot_be_exchanged_for_anything_stronger,
+    a_read_only_token_cannot_export_a_list_or_search_it_by_name,
+    only_the_session_that_created_a_token_can_replay_the_response,
+    the_audit_log_names_the_account_and_the_token,
+    the_sign_in_history_shows_a_bearer_token_once_an_hour
+);
