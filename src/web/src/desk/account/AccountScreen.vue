@@ -29,8 +29,8 @@ const T = {
   tokens: said('程序令牌', 'API tokens'),
   tokensHint: said('不写程序的人用不到', 'for developers only'),
   tokensNote: said(
-    '程序收不到短信，所以用令牌代替密码登录。改了密码，令牌照样能用；这里有您不认识的，请作废。',
-    'API clients sign in with a token instead of a password and SMS code. Tokens stay valid when you change your password, so revoke any that you do not recognise.',
+    '程序凭令牌使用您的账号，不用密码和验证码。改了密码，令牌照样能用；这里有您不认识的，请作废。',
+    'API clients use a token instead of a password and code. Tokens stay valid when you change your password, so revoke any that you do not recognise.',
   ),
   make: said('生成程序令牌', 'Create a token'),
 };

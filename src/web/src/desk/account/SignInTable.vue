@@ -13,11 +13,11 @@ const EVENTS: Readonly<Record<Entry['event'], Said>> = {
   password: said('用密码登录', 'Signed in with the password'),
   code: said('用密码和验证码（或备用码）登录', 'Signed in with password and code or recovery code'),
   known_browser: said('在验证过的浏览器上登录', 'Signed in on a known browser'),
-  token: said('程序用令牌登录', 'Signed in with an API token'),
+  token: said('程序使用了令牌', 'API token used'),
   code_asked: said('密码输对了，还要验证码', 'Correct password, code required'),
   wrong_password: said('密码不对', 'Wrong password'),
   wrong_code: said('密码输对了，验证码不对', 'Correct password, wrong code'),
-  revoked_token: said('程序用了作废的令牌', 'Attempt with a revoked API token'),
+  revoked_token: said('程序用了作废或过期的令牌', 'Attempt with a revoked or expired API token'),
   locked: said('密码多次输错，暂停登录', 'Locked after too many wrong passwords'),
   reset_link: said('有人生成了重设密码的链接', 'Password reset link created'),
 };

@@ -4,40 +4,67 @@ import { ref } from 'vue';
 import { said } from '../../audit/said.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
+import ChoiceField from '../../base/parts/ChoiceField.vue';
 import TextField from '../../base/parts/TextField.vue';
+import { serviceNow } from '../../base/service.ts';
 import { api, read } from '../client.ts';
+import { DAY } from '../local-time.ts';
 import CopyButton from '../parts/CopyButton.vue';
 import DialogFrame from '../parts/DialogFrame.vue';
 import { W } from '../words.ts';
 import type { SecondFactor } from './codes.ts';
 import CredentialFields from './CredentialFields.vue';
+import { TOKEN_WORDS } from './token-words.ts';
+
+const ACCESS_LEVELS = ['readOnly', 'full'] as const;
+const LIFETIMES = ['month', 'year', 'unlimited'] as const;
+const LIFETIME_DAYS = { month: 30, year: 365 } as const;
 
 const { factor } = defineProps<{ factor: SecondFactor }>();
 const emit = defineEmits<{ close: []; made: [] }>();
 const name = ref('');
+const access = ref<(typeof ACCESS_LEVELS)[number]>('readOnly');
+const lifetime = ref<(typeof LIFETIMES)[number]>('year');
 const password = ref('');
 const code = ref('');
 const token = ref('');
 
+// The expiry is counted from a fixed time, so that a retry sends the same request.
+const openedAt = serviceNow();
+
 const { sending, problem, wrong, key, send } = useForm();
 const create = (): Promise<void> =>
   send(async () => {
-    const body = { name: name.value, password: password.value, ...(factor !== 'none' && { code: code.value }) };
-    token.value = (await read(api.POST('/api/v1/me/tokens', { params: { header: key(body.name) }, body }))).token;
+    const settings = {
+      name: name.value,
+      read_only: access.value === 'readOnly',
+      ...(lifetime.value !== 'unlimited' && {
+        expires_at: new Date(openedAt + LIFETIME_DAYS[lifetime.value] * DAY).toISOString(),
+      }),
+    };
+    const body = { ...settings, password: password.value, ...(factor !== 'none' && { code: code.value }) };
+
+    token.value = (await read(api.POST('/api/v1/me/tokens', { params: { header: key(settings) }, body }))).token;
     emit('made');
   });
 
 const T = {
   heading: said('生成程序令牌', 'Create an API token'),
   warning: said(
-    '拿到令牌的人不用验证码就能以您的名义办事。别人向您要令牌，请不要给。',
-    'Anyone with this token can act as you without a code. Never give it to someone who asks for it.',
+    '拿到令牌的人不用验证码就能使用您的账号。别人向您要令牌，请不要给。',
+    'Anyone with this token can use your account without a code. Never give it to someone who asks for it.',
   ),
   name: said('给哪个程序用', 'Application name'),
+  access: said('权限', 'Access'),
+  accessHint: said(
+    '只能查看的令牌不能修改、打印或导出，也不能代替密码登录。',
+    'A read-only token cannot change, print or export anything, or be used as a password.',
+  ),
+  lifetime: said('有效期', 'Expiry'),
   create: said('生成', 'Create'),
   once: said(
-    '令牌只显示这一次。请把它填在程序里原来填密码的地方，登录名不变。',
-    'The token is shown only once. Use it in place of the password, with the same login.',
+    '令牌只显示这一次。请现在复制，填到程序里。',
+    'The token is shown only once. Copy it now, and send it as a bearer token.',
   ),
   token: said('程序令牌', 'Token'),
   copy: said('复制令牌', 'Copy the token'),
@@ -59,6 +86,18 @@ const T = {
     <form v-else @submit.prevent="create">
       <p class="panel warn">{{ say(T.warning) }}</p>
       <TextField v-model="name" :label="say(T.name)" :most="40" :wrong="wrong['name']" />
+      <ChoiceField
+        v-model="access"
+        :label="say(T.access)"
+        :hint="say(T.accessHint)"
+        :choices="ACCESS_LEVELS.map((value) => ({ value, name: say(TOKEN_WORDS[value]) }))"
+      />
+      <ChoiceField
+        v-model="lifetime"
+        :label="say(T.lifetime)"
+        :choices="LIFETIMES.map((value) => ({ value, name: say(TOKEN_WORDS[value]) }))"
+        :wrong="wrong['expires_at']"
+      />
       <CredentialFields
         v-model:password="password"
         v-model:code="code"

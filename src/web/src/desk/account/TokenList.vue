@@ -11,6 +11,7 @@ import { moment } from '../calendar.ts';
 import { api, read } from '../client.ts';
 import { tell } from '../told.ts';
 import { labelled } from '../words.ts';
+import { TOKEN_WORDS } from './token-words.ts';
 
 type Token = RowOf<'/api/v1/me/tokens'>;
 
@@ -27,16 +28,24 @@ const revoke = ({ id }: Token): Promise<void> =>
     tell(T.revoked);
   });
 const describeUse = ({ used_at: usedAt }: Token): Said => (usedAt ? labelled(T.used, moment(usedAt)) : T.unused);
+const describeExpiry = ({ expires_at: expiresAt }: Token): Said =>
+  expiresAt ? labelled(T.expires, moment(expiresAt)) : TOKEN_WORDS.unlimited;
+
+function describeAccess(token: Token): Said {
+  if (token.sign_in_only) {
+    return TOKEN_WORDS.signInOnly;
+  }
+  return token.read_only ? TOKEN_WORDS.readOnly : TOKEN_WORDS.full;
+}
+
 const T = {
+  expires: said('到期', 'Expires'),
   made: said('生成', 'Created'),
   used: said('最近使用', 'Last used'),
   unused: said('还没有用过', 'Not used yet'),
   revoke: said('作废', 'Revoke'),
   sure: said('确定作废，不能恢复', 'Revoke permanently'),
-  revoked: said(
-    '程序令牌已作废，用它的程序不能再登录。',
-    'The token has been revoked and can no longer be used to sign in.',
-  ),
+  revoked: said('程序令牌已作废，不能再用。', 'The token has been revoked and no longer works.'),
   none: said('现在没有程序令牌。', 'There are no API tokens.'),
 };
 </script>
@@ -49,6 +58,7 @@ const T = {
         <li v-for="token in rows" :key="token.id">
           <div class="grow">
             <strong lang="zh-CN">{{ token.name }}</strong> <small>{{ token.login }}</small>
+            <p>{{ say(describeAccess(token)) }} · {{ say(describeExpiry(token)) }}</p>
             <p>{{ say(labelled(T.made, moment(token.created_at))) }} · {{ say(describeUse(token)) }}</p>
           </div>
           <button

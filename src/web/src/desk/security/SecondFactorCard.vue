@@ -44,8 +44,8 @@ const describePhones = (count: number): Said =>
 
 const describeApiClients = (logins: readonly string[]): Said =>
   said(
-    `最近 30 天，有程序（多半是安装或对接用的）用这些账号的密码登录过：${logins.join('、')}。程序还要用的，请主人在“我的账号”里生成程序令牌（给程序专用的密码），否则开启期间它登录不了；主人不知道这回事的，请主人换密码。`,
-    `In the last 30 days these accounts signed in without a browser, probably from a script: ${logins.join(', ')}. While codes are on, scripts need an API token, which can be created under My account. Anyone who does not recognise this activity should change their password.`,
+    `最近 30 天，有程序（多半是安装或对接用的）用这些账号的密码登录过：${logins.join('、')}。程序还要用的，请主人在“我的账号”里生成有全部权限的程序令牌（给程序专用的密码），否则开启期间它登录不了；主人不知道这回事的，请主人换密码。`,
+    `In the last 30 days these accounts signed in without a browser, probably from a script: ${logins.join(', ')}. While codes are on, scripts need an API token with full access, which can be created under My account. Anyone who does not recognise this activity should change their password.`,
   );
 
 const T = {
