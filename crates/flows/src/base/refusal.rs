@@ -208,7 +208,7 @@ refusals! {
             403,
             "token_read_only",
             [
-                "这个程序令牌只能查看，不能用来登录、修改、打印、导出，也不能读取凭证和个人信息；请换用有全部权限的令牌",
+                "这个程序令牌只能查看，不能用来登录、修改、打印、导出，也不能读取投票通知单和个人信息；请换用有全部权限的令牌",
                 "A read-only API token cannot sign in, make changes, print, export, or read credentials or personal data. Use a token with full access"
             ]
         ),
