@@ -178,7 +178,7 @@ fn a_moved_database_is_not_recreated_and_keeps_its_journal_entries() {
     let moved = away.join("a.db");
     let restore =
         || program(&["restore", "--database", &machine.database(), moved.to_str().unwrap()]);
-    assert!(restore().expect_error().contains("already exists"));
+    assert!(restore().expect_error().contains("cannot replace your data"));
     assert_eq!(std::fs::read(&journal).unwrap(), bytes);
 
     // Restoring works when the database and its WAL were moved together.
