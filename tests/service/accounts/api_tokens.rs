@@ -127,7 +127,7 @@ fn a_read_only_token_cannot_export_a_list_or_search_it_by_name(server: &Server) 
     }
 }
 
-fn only_the_session_that_created_a_token_can_replay_the_response(server: &Server) {
+fn replaying_the_creation_of_a_token_needs_the_password(server: &Server) {
     let operator = server.operator();
     let create = |person: &Person<'_>, settings: Value| {
         let request = person.request("POST", TOKENS).header("Idempotency-Key", "one");
@@ -137,10 +137,14 @@ fn only_the_session_that_created_a_token_can_replay_the_response(server: &Server
     assert_eq!(create(&operator, json!({})).ok(201), created);
 
     let other_session = server.sign_in(&operator.login, PASSWORD);
+    assert_eq!(create(&other_session, json!({})).ok(201), created);
+
     let other_token = create_client(&operator, json!({}));
+    let guess = json!({ "name": "每周报表", "password": "not the password" });
+    let replay = other_token.request("POST", TOKENS).header("Idempotency-Key", "one");
+    replay.json(&guess).send().problem(401, "sign_in_failed");
+
     for refused in [
-        create(&other_session, json!({})),
-        create(&other_token, json!({})),
         create(&operator, json!({ "read_only": true })),
         create(&operator, expiring_in(server, 3600)),
     ] {
@@ -197,7 +201,7 @@ stories!(
     a_token_and_its_sessions_expire_together,
     a_read_only_token_cannot_be_exchanged_for_anything_stronger,
     a_read_only_token_cannot_export_a_list_or_search_it_by_name,
-    only_the_session_that_created_a_token_can_replay_the_response,
+    replaying_the_creation_of_a_token_needs_the_password,
     the_audit_log_names_the_account_and_the_token,
     the_sign_in_history_shows_a_bearer_token_once_an_hour
 );

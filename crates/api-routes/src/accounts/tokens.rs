@@ -1,5 +1,7 @@
 //! API tokens, which let clients call the API without a password.
 
+use std::sync::Arc;
+
 use actix_web::web::Bytes;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -14,6 +16,7 @@ use yepiao_api::{
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::program_tokens::{self, ListedToken, NewToken, TokenScope};
 use yepiao_flows::accounts::second_factor::Credentials;
+use yepiao_flows::accounts::sign_in;
 use zeroize::Zeroizing;
 
 /// Path parameters of a token.
@@ -114,8 +117,8 @@ fn page_reply(tokens: Vec<ListedToken>, limit: i64) -> Result<Reply> {
 /// roles. Unless it is read-only, it also works as the password in `POST /api/v1/sessions`. It is
 /// valid until it expires or is revoked, or until the password is set through a reset link.
 ///
-/// The token is shown once. If the response is lost, only the same session can get it again with
-/// the same `Idempotency-Key`.
+/// The token is shown once. If the response is lost, repeat the request with the same password and
+/// `Idempotency-Key`.
 #[utoipa::path(
     post,
     path = "/api/v1/me/tokens",
@@ -133,18 +136,18 @@ async fn create_token(call: Call, body: Body<NewProgramToken>) -> Answer {
         .map_err(|refusal| call.problem(refusal.into()))?;
     let input = NewToken { name, is_read_only: read_only.unwrap_or(false), expires_at };
 
-    // Leave out the password, because a stored reply keeps only a fast hash of its request. Include
-    // the credential, so that the account's other sessions and tokens cannot fetch the new token.
-    let credential = call
-        .query_signed_in_value(|ctx, caller| Ok(json!([caller.session, ctx.api_token])))
-        .await?;
-    let request = json!([credential, input.name, input.is_read_only, input.expires_at]);
-    let request = Bytes::from(request.to_string());
-    if let Some(stored_reply) = call.find_stored_reply(request.clone()).await? {
-        return Ok(reply::send(stored_reply));
-    }
-
+    // The password is checked even for a replay. Otherwise, any of the account's sessions and
+    // tokens could fetch the new token.
     let (attempt, password_ok) = try_password(&call, login, password).await?;
+    let attempt = Arc::new(attempt);
+    let checked = Arc::clone(&attempt);
+    call.write_anonymous_value(move |ctx| {
+        Ok(sign_in::conclude(ctx, &checked, password_ok)?.map(drop))
+    })
+    .await?
+    .map_err(|refusal| call.problem(refusal.into()))?;
+
+    let request = identify_request(&input);
     call.write_signed_in_or_refuse(request, move |ctx, caller| {
         let code = code.as_deref().map(String::as_str);
         let credentials = Credentials { attempt: &attempt, password_ok, code };
@@ -157,6 +160,16 @@ async fn create_token(call: Call, body: Body<NewProgramToken>) -> Answer {
         }
     })
     .await
+}
+
+/// The bytes by which a repeated request is recognised. They leave out the password, because a
+/// stored reply keeps only a fast hash of its request.
+fn identify_request(input: &NewToken) -> Bytes {
+    match input {
+        // Replies that were stored before an upgrade are identified by the name alone.
+        NewToken { name, is_read_only: false, expires_at: None } => name.clone().into(),
+        _ => json!([input.name, input.is_read_only, input.expires_at]).to_string().into(),
+    }
 }
 
 /// List the valid tokens of the caller's account.

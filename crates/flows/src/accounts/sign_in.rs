@@ -133,7 +133,7 @@ pub fn open_demo_session(ctx: &mut Context<'_>, login: &str) -> Result<SessionTo
 ///
 /// Otherwise logs the failure. The account row stays locked until the transaction ends, so that a
 /// new session cannot survive a concurrent password change.
-pub(super) fn conclude<'a>(
+pub fn conclude<'a>(
     ctx: &mut Context<'_>,
     sign_in: &'a SignInAttempt,
     password_ok: bool,
