@@ -6,10 +6,25 @@ use yepiao_store::accounts::account::{self, Account};
 use yepiao_store::accounts::authenticator;
 use yepiao_store::accounts::community::Community;
 
+use super::data_folder::DataFolder;
 use super::dialogue::OnEnter;
 use super::{Desktop, Explain as _};
 use crate::cli::Unusable;
 use crate::cli::terminal::printable;
+
+/// After a restore, the browser may still suggest an account of the replaced data.
+pub(super) fn show_first_login(desktop: &Desktop, data: &DataFolder) -> Result<(), Unusable> {
+    let operators = account::operators(&mut data.connect(desktop.lang)?).explain(desktop.lang)?;
+
+    if let Some(account) = operators.first() {
+        let login = printable(&account.login, 64);
+        desktop.dialogue.say([
+            format!("第一个账号的登录名是 {login}。忘了密码请选 4。"),
+            format!("The first account's login is {login}. To reset its password, choose 4."),
+        ]);
+    }
+    Ok(())
+}
 
 /// Lets an operator back in. Everybody else gets a reset link from the staff console.
 pub(super) fn reset_password(desktop: &Desktop, service: &Service) -> Result<(), Unusable> {
@@ -59,7 +74,8 @@ pub(super) fn remove_authenticator(desktop: &Desktop, service: &Service) -> Resu
         "谁的手机和备用码都丢了？停用验证器会留下记录。",
         "Who has lost both their phone and their recovery codes? The removal is logged.",
     ]);
-    let describe = |account: &Account| printable(&format!("{} ({})", account.name, account.login), 100);
+    let describe =
+        |account: &Account| printable(&format!("{} ({})", account.name, account.login), 100);
     let Some(account) = dialogue.choose(accounts, describe, OnEnter::GoBack) else {
         return Ok(());
     };

@@ -15,24 +15,25 @@ use yepiao_platform::desktop::Drive;
 use yepiao_platform::files::{TEMP_PREFIX, folder_of, shared_temp_file_in, sync_folder};
 use yepiao_store::Millis;
 
-use super::Desktop;
 use super::data_folder::DataFolder;
 use super::dialogue::OnEnter;
 use super::drives::{self, STICK_FOLDER};
 use super::home::Home;
+use super::{Desktop, restore};
 use crate::cli::Unusable;
 use crate::cli::service::backup::hash_file;
 use crate::cli::service::rotate;
-use crate::cli::terminal::printable;
 
 const KEEP_COUNT: usize = 5;
 const AUTOMATIC_INTERVAL: Duration = Duration::from_secs(3600);
 
 /// Explains the folder to whoever finds it. The byte order mark is for old versions of Notepad.
 const STICK_NOTE: &str = "\u{feff}这是业票的备份，里面有业主的个人信息和密钥。请把 U 盘锁好，不要改动这个文件夹。\r\n\
-    恢复：插上 U 盘，双击 yepiao.exe，在黑色窗口里选“从备份恢复”。\r\n\r\n\
+    恢复：插上 U 盘，双击电脑上的 yepiao.exe，在黑色窗口里选“从备份恢复”。\r\n\
+    备份里没有这个程序。新电脑上没有的话，请向当初给您业票的人再要一份。\r\n\r\n\
     This Yepiao backup contains personal data and the keys to it. Lock it away.\r\n\
-    To restore it, plug in the stick, start yepiao.exe and choose \"Restore a backup\".\r\n";
+    To restore it, plug in the stick, start yepiao.exe and choose \"Restore a backup\".\r\n\
+    The backup does not include that program.\r\n";
 
 /// Makes a verified backup in the data folder, and returns its path.
 pub(super) fn back_up_locally(data: &DataFolder, lang: Language) -> Result<PathBuf, Unusable> {
@@ -77,6 +78,8 @@ pub(super) fn run(desktop: &Desktop, service: &Service) -> Result<(), Unusable> 
     copy_to_drive(&data, &backup, &drive, now).map_err(|error| explain_failure(&error, *lang))?;
 
     home.check(data.backups().save_copy_time(now))?;
+
+    restore::warn_of_better_backup(desktop, &drive)?;
 
     let place = drives::describe(&drive, *lang);
     dialogue.say([
@@ -228,5 +231,6 @@ fn explain_failure(error: &io::Error, lang: Language) -> Unusable {
         "No backup was made. Your data is unaffected, and no earlier backup was deleted.",
     );
 
-    Unusable(format!("{advice}\n{outcome}\n({})", printable(&error.to_string(), 200)))
+    tracing::error!(%error, "the backup could not be copied to the stick");
+    Unusable(format!("{advice}\n{outcome}"))
 }

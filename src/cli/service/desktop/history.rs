@@ -4,10 +4,11 @@
 use std::collections::{BTreeMap, HashSet};
 
 use yepiao_election::language::Language;
-use yepiao_flows::accounts::audit::{SERVICE_CHAIN, database_id};
+use yepiao_flows::accounts::audit::SERVICE_CHAIN;
 use yepiao_store::accounts::audit;
 use yepiao_store::accounts::community::Community;
-use yepiao_store::voting::{log, poll, restoration};
+use yepiao_store::upkeep::contents::{self, Contents};
+use yepiao_store::voting::{log, poll};
 use yepiao_store::{Connection, StoreError};
 
 use super::Explain as _;
@@ -16,10 +17,20 @@ use crate::cli::Unusable;
 
 /// What has happened in a database. Rehearsals are left out, because they get deleted.
 pub(super) struct History {
-    database_id: Option<String>,
+    pub(super) contents: Contents,
     audit_digests: HashSet<String>,
     /// The number of entries in each poll's public log.
-    pub(super) log_sizes: BTreeMap<String, i64>,
+    log_sizes: BTreeMap<String, i64>,
+}
+
+/// How much work a database holds. The fields are compared in order. Dates would mislead, because a
+/// false start on a new laptop is more recent than the real data.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+pub(super) struct Progress {
+    log_entry_count: i64,
+    poll_count: i64,
+    has_roll: bool,
+    audit_entry_count: usize,
 }
 
 impl History {
@@ -37,8 +48,7 @@ impl History {
         }
 
         let mut log_sizes = BTreeMap::new();
-        // A restored poll without a log may have opened after the backup was made.
-        for id in [log::poll_ids(conn)?, restoration::waiting_polls(conn)?].concat() {
+        for id in log::poll_ids(conn)? {
             if let Some(poll) = poll::by_id(conn, &id)?
                 && ids.contains(&poll.community_id.as_str())
             {
@@ -47,12 +57,21 @@ impl History {
             }
         }
 
-        Ok(Self { database_id: database_id(conn)?, audit_digests, log_sizes })
+        Ok(Self { contents: contents::read(conn)?, audit_digests, log_sizes })
+    }
+
+    pub(super) fn progress(&self) -> Progress {
+        Progress {
+            log_entry_count: self.log_sizes.values().copied().fold(0, i64::saturating_add),
+            poll_count: self.contents.poll_count,
+            has_roll: self.contents.unit_count > 0,
+            audit_entry_count: self.audit_digests.len(),
+        }
     }
 
     /// Whether replacing this database with `other` would gain nothing, or would take a poll back.
     pub(super) fn supersedes(&self, other: &Self) -> bool {
-        if self.database_id != other.database_id || other.has_longer_log_than(self) {
+        if self.contents.database_id != other.contents.database_id || other.has_longer_log_than(self) {
             return false;
         }
 

@@ -75,7 +75,8 @@ impl Home {
     /// has the lock. The system releases it however the program ends.
     pub(super) fn try_lock(&self) -> Result<Option<File>, Unusable> {
         let path = self.path.join("running.lock");
-        let lock = self.check(File::options().create(true).truncate(false).write(true).open(path))?;
+        let lock =
+            self.check(File::options().create(true).truncate(false).write(true).open(path))?;
         match lock.try_lock() {
             Ok(()) => {}
             Err(TryLockError::WouldBlock) => return Ok(None),

@@ -48,7 +48,9 @@ pub(super) fn start(desktop: &Desktop) -> Result<Running, Unusable> {
     if let Err(Unusable(cause)) = backup::back_up_locally(&data, lang) {
         desktop.dialogue.say([
             format!("【注意】自动备份没有做成。数据损坏的话，请选 3 恢复。原因：{cause}"),
-            format!("WARNING: the automatic backup failed. If the data is damaged, choose 3. {cause}"),
+            format!(
+                "WARNING: the automatic backup failed. If the data is damaged, choose 3. {cause}"
+            ),
         ]);
     }
 
@@ -123,8 +125,9 @@ fn resume_polls(desktop: &Desktop, data: &DataFolder, service: &Service) -> Resu
 
 /// Collects a poll's readable checkpoints from this computer and from every stick.
 pub(super) fn find_checkpoints(desktop: &Desktop, poll: &str) -> Result<Vec<Note>, Unusable> {
-    let folders = [desktop.home.data_folders()?, desktop.drives.data_folders()].concat();
-    let files = folders.iter().filter_map(|data| fs::read(data.backups().checkpoint_path(poll)).ok());
+    let folders = desktop.all_data_folders()?;
+    let files =
+        folders.iter().filter_map(|data| fs::read(data.backups().checkpoint_path(poll)).ok());
 
     Ok(files.filter_map(|bytes| Note::parse(&bytes).ok()).collect())
 }

@@ -39,7 +39,9 @@ pub(super) fn run(desktop: &Desktop) -> Result<(), Unusable> {
     backup::start_timer(desktop.home.clone(), desktop.lang);
 
     let folder = shown(desktop.home.path());
-    desktop.dialogue.say([format!("数据存在：\n  {folder}"), format!("Your data is in:\n  {folder}")]);
+    desktop
+        .dialogue
+        .say([format!("数据存在：\n  {folder}"), format!("Your data is in:\n  {folder}")]);
 
     let mut menu = Menu { desktop, running: None };
     let mut outcome = menu.welcome();
@@ -169,7 +171,7 @@ impl Menu<'_> {
         let Some(draft) = restore::choose(desktop, service)? else { return Ok(()) };
 
         self.stop()?;
-        desktop.home.adopt(draft)?;
+        let data = desktop.home.adopt(draft)?;
         self.service()?;
 
         desktop.dialogue.say([
@@ -179,6 +181,7 @@ impl Menu<'_> {
              follow the checklist under “Today”. If you have changed computers, use only this one \
              from now on.",
         ]);
+        accounts::show_first_login(desktop, &data)?;
         self.open_browser()
     }
 }

@@ -23,6 +23,7 @@ use yepiao_api::StartFault;
 use yepiao_election::language::Language;
 use yepiao_platform as platform;
 
+use self::data_folder::DataFolder;
 use self::dialogue::Dialogue;
 use self::drives::Drives;
 use self::home::{Home, Instance};
@@ -70,6 +71,13 @@ struct Desktop {
     dialogue: Dialogue,
     port: u16,
     lang: Language,
+}
+
+impl Desktop {
+    /// Lists the data folders on this computer and on every stick.
+    fn all_data_folders(&self) -> Result<Vec<DataFolder>, Unusable> {
+        Ok([self.home.data_folders()?, self.drives.data_folders()].concat())
+    }
 }
 
 /// Turns an error of the service or its database into a message for the user.
@@ -121,10 +129,8 @@ fn open_window(matches: &ArgMatches, dialogue: Dialogue, lang: Language) -> Resu
     };
 
     let version = version::label();
-    dialogue.say([
-        format!("业票 {version} 正在启动，请稍等……"),
-        format!("Starting Yepiao {version}…"),
-    ]);
+    dialogue
+        .say([format!("业票 {version} 正在启动，请稍等……"), format!("Starting Yepiao {version}…")]);
     desktop.home.start_log();
     menu::run(&desktop)
 }
@@ -144,7 +150,9 @@ fn show_running_instance(desktop: &Desktop) -> Result<(), Unusable> {
             "That is a different version. To switch to this one, close both windows and start it \
              again.",
         ]),
-        Some(Instance { invitation: Some(link), .. }) if !home.current()?.has_operator(*lang)? => {
+        Some(Instance { invitation: Some(link), .. })
+            if !home.current()?.has_operator(*lang)? =>
+        {
             dialogue.open_link(&link);
         }
         Some(instance) => dialogue.open_link(&instance.console_url),

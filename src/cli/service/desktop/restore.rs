@@ -4,6 +4,7 @@
 //! therefore cannot pick an old one by mistake, or use the menu to undo a count.
 
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
@@ -12,8 +13,10 @@ use yepiao_election::language::Language;
 use yepiao_flows::base::secrets::Secrets;
 use yepiao_flows::base::vault::Vault;
 use yepiao_flows::upkeep::keys::{self, KeyVerdict};
+use yepiao_platform::desktop::Drive;
 use yepiao_store::Millis;
-use yepiao_store::upkeep::contents::{self, Contents};
+use yepiao_store::upkeep::contents::Contents;
+use yepiao_store::voting::{log, poll};
 
 use super::data_folder::DataFolder;
 use super::dialogue::OnEnter;
@@ -29,7 +32,6 @@ use crate::cli::{Unusable, files, unix_seconds};
 struct Candidate {
     draft: Draft,
     place: String,
-    contents: Contents,
     history: History,
     /// How many log entries the backup lacks, according to the saved checkpoints.
     missing_count: i64,
@@ -37,7 +39,7 @@ struct Candidate {
 
 impl Candidate {
     fn describe(&self, lang: Language) -> String {
-        let Contents { communities, unit_count, poll_count, last_change_at, .. } = &self.contents;
+        let Contents { communities, unit_count, poll_count, last_change_at, .. } = &self.history.contents;
         let names = printable(&communities.join(lang.pick("、", ", ")), 100);
         let [zh_time, en_time] = last_change_at.map(describe_time).unwrap_or_default();
         let place = &self.place;
@@ -49,9 +51,9 @@ impl Candidate {
 
         if let count @ 1.. = self.missing_count {
             text.push_str(&lang.select([
-                format!("【注意】它少了后来的 {count} 条表决记录，恢复以后选举档案里会永远写明。请先找找有没有更新的备份。"),
+                format!("【注意】它少了后来的 {count} 条表决记录，选举档案里可能会永远写明。请先找找有没有更新的备份。"),
                 format!(
-                    ". WARNING: it lacks later log entries ({count}), and the record will say so \
+                    ". WARNING: it lacks later log entries ({count}), and the record may say so \
                      permanently. Look for a newer backup first."
                 ),
             ]));
@@ -61,7 +63,10 @@ impl Candidate {
 }
 
 /// Asks which backup to restore. Nothing changes until the caller adopts the returned draft.
-pub(super) fn choose(desktop: &Desktop, service: Option<&Service>) -> Result<Option<Draft>, Unusable> {
+pub(super) fn choose(
+    desktop: &Desktop,
+    service: Option<&Service>,
+) -> Result<Option<Draft>, Unusable> {
     let Desktop { home, dialogue, lang, .. } = desktop;
     dialogue.say(["正在查找、检查备份，请稍等……", "Finding and checking backups…"]);
 
@@ -71,8 +76,8 @@ pub(super) fn choose(desktop: &Desktop, service: Option<&Service>) -> Result<Opt
     let is_in_use = is_intact && service.is_some() && !data.communities(*lang)?.is_empty();
 
     let mut candidates = find_candidates(desktop)?;
-    if is_in_use {
-        let current = History::read(&data, *lang)?;
+    let current = is_in_use.then(|| History::read(&data, *lang)).transpose()?;
+    if let Some(current) = &current {
         candidates.retain(|candidate| !current.supersedes(&candidate.history));
     }
 
@@ -96,11 +101,52 @@ pub(super) fn choose(desktop: &Desktop, service: Option<&Service>) -> Result<Opt
     }
 
     explain_consequences(desktop, is_in_use)?;
-    let loses_entries = candidates.first().is_some_and(|first| first.missing_count > 0);
-    let on_enter = if is_in_use || loses_entries { OnEnter::GoBack } else { OnEnter::ChooseFirst };
+    if let Some((current, best)) = current.as_ref().zip(candidates.first())
+        && current.progress() >= best.history.progress()
+    {
+        dialogue.say([
+            "下面的备份里，办过的事都不比现在的数据多，一般不用恢复。",
+            "None of these backups holds more work than your current data.",
+        ]);
+    } else if candidates.len() > 1 {
+        dialogue.say([
+            "有几份不一样的备份，要请您输入数字来选。第 1 份里办过的事最多，一般就选它，哪怕它的日期早一些。",
+            "These backups differ. The first holds the most work, so it is usually the right one, \
+             even if it is older.",
+        ]);
+    }
+
+    let is_obvious = !is_in_use && matches!(candidates.as_slice(), [only] if only.missing_count == 0);
+    let on_enter = if is_obvious { OnEnter::ChooseFirst } else { OnEnter::GoBack };
     let chosen = dialogue.choose(candidates, |candidate| candidate.describe(*lang), on_enter);
 
     Ok(chosen.map(|candidate| candidate.draft))
+}
+
+/// Warns someone who has started afresh, or gone back to an old laptop, instead of restoring.
+pub(super) fn warn_of_better_backup(desktop: &Desktop, drive: &Drive) -> Result<(), Unusable> {
+    let data = desktop.home.current()?;
+    let current = History::read(&data, desktop.lang)?;
+    let place = drives::describe(drive, desktop.lang);
+
+    let better = drives::data_folders_on(drive)
+        .iter()
+        .filter(|source| source.0.file_name() != data.0.file_name())
+        .filter_map(|source| prepare_newest(desktop, source, &place))
+        .filter(|other| !current.supersedes(&other.history))
+        .find(|other| other.history.progress() > current.progress());
+
+    if let Some(better) = better {
+        let choice = better.describe(desktop.lang);
+        desktop.dialogue.say([
+            format!("【注意】U 盘里还有一份备份，办过的事比这台电脑上的多。是您以前办的，就不用从头再来，请选 3：\n{choice}"),
+            format!(
+                "WARNING: another backup on this stick holds more work than this computer. If it \
+                 is yours, choose 3:\n{choice}"
+            ),
+        ]);
+    }
+    Ok(())
 }
 
 fn explain_consequences(desktop: &Desktop, is_in_use: bool) -> Result<(), Unusable> {
@@ -130,7 +176,7 @@ fn explain_consequences(desktop: &Desktop, is_in_use: bool) -> Result<(), Unusab
     Ok(())
 }
 
-/// Returns the backups that no other backup supersedes, newest first.
+/// Returns the backups that no other backup supersedes, starting with the one with the most work.
 fn find_candidates(desktop: &Desktop) -> Result<Vec<Candidate>, Unusable> {
     let mut sources: Vec<(DataFolder, String)> = Vec::new();
     for data in desktop.home.data_folders()?.into_iter().rev() {
@@ -146,7 +192,7 @@ fn find_candidates(desktop: &Desktop) -> Result<Vec<Candidate>, Unusable> {
     let mut candidates: Vec<Candidate> = Vec::new();
     for (source, place) in sources {
         if let Some(new) = prepare_newest(desktop, &source, &place)
-            && !new.contents.communities.is_empty()
+            && !new.history.contents.communities.is_empty()
             && !candidates.iter().any(|known| known.history.supersedes(&new.history))
         {
             candidates.retain(|known| !new.history.supersedes(&known.history));
@@ -154,7 +200,7 @@ fn find_candidates(desktop: &Desktop) -> Result<Vec<Candidate>, Unusable> {
         }
     }
 
-    candidates.sort_by_key(|candidate| Reverse(candidate.contents.last_change_at));
+    candidates.sort_by_key(|candidate| Reverse(candidate.history.progress()));
     Ok(candidates)
 }
 
@@ -191,23 +237,35 @@ fn prepare(
     check_secrets(&draft.data, &secrets_text, lang)?;
     desktop.home.check(backup::copy_checkpoints(&source.backups(), &draft.data.backups()))?;
 
-    let contents = contents::read(&mut draft.data.connect(lang)?).explain(lang)?;
     let history = History::read(&draft.data, lang)?;
-    let missing_count = count_missing_entries(desktop, &history)?;
+    let missing_count = count_missing_entries(desktop, &draft.data)?;
 
-    Ok(Candidate { draft, place: place.to_owned(), contents, history, missing_count })
+    Ok(Candidate { draft, place: place.to_owned(), history, missing_count })
 }
 
 /// This is only for a warning. The signatures are verified before a loss is published.
-fn count_missing_entries(desktop: &Desktop, history: &History) -> Result<i64, Unusable> {
+fn count_missing_entries(desktop: &Desktop, data: &DataFolder) -> Result<i64, Unusable> {
+    let mut saved_polls = BTreeSet::new();
+    for folder in desktop.all_data_folders()? {
+        saved_polls.extend(folder.backups().list_saved_polls().unwrap_or_default());
+    }
+
+    let lang = desktop.lang;
+    let mut connection = data.connect(lang)?;
     let mut count: i64 = 0;
-    for (poll, kept) in &history.log_sizes {
-        let notes = launch::find_checkpoints(desktop, poll)?;
+    for id in &saved_polls {
+        if poll::by_id(&mut connection, id).explain(lang)?.is_none() {
+            continue;
+        }
+
+        // A poll that opened after the backup has no log in it.
+        let kept = log::by_poll(&mut connection, id).explain(lang)?.map_or(0, |log| log.size);
+        let notes = launch::find_checkpoints(desktop, id)?;
         // The second line of a checkpoint is the size of its log.
         let sizes = notes.iter().filter_map(|note| note.text().lines().nth(1)?.parse::<i64>().ok());
-        let signed = sizes.fold(*kept, i64::max);
+        let signed = sizes.fold(kept, i64::max);
 
-        count = count.saturating_add(signed.saturating_sub(*kept));
+        count = count.saturating_add(signed.saturating_sub(kept));
     }
 
     Ok(count)

@@ -8,8 +8,12 @@ const DESKTOP_ADVICE = {
     'Get a new link from the menu in Yepiao’s own window. For the first account, choose 1.',
   ),
   forgottenPassword: said(
-    '忘记密码：请负责人在“人员与设置”里给您一个新链接；负责人忘了，用第一个账号登录来给。第一个账号也忘了，请到业票的黑色窗口里输入 4，按回车键。',
-    'Forgot your password? The chair or the first account can give you a reset link. For the first account itself, choose 4 in Yepiao’s own window.',
+    '忘了第一个账号的密码或登录名：请到业票的黑色窗口里输入 4，按回车键。别的账号，由负责人或第一个账号在“人员与设置”里重设。',
+    'If you have forgotten the first account’s password or login, choose 4 in Yepiao’s own window. The chair or the first account can reset the others.',
+  ),
+  wrongPassword: said(
+    '登录名或密码不对。忘了的话，请照下面的办法重设',
+    'The login or password is wrong. If you have forgotten it, see below',
   ),
   lostAuthenticator: said(
     '手机和备用码都丢了：请到业票的黑色窗口里输入 5，按回车键。',
@@ -30,10 +34,14 @@ export const WINDOW_CLOSED = {
   advice: said('打开以后，回到这里再试一次。', 'Once it is running, come back here and retry.'),
 };
 
-/** For staff who cannot see the health checks, which remind the operator. */
 export const BACKUP_REMINDER = said(
   '今天用完请备份：插上 U 盘，到业票的黑色窗口里输入 2，按回车键。',
   'Back up when you finish today: plug in a USB stick and choose 2 in Yepiao’s own window.',
+);
+
+export const RESTORE_INSTEAD = said(
+  '以前在别的电脑上用过业票？不用重新建账号：请插上备份 U 盘，到业票的黑色窗口里输入 3，按回车键。',
+  'If you have used Yepiao on another computer, you need no new account. Plug in your backup stick and choose 3 in Yepiao’s own window.',
 );
 
 export function adviceFor(situation: keyof typeof DESKTOP_ADVICE, onServer: Said): Said {

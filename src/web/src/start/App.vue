@@ -75,7 +75,7 @@ watchEffect(() => {
       <div class="wrap">
         <div class="words">
           <h1>{{ say(T.title) }}</h1>
-          <p>{{ say(T.what) }}<br />{{ say(T.how) }}</p>
+          <p>{{ say(T.what) }}<br />{{ say(hasPublicAddress() ? T.how : T.howOnPaper) }}</p>
           <form class="find row" role="search" @submit.prevent="find">
             <input
               v-model="typed"

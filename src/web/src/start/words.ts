@@ -6,6 +6,7 @@ export const T = {
   title: said('小区的事，业主一起定', 'Your community, decided together'),
   what: said('业票帮业主大会选业委会、表决小区大事：', 'Owners elect their committee and vote on proposals,'),
   how: said('手机和纸质选票都能投，结果人人可以核对。', 'by phone or on paper. Anyone can verify the result.'),
+  howOnPaper: said('用纸质选票投票，结果人人可以核对。', 'on paper. Anyone can verify the result.'),
   voted: said('我家投过了', 'We have voted'),
   unknown: said(
     '没有这个网址，可能多打或少打了几个字。下面可以找到要去的地方。',

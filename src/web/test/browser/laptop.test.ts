@@ -59,6 +59,7 @@ it('the console leads to the menu for a new link, a backup, a password and a res
 
   await page.goto('about:blank');
   await page.goto(invitation);
+  await page.getByText('不用重新建账号').waitFor();
   await page.getByLabel('登录名').fill('linhong');
   await page.getByLabel('姓名').fill('林红');
   await page.getByLabel('密码', { exact: true }).fill(PASSWORD);
@@ -75,7 +76,10 @@ it('the console leads to the menu for a new link, a backup, a password and a res
   menu.type('1\n');
   const consoleUrl = await menu.waitForLine(LINK);
   await page.goto(consoleUrl);
-  await page.getByRole('alert').filter({ hasText: '备份到 U 盘' }).getByRole('link').click();
+  await page.getByText('今天用完请备份').waitFor();
+  expect(await page.getByRole('alert').filter({ hasText: '备份' }).count()).toBe(0);
+
+  await page.getByRole('link', { name: '系统', exact: true }).click();
   const reminder = page.getByText('输入 2（备份到 U 盘）');
   await reminder.waitFor();
   expect(await page.locator('main').textContent()).not.toMatch(/yepiao |sudo|命令/);
@@ -89,7 +93,9 @@ it('the console leads to the menu for a new link, a backup, a password and a res
   await signIn.goto(consoleUrl);
   await signIn.getByText('黑色窗口里输入 4').waitFor();
   await signIn.getByLabel('登录名').fill('linhong');
-  await signIn.getByLabel('密码', { exact: true }).fill(PASSWORD);
+  await signIn.getByLabel('密码', { exact: true }).fill('not her password');
+  await pressButton(signIn, '登录');
+  await signIn.getByText('请照下面的办法重设').waitFor();
 
   await menu.close();
   await pressButton(signIn, '登录');

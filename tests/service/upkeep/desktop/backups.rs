@@ -110,6 +110,30 @@ fn an_older_backup_gives_way_to_a_newer_one_but_never_the_reverse() {
 }
 
 #[test]
+fn a_false_start_on_a_new_laptop_does_not_hide_the_real_data() {
+    let [lost, false_start, new] = [Laptop::new(), Laptop::new(), Laptop::new()];
+    lost.plug_in("E");
+    let mut window = lost.set_up("湖光小区");
+    window.create_community("南湖小区");
+    window.back_up();
+
+    let mut window = false_start.set_up("湖光小区");
+    false_start.take_stick("E", &lost);
+    window.back_up();
+    window.shows("holds more work than this computer");
+
+    new.take_stick("E", &false_start);
+    let mut window = new.start();
+    window.shows("These backups differ").enter("").shows("Cancelled");
+    window.enter("3").enter("1").shows(RESTORED).shows("login is wangli");
+    assert!(window.has_community("南湖小区"));
+
+    window.back_up();
+    assert!(!window.screen.contains("WARNING"), "{}", window.screen);
+    window.enter("3").shows("None of these backups holds more work");
+}
+
+#[test]
 fn a_neighbours_backup_is_not_restored_by_default_and_can_be_undone() {
     let [own, neighbours] = [Laptop::new(), Laptop::new()];
     neighbours.plug_in("E");

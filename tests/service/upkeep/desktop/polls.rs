@@ -7,6 +7,7 @@ use std::path::PathBuf;
 use super::window::{Laptop, NOTHING_TO_RESTORE, RESTORED};
 use crate::support::server::{Server, program};
 use crate::voting::casting::world::Open;
+use crate::voting::opening::Announced;
 
 /// Writes a stick as the menu would, and returns the path of the backup.
 fn write_stick(laptop: &Laptop, name: &str, server: &Server, open: &Open<'_>) -> PathBuf {
@@ -53,4 +54,18 @@ fn a_restored_poll_resumes_and_cannot_be_taken_back_without_a_public_trace() {
     window.shows("lacks later log entries (1)").enter("").shows("Cancelled");
     let public = window.enter("3").enter("1").shows("has lost log entries (1)").get_public(&poll);
     assert_eq!(public["losses"][0]["entries"], 1);
+}
+
+#[test]
+fn a_backup_from_before_the_voting_is_offered_with_a_warning() {
+    let server = Server::spawn(None);
+    let poll = Announced::new(&server);
+    let early_backup = server.folder().join("early.db");
+    program(&["backup", "--database", server.database(), early_backup.to_str().unwrap()]).ok();
+
+    let laptop = Laptop::new();
+    let open = Open::of(&server, poll);
+    fs::copy(early_backup, write_stick(&laptop, "E", &server, &open)).unwrap();
+
+    laptop.start().shows("lacks later log entries").enter("").shows("Cancelled");
 }

@@ -27,7 +27,9 @@ fn the_first_start_creates_a_private_folder_and_opens_the_invitation() {
     command.args(["desktop", "--port", "0"]).env_clear().env("HOME", home).env("PATH", home);
     let window = Window::open(command);
 
-    wait_for("the browser", || fs::read_to_string(home.join("opened")).is_ok_and(|link| link == window.link));
+    wait_for("the browser", || {
+        fs::read_to_string(home.join("opened")).is_ok_and(|link| link == window.link)
+    });
     window.create_account();
 
     let folder = home.join(".local/share/yepiao").metadata().unwrap();
@@ -57,7 +59,8 @@ fn a_second_start_finds_the_first_and_closing_the_window_loses_nothing() {
 #[test]
 fn the_port_and_its_fallback_stay_the_same() {
     // These ports are below the range that the system hands out to other tests.
-    let other_program = (20_000_u16..21_000).find_map(|port| TcpListener::bind(("127.0.0.1", port)).ok()).unwrap();
+    let other_program =
+        (20_000_u16..21_000).find_map(|port| TcpListener::bind(("127.0.0.1", port)).ok()).unwrap();
     let taken = other_program.local_addr().unwrap().port();
     let laptop = Laptop::new();
 
@@ -90,7 +93,10 @@ fn the_only_account_can_recover_from_a_lost_password_and_authenticator() {
     let credentials = json!({ "login": LOGIN, "password": password });
 
     window.enter("4").shows(LOGIN).enter("");
-    window.post("invitations/reset", &json!({ "secret": secret(&window.link), "password": password }));
+    window.post(
+        "invitations/reset",
+        &json!({ "secret": secret(&window.link), "password": password }),
+    );
     assert_eq!(window.post("sessions", &credentials), 201);
 
     laptop.execute("INSERT INTO authenticators (id, sealed) SELECT id, 'lost' FROM accounts");
@@ -111,7 +117,9 @@ fn the_menu_invites_a_supervisor() {
 
     let communities = window.get("communities");
     let community = communities["items"][0]["id"].as_str().unwrap();
-    assert!(window.get(&format!("communities/{community}/staff")).to_string().contains("supervisor"));
+    assert!(
+        window.get(&format!("communities/{community}/staff")).to_string().contains("supervisor")
+    );
 }
 
 #[test]

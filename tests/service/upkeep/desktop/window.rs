@@ -197,7 +197,8 @@ impl Window {
     }
 
     pub(super) fn accept_invitation(&self, link: &str, login: &str) -> u16 {
-        let body = json!({ "secret": secret(link), "login": login, "name": "王立", "password": PASSWORD });
+        let body =
+            json!({ "secret": secret(link), "login": login, "name": "王立", "password": PASSWORD });
         self.post("invitations/accept", &body)
     }
 
@@ -206,7 +207,8 @@ impl Window {
     }
 
     pub(super) fn create_community(&self, name: &str) {
-        let body = json!({ "name": name, "address": "长春市朝阳区湖光路", "rules": "jilin-changchun" });
+        let body =
+            json!({ "name": name, "address": "长春市朝阳区湖光路", "rules": "jilin-changchun" });
         self.send_signed_in(self.build_post("communities", &body));
     }
 

@@ -60,7 +60,7 @@ fn check_stick(service: &Service) -> Option<Finding> {
 
     let Some(copied_at) = service.backup_folder().and_then(BackupFolder::read_copy_time) else {
         let state = [
-            "还没有备份到 U 盘。电脑丢了、坏了，在它上面办的事就找不回来了。",
+            "还没有在这台电脑上备份过这份数据。电脑丢了、坏了，新办的事就找不回来了。",
             "there is none yet. If this computer is lost, so is the work done on it. ",
         ];
         return Some(subject.bad(state, BACK_UP));

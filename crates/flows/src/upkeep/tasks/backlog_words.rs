@@ -15,25 +15,25 @@ const DELIVERERS: &[Role] = &[Role::Chair, Role::Member, Role::Teller, Role::Can
 /// What a restore may have undone, and what to do about each.
 pub(super) const UNDONE_BY_RESTORE: [Text; 7] = [
     [
-        "撤下过的内容又公开了，里面可能有个人信息，请马上重新撤下。",
-        "Content that was taken down is public again and may contain personal data. Take it down again now.",
+        "如果那以后撤下过内容：它又公开了，里面可能有个人信息，请马上重新撤下。",
+        "Any content that you took down since then is public again and may contain personal data. Take it down again now.",
     ],
     [
-        "通知单：挂失的又能投票了，补发的不能用，请重新补发。",
+        "如果挂失过通知单：挂失的又能投票了，补发的不能用，请重新补发。",
         "Slips: slips that were reported lost are valid again, and their replacements no longer \
          work. Issue new replacements.",
     ],
     [
-        "人员：移除的人又有了权限，请重新移除；改过密码的，请再改一次。",
+        "如果移除过人员：他们又有了权限，请重新移除；改过密码的，请再改一次。",
         "Roles: people you removed have access again. Remove them, and repeat any password changes.",
     ],
     [
-        "当面核验：撤销过的又有效了，请在“核验记录”里重新撤销；新做的不见了，请通知业主重新核验。",
+        "如果办过当面核验：撤销过的又有效了，请在“核验记录”里重新撤销；新做的不见了，请通知业主重新核验。",
         "ID checks: revoked checks are valid again, so revoke them under “ID checks”. Recent checks \
          were lost, so ask those owners to be checked again.",
     ],
     [
-        "异议：“我没投过”和其他异议不见了，请通知业主重新提出。",
+        "如果收到过异议：“我没投过”和其他异议不见了，请通知业主重新提出。",
         "Objections: recent objections were lost, including “I did not vote” reports. Ask owners \
          to raise them again.",
     ],
@@ -389,14 +389,14 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             Stakes::Vote,
             Wording {
                 title: [
-                    "服务器从备份恢复过：有些事要重办",
-                    "The service was restored from a backup, so some work must be redone",
+                    "数据从备份恢复过：备份以后办的事要重办",
+                    "A backup was restored, so any later work must be redone",
                 ],
                 hint: [
                     "最后办的几件事可能没有保存下来",
                     "The most recent changes may have been lost",
                 ],
-                button: ["去核对", "Check"],
+                button: ["核对人员", "Check the staff"],
                 screen: Screen::Estate("people"),
             },
         ),

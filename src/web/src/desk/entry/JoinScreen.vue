@@ -13,7 +13,7 @@ import TextField from '../../base/parts/TextField.vue';
 import { service } from '../../base/service.ts';
 import { W as SHARED } from '../../base/words.ts';
 import { api, read } from '../client.ts';
-import { adviceFor } from '../desktop-advice.ts';
+import { adviceFor, RESTORE_INSTEAD } from '../desktop-advice.ts';
 import { findMissingProof, learnWhoIAm, session, signIn, type MissingProof } from '../session.ts';
 import { ROLES } from '../words.ts';
 import type { Role } from '../screen.ts';
@@ -193,6 +193,7 @@ const newLinkAdvice = computed(() => {
     <template v-else>
       <h1>{{ say(isPasswordReset ? T.reset : T.invited) }}</h1>
       <p v-if="!isPasswordReset" class="panel good">{{ say(invitation) }}</p>
+      <p v-if="service.isDesktop && link.role === 'operator'" class="panel">{{ say(RESTORE_INSTEAD) }}</p>
       <template v-if="!isPasswordReset && session.state === 'in' && !wantsNewAccount && !isSenderSignedIn">
         <p>{{ say(signedInNote) }}</p>
         <FormProblem :problem="refused" />

@@ -2,6 +2,7 @@
 /** The sign-in form. It asks for a login and password, and then for a code if the server requires one. */
 import { nextTick, onMounted, ref, useTemplateRef } from 'vue';
 import { said } from '../../audit/said.ts';
+import type { Refused } from '../../base/api.ts';
 import { asRefused } from '../../base/asked.ts';
 import { useForm } from '../../base/form.ts';
 import { say } from '../../base/lang.ts';
@@ -69,6 +70,10 @@ const submit = (): Promise<void> =>
       await focus();
     }
   });
+
+function describeProblem({ code: errorCode, message }: Refused): string {
+  return errorCode === 'sign_in_failed' ? say(adviceFor('wrongPassword', said(message, message))) : message;
+}
 
 const T = {
   login: said('登录名', 'Login'),
@@ -151,7 +156,7 @@ const T = {
       <PasswordField v-model="password" :label="say(T.password)" autocomplete="current-password" />
     </template>
     <p v-if="problem && !wrong['code']" class="panel bad" role="alert"
-      ><span aria-hidden="true">✗ </span>{{ problem.message }}</p
+      ><span aria-hidden="true">✗ </span>{{ describeProblem(problem) }}</p
     >
     <button type="submit" class="button main" :disabled="sending">{{ say(T.in) }}</button>
     <p v-if="missing === 'app'" class="hint">{{ say(adviceFor('lostAuthenticator', T.lostApp)) }}</p>

@@ -4,16 +4,22 @@ import { computed, watch } from 'vue';
 import { said } from '../../audit/said.ts';
 import { ask } from '../../base/asked.ts';
 import { say } from '../../base/lang.ts';
+import { service } from '../../base/service.ts';
+import { BACKUP_REMINDER } from '../desktop-advice.ts';
 import { linkTo } from '../link.ts';
 import { listed } from '../words.ts';
 import { filterByLevel, loadReport, reportRevision } from './findings.ts';
 
 const report = ask(() => loadReport(false));
 watch(reportRevision, () => report.again());
+
+/** On a laptop, a pending backup is a daily chore rather than a fault, so it gets its own reminder. */
+const pendingBackup = computed(() =>
+  report.value?.findings.find(({ topic, level }) => service.isDesktop && topic === 'backup' && level !== 'good'),
+);
 const alert = computed(() => {
-  const subjects = new Map(
-    filterByLevel(report.value?.findings ?? [], 'bad').map(({ subject, title }) => [subject.en, title ?? subject]),
-  );
+  const faults = filterByLevel(report.value?.findings ?? [], 'bad').filter((fault) => fault !== pendingBackup.value);
+  const subjects = new Map(faults.map(({ subject, title }) => [subject.en, title ?? subject]));
   if (subjects.size === 0) return undefined;
   const { zh, en } = listed([...subjects.values()]);
   return said(`系统有问题要处理：${zh}。`, `The system needs attention: ${en}.`);
@@ -24,5 +30,8 @@ const LINK_LABEL = said('去处理', 'See what to do');
 <template>
   <p v-if="alert" class="panel bad" role="alert">
     <b>{{ say(alert) }}</b> <RouterLink class="small-button" :to="linkTo('system')">{{ say(LINK_LABEL) }}</RouterLink>
+  </p>
+  <p v-if="pendingBackup" class="panel" :class="{ warn: pendingBackup.level === 'bad' }" role="status">
+    {{ say(BACKUP_REMINDER) }}
   </p>
 </template>
