@@ -9,9 +9,10 @@ use yepiao_election::language::Language;
 use yepiao_election::log::note::Note;
 use yepiao_flows::voting::log::RestoreVerdict;
 
-use super::restore::{check_complete, describe_undone_changes};
+use super::backup::{cannot_read, describe_store_error};
+use super::restore::{LostPolls, check_complete, describe_undone_changes};
 use super::{describe_start_fault, erase, options, sms};
-use crate::cli::terminal::{print, printable, shown};
+use crate::cli::terminal::{print, print_error, printable, shown};
 use crate::cli::verify::parse_saved_note;
 use crate::cli::{Exit, Unusable, files};
 
@@ -270,10 +271,15 @@ fn describe_set(set: TemplateSet, lang: Language) -> &'static str {
 /// Runs `yepiao admin resume`: checks each poll's log against the given checkpoints, and resumes
 /// the logs that pass. Exits with a failure while any log still needs a checkpoint.
 fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+    service.check_keys().map_err(|fault| describe_start_fault(&fault, lang))?;
+
     let accept_loss = matches.get_flag("accept-loss");
     let mut paths: Vec<PathBuf> =
         matches.get_many::<PathBuf>("checkpoints").into_iter().flatten().cloned().collect();
+    let mut saved_polls = Vec::new();
     if let Some(folder) = options::backup_folder(matches) {
+        saved_polls =
+            folder.list_saved_polls().map_err(|error| cannot_read(folder.path(), &error, lang))?;
         let waiting_polls =
             service.list_waiting_polls().map_err(|fault| describe_start_fault(&fault, lang))?;
         // Keep a path whose existence cannot be checked, so that it causes an error instead of
@@ -284,6 +290,11 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
                 .map(|poll| folder.checkpoint_path(poll))
                 .filter(|path| path.try_exists().unwrap_or(true)),
         );
+    } else if paths.is_empty() {
+        print_error(lang.pick(
+            "注意：没有读到任何检查点。有备份文件夹的，请用 --backup-dir 指定",
+            "warning: no checkpoints were read. If you have a backup folder, pass it with --backup-dir",
+        ));
     }
 
     let read_file = |path: &PathBuf| {
@@ -295,8 +306,11 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
     let notes = paths.iter().map(read_file).collect::<Result<Vec<Note>, Unusable>>()?;
     service.record_proven_losses(&notes).map_err(|fault| describe_start_fault(&fault, lang))?;
 
+    let lost_polls = LostPolls::find(&mut options::connect(matches, lang)?, &saved_polls, &notes)
+        .map_err(|error| describe_store_error(error, lang))?;
+
     let mut answers = Vec::new();
-    for (path, note) in paths.iter().zip(&notes) {
+    for (path, note) in paths.iter().zip(&notes).filter(|(_, note)| !lost_polls.includes(note)) {
         let confirmation =
             service.confirm_log(note, accept_loss).map(|(poll, verdict)| (poll, Some(verdict)));
         answers.push((shown(path), confirmation));
@@ -349,18 +363,31 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
             service.possible_loss_since().map_err(|fault| describe_start_fault(&fault, lang))?,
             lang,
         );
+    print(&(messages + &lost_polls.describe(lang)), lang)?;
+
+    // Stop before the restore is marked as finished, so that the health checks keep failing.
+    if lost_polls.is_certain() && !accept_loss {
+        let advice = lang.pick(
+            "有表决的选票全部丢失。先找更新的备份；确实没有，就加上 --accept-loss，再请组长贴出公告，重新组织投票",
+            "a poll has lost all its ballots. Look for a newer backup first. If there is none, add \
+             --accept-loss, and ask the chair to post a notice and hold the vote again",
+        );
+        errors.push(advice.into());
+        return Err(Unusable(errors.join("\n")));
+    }
+
     let waiting_polls =
         service.list_unconfirmed_logs().map_err(|fault| describe_start_fault(&fault, lang))?;
-    print(&messages, lang)?;
-
     if !errors.is_empty() {
         return Err(Unusable(errors.join("\n")));
     }
     if waiting_polls.is_empty() {
-        print(
-            lang.pick("已核对，恢复签名\n", "the checkpoints match; signing has resumed\n"),
-            lang,
-        )?;
+        let outcome = if lost_polls.is_empty() {
+            ["已核对，恢复签名\n", "the checkpoints match; signing has resumed\n"]
+        } else {
+            ["已恢复签名\n", "signing has resumed\n"]
+        };
+        print(lang.select(outcome), lang)?;
         return Ok(Exit::Good);
     }
 

@@ -69,10 +69,13 @@ pub(super) fn command(lang: Language) -> Command {
 /// Converts a backup error into a message in the user's language.
 fn describe_backup_fault(path: &Path, copy: &BackupFault, lang: Language) -> Unusable {
     let what = match copy {
-        BackupFault::Postgres => lang.pick(
-            "PostgreSQL 请用 yepiao backup --rotate 或 pg_dump --format=custom 备份",
-            "for PostgreSQL, use yepiao backup --rotate, or pg_dump --format=custom",
-        ),
+        BackupFault::Postgres => {
+            let advice = lang.pick(
+                "PostgreSQL 请用 yepiao backup --rotate 或 pg_dump --format=custom 备份",
+                "for PostgreSQL, use yepiao backup --rotate, or pg_dump --format=custom",
+            );
+            return Unusable(format!("{}: {advice}", shown(path)));
+        }
         BackupFault::Damaged(_) => lang.pick("备份已损坏", "the backup is damaged"),
         BackupFault::Store(_) => lang.pick("数据库不能用", "database"),
     };

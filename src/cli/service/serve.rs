@@ -201,7 +201,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let folder_lock = first_start::prepare(matches, lang)?;
     let settings = options::settings(matches, &public_url, lang)?;
     let authority = super::time_stamps::read_authority(matches, Some(&settings.keys));
-    let service = options::open_with_settings(matches, settings, lang)?;
+    let opened = options::open_with_settings(matches, settings, lang);
+    let service = super::restore::check_startup(opened, options::database(matches), lang)?;
     drop(folder_lock);
 
     let service = apply_test_without(service, matches)

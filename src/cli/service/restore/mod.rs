@@ -3,9 +3,11 @@
 //! The service signs nothing until the operator confirms the restore, because the backup may lack
 //! the newest log entries, for which voters already hold receipts (protocol.md, part I, the log).
 
+mod lost_polls;
 mod postgres;
 mod source;
 mod sqlite;
+mod startup;
 mod words;
 
 use std::path::{Path, PathBuf};
@@ -17,8 +19,10 @@ use yepiao_election::language::Language;
 use yepiao_flows::upkeep::restoring::{self, Existing, RestoreMark};
 use yepiao_store::{self as store, Connection, Millis};
 
+pub(super) use self::lost_polls::LostPolls;
 use self::source::{Data, Source};
 pub(in crate::cli) use self::source::{find_newest, inspect};
+pub(super) use self::startup::check_startup;
 pub(in crate::cli) use self::words::{describe_contents, describe_undone_changes};
 use super::backup::{describe_store_error, read_clock};
 use super::{describe_start_fault, options, rotate};

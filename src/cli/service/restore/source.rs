@@ -87,7 +87,10 @@ fn summarise_sqlite(path: &Path, name: &Path, lang: Language) -> Result<Contents
 
     // This rejects empty files, other programs' databases, and the backups of newer releases.
     store::pending_names(&mut copy).map_err(|fault| match fault {
-        store::MigrationFault::Store(error) => words::describe_damage(name, &error, lang),
+        store::MigrationFault::Store(_) => {
+            let cause = lang.pick("里面没有业票的表", "it lacks Yepiao's tables");
+            words::describe_damage(name, &cause, lang)
+        }
         fault => words::describe_fault(name, fault.into(), lang),
     })?;
 

@@ -113,7 +113,7 @@ pub(super) fn describe_copy(path: &Path, lang: Language) -> String {
 
 pub(super) fn describe_outcome(url: &str, restored: &Restored, lang: Language) -> String {
     let database = printable(store::sqlite_path(url).unwrap_or("PostgreSQL"), 4096);
-    let mut text = format!("{database}\n");
+    let mut text = format!("{}{database}\n", lang.pick("已恢复到：", "Restored to: "));
     if restored.is_repeat {
         text.push_str(lang.pick(
             "这份备份已经恢复过，这次没有改动。\n",
@@ -124,9 +124,9 @@ pub(super) fn describe_outcome(url: &str, restored: &Restored, lang: Language) -
     text.push_str(&describe_undone_changes(restored.since, lang));
 
     text + lang.pick(
-        "已经恢复。进行中的表决先停着，下一步请运行 yepiao admin resume：它会拿备份文件夹里的检查点来核对；存在别处的，把文件名写在命令后面\n",
+        "已经恢复。进行中的表决先停着，下一步请运行 yepiao admin resume：它会拿备份文件夹（--backup-dir）里的检查点来核对；存在别处的，把文件名写在命令后面\n",
         "The database is marked as restored, and its open polls are paused. Next, run yepiao admin \
-         resume. It reads the checkpoints in the backup folder, and any others that you name.\n",
+         resume. It reads the checkpoints in --backup-dir, and any others that you name.\n",
     )
 }
 

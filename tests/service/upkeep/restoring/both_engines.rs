@@ -156,6 +156,29 @@ fn a_new_service_does_not_rotate_out_backups_that_were_copied_in(engine: Engine)
     assert!(machine.path(&machine.backup).exists());
 }
 
+fn resuming_reports_polls_that_opened_after_the_backup(engine: Engine) {
+    let machine = Machine::in_use(engine);
+    machine.execute(
+        "INSERT INTO polls (id, community_id, version, title, text, items, rules, course, state, \
+         next_step, created_at) SELECT 'late', id, 1, '换届', '', '[]', '', '{}', 'draft', 1, 0 \
+         FROM communities",
+    );
+    fs::create_dir(machine.path("backups/checkpoints")).unwrap();
+    for poll in ["late", "absent"] {
+        fs::write(machine.path(format!("backups/checkpoints/{poll}.txt")), "").unwrap();
+    }
+
+    for _ in 0..2 {
+        let result = machine.run(&["admin", "resume"]);
+        assert_says(&result.expect_error(), "--accept-loss");
+        assert_says(&result.out, "late: “换届” opened after this backup");
+        assert_says(&result.out, "absent: Warning: this poll has a checkpoint");
+    }
+
+    let accepted = machine.run(&["admin", "resume", "--accept-loss"]).ok();
+    assert!(accepted.ends_with("\nsigning has resumed\n"), "{accepted}");
+}
+
 macro_rules! on_both_engines {
     ($($test:ident,)*) => {$(
         mod $test {
@@ -174,6 +197,7 @@ macro_rules! on_both_engines {
 }
 
 on_both_engines!(
+    resuming_reports_polls_that_opened_after_the_backup,
     a_restore_describes_the_backup_first_and_can_be_repeated,
     a_used_database_is_replaced_only_on_request_and_can_be_brought_back,
     another_programs_database_does_not_count_as_unused,

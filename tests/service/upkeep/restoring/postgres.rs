@@ -1,10 +1,11 @@
 //! Restores that concern PostgreSQL's tools and roles.
 
 use std::fs;
+use std::net::TcpListener;
 use std::process::Command;
 
 use super::{Engine, Machine, assert_says, finish, read_contents, tools};
-use crate::support::server::CommandOutput;
+use crate::support::server::{CommandOutput, Server};
 use crate::upkeep::backups::{new_backup, wrap_tool};
 
 fn run_tool(machine: &Machine, name: &str, arguments: &[&str]) -> CommandOutput {
@@ -77,8 +78,21 @@ fn special_characters_and_other_programs_tables_survive() {
 
     // Create a name for every sequence of three pieces that mean something to COPY or to JSON.
     let pieces = [
-        "", " ", "\\", ".", "N", "t", "1", "\"", "'", "𠮷", "\t", "\r", "\n",
-        "\u{1}\u{8}\u{b}\u{c}", "COPY a.b (c) FROM stdin;",
+        "",
+        " ",
+        "\\",
+        ".",
+        "N",
+        "t",
+        "1",
+        "\"",
+        "'",
+        "𠮷",
+        "\t",
+        "\r",
+        "\n",
+        "\u{1}\u{8}\u{b}\u{c}",
+        "COPY a.b (c) FROM stdin;",
     ];
     let values = pieces.map(|piece| format!("($${piece}$$)")).join(", ");
     machine.execute(&format!(
@@ -135,7 +149,11 @@ fn assert_detected_and_repaired(machine: &Machine) {
     assert_eq!(doctor.code, Some(1));
     assert_says(&doctor.out, "BAD   missing data: the database is only partly restored");
 
-    for command in [&["admin", "resume"][..], &["restore"], &["backup", "--rotate"]] {
+    // If the service accepted the database, the taken port would still end it.
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let address = listener.local_addr().unwrap().to_string();
+    let serve = ["serve", "--listen", &address, "--public-url", "https://vote.example.cn"];
+    for command in [&serve[..], &["admin", "resume"], &["restore"], &["backup", "--rotate"]] {
         assert_says(&machine.run(command).expect_error(), "yepiao restore BACKUP --replace");
     }
 
@@ -171,4 +189,15 @@ fn an_interrupted_pg_restore_is_detected() {
 
         assert_detected_and_repaired(&machine);
     }
+}
+
+#[test]
+#[ignore = "needs PostgreSQL"]
+fn a_working_service_still_starts_without_a_foreign_key() {
+    let server = Server::spawn(Engine::Postgres.create_database());
+    server.operator().create_community("湖光小区");
+    let machine = Machine { url: server.database().to_owned(), ..Machine::new(Engine::Postgres) };
+    machine.execute("ALTER TABLE rolls DROP CONSTRAINT rolls_made_by_fkey");
+
+    server.restarted().get("/health/ready").ok(200);
 }

@@ -66,3 +66,15 @@ fn a_folder_needs_a_backup_that_is_clearly_the_newest() {
     fs::write(machine.path(machine.backup.replace("2020", "2099")), &machine.saved.backup).unwrap();
     assert_says(&machine.run(&["restore", "backups"]).expect_error(), "dated in the future");
 }
+
+#[test]
+fn resuming_points_out_wrong_secrets_and_a_missing_backup_folder() {
+    let machine = Machine::in_use(Engine::Sqlite);
+    machine.run(&["secrets", "--out", "other.toml"]).ok();
+
+    let result = machine.run(&["admin", "resume", "--secrets-file", "other.toml"]);
+    assert_says(&result.expect_error(), "do not open this database");
+
+    let result = machine.run(&["admin", "resume", "--backup-dir", ""]);
+    assert_says(&result.err, "pass it with --backup-dir");
+}

@@ -175,6 +175,23 @@ impl BackupFolder {
         self.checkpoint_folder().join(format!("{poll}.txt"))
     }
 
+    /// Lists the polls that have a checkpoint in the folder.
+    pub fn list_saved_polls(&self) -> io::Result<Vec<String>> {
+        let entries = match std::fs::read_dir(self.checkpoint_folder()) {
+            Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
+            result => result?,
+        };
+
+        let mut polls = Vec::new();
+        for entry in entries {
+            let name = entry?.file_name();
+            polls.extend(name.to_string_lossy().strip_suffix(".txt").map(str::to_owned));
+        }
+
+        polls.sort();
+        Ok(polls)
+    }
+
     /// Checks that backups and checkpoints can be written, without leaving a file behind.
     pub(crate) fn check_writable(&self) -> io::Result<()> {
         let write_probe = |folder: &Path| tempfile::tempfile_in(folder)?.write_all(b"yepiao");

@@ -99,7 +99,7 @@ pub(super) fn check(setup: &Setup<'_>) -> Finding {
             "最近一份是{local_time} 的，共 {count} 份，在 {path}{zh}。密钥文件要另外存好，没有它，备份打不开"
         ),
         format!(
-            "the last good one is of {time}; {count} in {path}{en}. They cannot be read without the secrets file"
+            "the last good one is of {time}; {count} in {path}{en}. They cannot be used without the secrets file"
         ),
     ]).in_english(format!("The latest backup is from {time}. Backups are kept in {path} ({count} in all){warning}. You need the secrets file to use them"))
 }
