@@ -62,7 +62,8 @@ def check_restores(site: Installation, election: Election) -> None:
 
 
 def check_doctor(site: Installation) -> None:
-    report = site.run("docker compose exec yepiao-1 yepiao doctor")
+    # `script` provides a terminal, without which doctor prints its format for programs.
+    report = site.run("docker compose exec yepiao-1 script --quiet --return --command 'yepiao doctor' /dev/null")
     expect("doctor's advice suits a container", "docker compose" in report and "sudo" not in report, report)
 
 
