@@ -461,7 +461,11 @@ it('closed: nobody votes any more, and whoever has a ballot there may still deny
 });
 
 it('cancelled: said so, and where the reason stands', async () => {
-  await stage.step('cancel', { reason: '街道要求重新筹备' });
+  // Voting has ended, so it takes two people to cancel.
+  for (const person of [stage.chair, ...stage.members]) await person.signIn();
+  await stage.chair.ok('POST', `${stage.path}/rulings`, { body: { kind: 'cancel', reason: '街道要求重新筹备' } });
+  await stage.members[0]?.ok('POST', `${stage.path}/rulings/1/confirm`);
+
   await see(browser, voting.slip(6), /表决取消了/, 'vote-cancelled', async ({ page }) => {
     await page.locator('main a', { hasText: '看公开页' }).click();
     await page.getByText('街道要求重新筹备').waitFor();
