@@ -578,7 +578,7 @@ it('the summary includes both electronic and paper ballots', async () => {
   expect(await page.locator('.sheet-paper h2').first().innerText()).toBe('结论');
 
   expect(await page.locator('.report').first().innerText()).toContain('注意：以上结论须连同后附的“情况说明”');
-  expect(await page.locator('.report').last().innerText()).toContain('漏登了发放');
+  expect(await page.locator('.report').last().innerText()).toMatch(/漏登了发放[^]*未计入、有争议或漏登发放的选票/);
 
   // The part to be signed fits on one page, and the result statements follow on the next.
   await page.emulateMedia({ media: 'print' });
