@@ -1156,7 +1156,6 @@ fn an_import_refuses_more_decisions_than_it_can_hold(server: &Server) {
 }
 
 stories!(
-    an_import_refuses_more_decisions_than_it_can_hold,
     a_messy_file_matches_the_clean_roll_after_review,
     concurrent_reviewers_do_not_overwrite_each_other,
     concurrent_imports_must_each_acknowledge_the_previous_version,
@@ -1175,3 +1174,4 @@ stories!(
     an_unfinished_import_is_discarded_after_a_month,
     a_repeated_upload_creates_one_import
 );
+stories!(at scale: an_import_refuses_more_decisions_than_it_can_hold);
