@@ -50,6 +50,7 @@ pub(super) struct Answer {
 }
 
 /// Whether a request to the URL succeeds. Ignores any proxy set in the environment.
+#[cfg_attr(not(target_os = "linux"), expect(dead_code, reason = "only setup calls it"))]
 pub(super) fn is_answering(url: &str, timeout: Duration) -> bool {
     let agent: Agent = Agent::config_builder()
         .timeout_global(Some(timeout))

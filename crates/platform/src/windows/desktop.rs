@@ -4,7 +4,7 @@ use std::io::{self, IsTerminal as _};
 use std::path::PathBuf;
 
 use winapi_util::{HandleRef, console};
-use winsafe::{HWND, co};
+use winsafe::co;
 
 use crate::desktop::{Drive, folder_from_env};
 
@@ -37,12 +37,7 @@ pub(crate) fn data_folder() -> Option<PathBuf> {
 }
 
 pub(crate) fn open(target: &str) -> io::Result<()> {
-    // The shell may pass the request to an extension that needs COM.
-    let _com = winsafe::CoInitializeEx(co::COINIT::APARTMENTTHREADED | co::COINIT::DISABLE_OLE1DDE);
-
-    HWND::GetDesktopWindow()
-        .ShellExecute("open", target, None, None, co::SW::SHOWNORMAL)
-        .map_err(io::Error::other)
+    open::that_detached(target)
 }
 
 pub(crate) fn other_drives() -> Vec<Drive> {

@@ -10,10 +10,13 @@ use tempfile::{Builder, NamedTempFile, TempDir};
 use windows_permissions::constants::{AceType, SeObjectType, SecurityInformation};
 use windows_permissions::utilities::current_process_sid;
 use windows_permissions::{LocalBox, SecurityDescriptor, wrappers};
+use winsafe::co;
 
 use super::disk::lacks_permissions;
 use crate::shell;
 
+/// The rights `READ_CONTROL` and `WRITE_DAC`.
+const EDIT_ACL: u32 = 0x6_0000;
 const EVERYONE: &str = "S-1-1-0";
 /// SYSTEM and Administrators, who can take over any file, and two aliases of the file's owner.
 const TRUSTED_ACCOUNTS: [&str; 4] = ["S-1-5-18", "S-1-5-32-544", "S-1-3-0", "S-1-3-4"];
@@ -22,7 +25,8 @@ const APP_PREFIX: &str = "S-1-15-";
 
 pub(crate) fn temp_file_in(folder: &Path, prefix: &str) -> io::Result<NamedTempFile> {
     // Access is checked when a file is opened, so nobody else may open it until its ACL is set.
-    let create = |path: &Path| File::options().write(true).create_new(true).share_mode(0).open(path);
+    let create =
+        |path: &Path| File::options().write(true).create_new(true).share_mode(0).open(path);
     let (unshared, path) = Builder::new().prefix(prefix).make_in(folder, create)?.into_parts();
     let restricted = restrict(&path);
     drop(unshared);
@@ -80,21 +84,45 @@ fn grant_only(path: &Path, accounts: &[&str]) -> io::Result<()> {
         None,
         descriptor.dacl(),
         None,
+    )?;
+
+    if others_have_access(path)? {
+        overwrite_acl(path, &descriptor)?;
+    }
+    Ok(())
+}
+
+/// Wine ignores `ProtectedDacl` for files, and adds the parent's entries again. Setting the ACL of
+/// the kernel object avoids that, but would not update a folder's existing contents.
+fn overwrite_acl(path: &Path, descriptor: &SecurityDescriptor) -> io::Result<()> {
+    let mut handle = File::options()
+        .access_mode(EDIT_ACL)
+        .custom_flags(co::FILE_FLAG::BACKUP_SEMANTICS.raw())
+        .open(path)?;
+
+    wrappers::SetSecurityInfo(
+        &mut handle,
+        SeObjectType::SE_KERNEL_OBJECT,
+        SecurityInformation::Dacl | SecurityInformation::ProtectedDacl,
+        None,
+        None,
+        descriptor.dacl(),
+        None,
     )
 }
 
 /// The security identifiers of the other users and groups that have any access.
 fn list_other_accounts(path: &Path) -> io::Result<Vec<String>> {
-    if path.exists() && lacks_permissions(path) {
-        return Ok(vec![EVERYONE.to_owned()]);
-    }
-
     let descriptor = wrappers::GetNamedSecurityInfo(
         path,
         SeObjectType::SE_FILE_OBJECT,
         SecurityInformation::Dacl,
-    )?;
-    let mut accounts = list_allowed_accounts(&descriptor)?;
+    );
+    let mut accounts = match descriptor {
+        Ok(descriptor) => list_allowed_accounts(&descriptor)?,
+        Err(_) if path.exists() && lacks_permissions(path) => vec![EVERYONE.to_owned()],
+        Err(error) => return Err(error),
+    };
 
     let user = current_process_sid()?.to_string();
     accounts.retain(|account| {
