@@ -411,10 +411,10 @@ fn describe_possible_loss(poll: &str, verdict: Option<&RestoreVerdict>, lang: La
         ),
     };
     let next_step = lang.pick(
-        "不能证明备份以后没有人投过票。公开页会写明恢复过，请业主查票；以后找到更新的检查点或回执，请再运行一次",
-        "votes cast after the backup may be missing. The poll's page reports the restore and \
-         asks owners to check their ballots. If you find a newer checkpoint or receipt, run this \
-         again",
+        "不能证明备份以后没有新的记录；当时还在投票的，可能少了选票。公开页会写明恢复过，请业主查票；以后找到更新的检查点或回执，请再运行一次",
+        "later entries may be missing, including ballots if voting had not ended. The poll's page \
+         reports the restore and asks owners to check their ballots. If you find a newer \
+         checkpoint or receipt, run this again",
     );
     format!("{poll}: {what}{next_step}\n")
 }

@@ -17,6 +17,7 @@ use rand_core::Rng as _;
 use yepiao_api::BackupFolder;
 use yepiao_election::language::Language;
 use yepiao_flows::upkeep::restoring::{self, Existing, RestoreMark};
+use yepiao_store::upkeep::contents::Contents;
 use yepiao_store::{self as store, Connection, Millis};
 
 pub(super) use self::lost_polls::LostPolls;
@@ -80,6 +81,8 @@ impl Request<'_> {
 pub(in crate::cli) struct Restored {
     /// The copy of the database that was replaced, if it had any data.
     pub(in crate::cli) replaced: Option<PathBuf>,
+    /// What that database contained, if it was intact and had data that the backup lacks.
+    newer_contents: Option<Contents>,
     /// Changes after this time may have been lost.
     pub(in crate::cli) since: Option<Millis>,
     /// Whether an earlier run had already done the work.
@@ -122,13 +125,19 @@ fn restore_from(
     };
 
     let mark = create_mark(&source.digest, lang)?;
-    let replaced = match engine.examine(source)? {
+    let existing = engine.examine(source)?;
+    let replaced = match existing {
         Existing::Unused => None,
         Existing::JustRestored { kept_until } if !request.may_replace => {
-            return Ok(Restored { replaced: None, since: kept_until, is_repeat: true });
+            return Ok(Restored {
+                replaced: None,
+                newer_contents: None,
+                since: kept_until,
+                is_repeat: true,
+            });
         }
         _ if source.contents.is_unused() => return Err(refuse(words::EMPTY_BACKUP)),
-        existing if !request.may_replace => return Err(words::ask_to_replace(&existing, lang)),
+        _ if !request.may_replace => return Err(words::ask_to_replace(&existing, lang)),
         _ => {
             let folder = BackupFolder::new(request.work_folder());
             let path = folder.replaced_path(mark.at, sqlite_path.is_some());
@@ -151,7 +160,15 @@ fn restore_from(
         drop(rotate::claim_folder(folder, &source.contents, lang));
     }
 
-    Ok(Restored { replaced, since, is_repeat: false })
+    let is_newer = |contents: &Contents| {
+        !contents.communities.is_empty() && contents.last_change_at > source.contents.last_change_at
+    };
+    let newer_contents = match existing {
+        Existing::Used(contents) => Some(contents).filter(is_newer),
+        _ => None,
+    };
+
+    Ok(Restored { replaced, newer_contents, since, is_repeat: false })
 }
 
 fn create_mark(source: &str, lang: Language) -> Result<RestoreMark, Unusable> {
@@ -187,7 +204,7 @@ fn mark_recovered(matches: &ArgMatches, lang: Language) -> Result<Restored, Unus
     let since = store::write(&mut connection, |connection| mark.save(connection))
         .map_err(|error| describe_store_error(error, lang))?;
 
-    Ok(Restored { replaced: None, since, is_repeat: false })
+    Ok(Restored { replaced: None, newer_contents: None, since, is_repeat: false })
 }
 
 pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {

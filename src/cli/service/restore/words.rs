@@ -120,8 +120,17 @@ pub(super) fn describe_outcome(url: &str, restored: &Restored, lang: Language) -
             "This backup has already been restored, so nothing was changed.\n",
         ));
     }
-    text.extend(restored.replaced.as_deref().map(|path| describe_copy(path, lang)));
     text.push_str(&describe_undone_changes(restored.since, lang));
+
+    text.extend(restored.replaced.as_deref().map(|path| describe_copy(path, lang)));
+    if let Some(contents) = &restored.newer_contents {
+        text.push_str(lang.pick(
+            "注意：原来的数据库比这份备份新，先不要删。选错了备份的话，请用另存的文件再恢复一次。它里面有：\n",
+            "WARNING: that database is newer than the backup, so keep it for now. If you chose the \
+             wrong backup, restore the saved file. It contains:\n",
+        ));
+        text.push_str(&describe_contents(contents, lang));
+    }
 
     text + lang.pick(
         "已经恢复。进行中的表决先停着，下一步请运行 yepiao admin resume：它会拿备份文件夹（--backup-dir）里的检查点来核对；存在别处的，把文件名写在命令后面\n",

@@ -37,6 +37,7 @@ fn a_used_database_is_replaced_only_on_request_and_can_be_brought_back(engine: E
 
     let first = machine.replace_with(&machine.backup).ok();
     let second = machine.replace_with(&machine.backup).ok();
+    assert!(!second.contains("WARNING"), "{second}");
     assert_ne!(find_saved_copy(&first), find_saved_copy(&second));
     machine.assert_restored();
 
@@ -102,9 +103,11 @@ fn an_upgrade_can_be_undone_but_a_newer_backup_is_rejected(engine: Engine) {
 }
 
 fn a_running_service_blocks_the_restore(engine: Engine) {
+    // The backup comes first, so that the service's data is newer.
+    let mut machine = Machine::new(engine);
     let server = Server::spawn(engine.create_database());
     let operator = server.operator();
-    let machine = Machine { url: server.database().to_owned(), ..Machine::new(engine) };
+    machine.url = server.database().to_owned();
 
     assert_says(&machine.replace_with("backups").expect_error(), "Stop every instance");
     operator.create_community("新小区");
@@ -113,6 +116,9 @@ fn a_running_service_blocks_the_restore(engine: Engine) {
     server.kill();
     let output = machine.replace_with("backups").ok();
     machine.assert_restored();
+    let (_, warning) = output.split_once("WARNING: that database is newer").unwrap();
+    assert_says(warning, "新小区");
+
     let copy = find_saved_copy(&output).unwrap();
     assert_says(&machine.run(&["restore", copy, "--dry-run"]).ok(), "新小区");
 }

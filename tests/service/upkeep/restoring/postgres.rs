@@ -147,6 +147,7 @@ fn a_role_needs_only_the_grant_that_the_error_suggests() {
 fn assert_detected_and_repaired(machine: &Machine) {
     let doctor = machine.run(&["doctor"]);
     assert_eq!(doctor.code, Some(1));
+    assert!(!doctor.out.contains("admin resume"), "{doctor:?}");
     assert_says(&doctor.out, "BAD   missing data: the database is only partly restored");
 
     // If the service accepted the database, the taken port would still end it.

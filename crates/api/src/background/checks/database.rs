@@ -55,9 +55,14 @@ pub(super) fn check(
         );
     }
 
-    if !setup.is_brief {
-        findings.extend(check_completeness(conn));
+    // The other checks would give advice that cannot help with missing data.
+    if !setup.is_brief
+        && let Some(incomplete) = check_completeness(conn)
+    {
+        findings.push(incomplete);
+        return findings;
     }
+
     match check_schema_version(conn) {
         Ok(good) => findings.push(good),
         // The other checks need the tables of this version.
