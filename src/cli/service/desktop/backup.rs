@@ -79,20 +79,19 @@ pub(super) fn run(desktop: &Desktop, service: &Service) -> Result<(), Unusable> 
 
     home.check(data.backups().save_copy_time(now))?;
 
-    restore::warn_of_better_backup(desktop, &drive)?;
-
     let place = drives::describe(&drive, *lang);
     dialogue.say([
         format!(
             "【备份好了】存在 {place} 的“{STICK_FOLDER}”文件夹里，已经核对过。\n\
-             请弹出 U 盘，像公章一样锁好，不要和电脑放在一个包里。"
+             用完请弹出 U 盘，像公章一样锁好，不要和电脑放在一个包里。"
         ),
         format!(
             "The backup is complete and verified. It is in “{STICK_FOLDER}” on {place}.\n\
              Eject the stick and lock it away, apart from this computer."
         ),
     ]);
-    Ok(())
+
+    restore::warn_of_better_backup(desktop, &drive)
 }
 
 fn choose_drive(desktop: &Desktop) -> Result<Option<Drive>, Unusable> {

@@ -69,7 +69,8 @@ impl Menu<'_> {
             return self.restore();
         }
 
-        self.open_browser()
+        self.open_browser()?;
+        restore::show_current_data(desktop)
     }
 
     fn ask(&self) -> Option<Action> {

@@ -9,14 +9,14 @@ use std::fs;
 use std::path::Path;
 
 use yepiao_api::{Service, describe_time};
-use yepiao_election::language::Language;
+use yepiao_election::language::{Language, Text};
 use yepiao_flows::base::secrets::Secrets;
 use yepiao_flows::base::vault::Vault;
 use yepiao_flows::upkeep::keys::{self, KeyVerdict};
 use yepiao_platform::desktop::Drive;
 use yepiao_store::Millis;
-use yepiao_store::upkeep::contents::Contents;
-use yepiao_store::voting::{log, poll};
+use yepiao_store::upkeep::contents::{self, Contents};
+use yepiao_store::voting::{log, poll, restoration};
 
 use super::data_folder::DataFolder;
 use super::dialogue::OnEnter;
@@ -39,15 +39,9 @@ struct Candidate {
 
 impl Candidate {
     fn describe(&self, lang: Language) -> String {
-        let Contents { communities, unit_count, poll_count, last_change_at, .. } = &self.history.contents;
-        let names = printable(&communities.join(lang.pick("、", ", ")), 100);
-        let [zh_time, en_time] = last_change_at.map(describe_time).unwrap_or_default();
+        let [zh, en] = summarise(&self.history.contents);
         let place = &self.place;
-
-        let mut text = lang.select([
-            format!("恢复{names}：{unit_count} 套房，{poll_count} 次表决，数据截至{zh_time}（{place}）"),
-            format!("Restore {names} as of {en_time} (units: {unit_count}, polls: {poll_count}; {place})"),
-        ]);
+        let mut text = lang.select([format!("恢复{zh}（{place}）"), format!("Restore {en} ({place})")]);
 
         if let count @ 1.. = self.missing_count {
             text.push_str(&lang.select([
@@ -60,6 +54,35 @@ impl Candidate {
         }
         text
     }
+}
+
+fn summarise(contents: &Contents) -> Text<String> {
+    let Contents { communities, unit_count, poll_count, last_change_at, .. } = contents;
+    let [zh_names, en_names] = ["、", ", "].map(|comma| printable(&communities.join(comma), 100));
+    let [zh_time, en_time] = last_change_at.map(describe_time).unwrap_or_default();
+
+    [
+        format!("{zh_names}：{unit_count} 套房，{poll_count} 次表决，数据截至{zh_time}"),
+        format!("{en_names} as of {en_time}, units: {unit_count}, polls: {poll_count}"),
+    ]
+}
+
+/// Says what the computer holds, so that the user can tell whether an interrupted restore finished.
+pub(super) fn show_current_data(desktop: &Desktop) -> Result<(), Unusable> {
+    let Desktop { home, dialogue, lang, .. } = desktop;
+    let mut connection = home.current()?.connect(*lang)?;
+
+    let contents = contents::read(&mut connection).explain(*lang)?;
+    if !contents.communities.is_empty() {
+        let [zh, en] = summarise(&contents);
+        dialogue.say([format!("这台电脑上现在有{zh}。"), format!("This computer has {en}.")]);
+    }
+
+    if let Some((_, restored_at)) = restoration::list_times(&mut connection).explain(*lang)?.pop() {
+        let [zh, en] = describe_time(restored_at);
+        dialogue.say([format!("{zh} 的那次恢复已经办好了。"), format!("The restore of {en} is complete.")]);
+    }
+    Ok(())
 }
 
 /// Asks which backup to restore. Nothing changes until the caller adopts the returned draft.
@@ -78,6 +101,7 @@ pub(super) fn choose(
     let mut candidates = find_candidates(desktop)?;
     let current = is_in_use.then(|| History::read(&data, *lang)).transpose()?;
     if let Some(current) = &current {
+        show_current_data(desktop)?;
         candidates.retain(|candidate| !current.supersedes(&candidate.history));
     }
 
@@ -120,6 +144,19 @@ pub(super) fn choose(
     let on_enter = if is_obvious { OnEnter::ChooseFirst } else { OnEnter::GoBack };
     let chosen = dialogue.choose(candidates, |candidate| candidate.describe(*lang), on_enter);
 
+    if let Some((current, chosen)) = current.as_ref().zip(chosen.as_ref())
+        && chosen.history.progress() < current.progress()
+    {
+        dialogue.say([
+            "【注意】这份备份里办过的事比现在的少，多半是选错了。只按回车，就留着现在的数据。",
+            "WARNING: that backup holds less work than your current data. Press Enter to cancel.",
+        ]);
+        let action = ["不用现在的数据了，换成少的那份", "Replace my data anyway"];
+        if !dialogue.confirm(action, OnEnter::GoBack) {
+            return Ok(None);
+        }
+    }
+
     Ok(chosen.map(|candidate| candidate.draft))
 }
 
@@ -139,10 +176,10 @@ pub(super) fn warn_of_better_backup(desktop: &Desktop, drive: &Drive) -> Result<
     if let Some(better) = better {
         let choice = better.describe(desktop.lang);
         desktop.dialogue.say([
-            format!("【注意】U 盘里还有一份备份，办过的事比这台电脑上的多。是您以前办的，就不用从头再来，请选 3：\n{choice}"),
+            format!("【注意】U 盘里还有一份备份，办过的事比这台电脑上的多。是您以前办的，就不用从头再来：先别拔 U 盘，请选 3：\n{choice}"),
             format!(
                 "WARNING: another backup on this stick holds more work than this computer. If it \
-                 is yours, choose 3:\n{choice}"
+                 is yours, leave the stick in and choose 3:\n{choice}"
             ),
         ]);
     }

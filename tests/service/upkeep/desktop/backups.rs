@@ -130,7 +130,14 @@ fn a_false_start_on_a_new_laptop_does_not_hide_the_real_data() {
 
     window.back_up();
     assert!(!window.screen.contains("WARNING"), "{}", window.screen);
+
+    // Repeating the same keys after a restart must not bring the false start back.
+    drop(window);
+    let mut window = new.start();
+    window.shows("This computer has").shows("is complete");
     window.enter("3").shows("None of these backups holds more work");
+    window.enter("1").shows("holds less work").enter("").shows("Cancelled");
+    assert!(window.has_community("南湖小区"));
 }
 
 #[test]
