@@ -78,6 +78,10 @@ paths:
       description: |-
         Returns the communities in which the caller has a role, and those of the caller's offices.
         Operators get all communities.
+
+        **Roles:** any staff account.
+
+        **Read-only tokens:** accepted.
       operationId: communities_list
       parameters:
       - name: q
@@ -201,7 +205,12 @@ paths:
       tags:
       - communities
       summary: Create a community.
-      description: Only operators may do this.
+      description: |-
+        Only operators may do this.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: communities_found
       parameters:
       - name: Idempotency-Key
@@ -265,6 +274,10 @@ paths:
       tags:
       - communities
       summary: Get a community.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: communities_show
       parameters:
       - name: community
@@ -298,7 +311,12 @@ paths:
       tags:
       - communities
       summary: Change a community's data.
-      description: Only operators, the chair, and the staff of its subdistrict office or district may do this.
+      description: |-
+        Only operators, the chair, and the staff of its subdistrict office or district may do this.
+
+        **Roles:** `chair`, `office_staff`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: communities_change
       parameters:
       - name: community
@@ -357,7 +375,12 @@ paths:
       tags:
       - staff
       summary: List accounts with frequent access to personal data or an expired term.
-      description: Only supervisors may do this.
+      description: |-
+        Only supervisors may do this.
+
+        **Roles:** `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: staff_show_account_warnings
       parameters:
       - name: community
@@ -393,6 +416,10 @@ paths:
         converted to JPEG without metadata. Any poll, consultation or notice board entry in the
         community can then refer to the file by `sha256` and `bytes`. Unreferenced files are deleted
         after 7 days.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_upload_annex
       parameters:
       - name: community
@@ -448,7 +475,12 @@ paths:
       tags:
       - polls
       summary: Download an attachment as a staff member.
-      description: This also works before the announcement. Returns `404` if the file was taken down.
+      description: |-
+        This also works before the announcement. Returns `404` if the file was taken down.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: polls_download_annex
       parameters:
       - name: community
@@ -490,7 +522,12 @@ paths:
       tags:
       - audit
       summary: List the entries of the audit log.
-      description: Only the chair, supervisors and auditors may do this.
+      description: |-
+        Only the chair, supervisors and auditors may do this.
+
+        **Roles:** `chair`, `supervisor`, `auditor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: audit_list
       parameters:
       - name: community
@@ -656,6 +693,10 @@ paths:
       tags:
       - notices
       summary: List the entries of the notice board, including the notices of the community's polls.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: notices_list_board
       parameters:
       - name: community
@@ -810,6 +851,10 @@ paths:
       description: |-
         The entry is public immediately and cannot be edited. To correct it, post a new entry with
         `corrects`.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: notices_post_entry
       parameters:
       - name: community
@@ -867,6 +912,10 @@ paths:
       tags:
       - notices
       summary: "Get default values for a new entry: the signer, the latest accounts and the approved projects."
+      description: |-
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** accepted.
       operationId: notices_show_board_defaults
       parameters:
       - name: community
@@ -897,6 +946,10 @@ paths:
       tags:
       - notices
       summary: Get a poster for the stairwells, with the QR code of the community's page and the fingerprint of its key.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: notices_print_stair_poster
       parameters:
       - name: community
@@ -930,6 +983,10 @@ paths:
       description: |-
         Nothing is stored. These numbers never prevent posting, because a notice may legitimately
         include an office's phone number.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: notices_preview_entry
       parameters:
       - name: community
@@ -974,6 +1031,10 @@ paths:
       tags:
       - notices
       summary: Get an entry of the board.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: notices_show_entry
       parameters:
       - name: community
@@ -1010,6 +1071,10 @@ paths:
       tags:
       - notices
       summary: Get an entry as A4 pages to print.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: notices_print_entry
       parameters:
       - name: community
@@ -1050,6 +1115,10 @@ paths:
         This is equivalent to `POST …/take-downs` for an entry. The board still shows the entry's
         number, kind, date and figures, and says that it was taken down. Supervisors can read it for
         three years. The result of a consultation cannot be taken down.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: notices_take_entry_down
       parameters:
       - name: community
@@ -1109,6 +1178,10 @@ paths:
       tags:
       - voting
       summary: Confirm an owner's identity, without naming a poll.
+      description: |-
+        **Roles:** `supervisor`, `teller`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: voting_confirm_owner
       parameters:
       - name: community
@@ -1162,6 +1235,10 @@ paths:
       tags:
       - voting
       summary: Decline a request to be checked, without naming a poll.
+      description: |-
+        **Roles:** `supervisor`, `teller`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: voting_decline_owner
       parameters:
       - name: community
@@ -1218,6 +1295,10 @@ paths:
       description: |-
         Between polls, any teller, canvasser or supervisor may check owners. While a poll accepts checks,
         this route applies that poll's rules.
+
+        **Roles:** `supervisor`, `teller`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: voting_look_up_owner
       parameters:
       - name: community
@@ -1271,7 +1352,12 @@ paths:
       tags:
       - claims
       summary: List claims without personal data.
-      description: Only the preparatory group and supervisors may do this.
+      description: |-
+        Only the preparatory group and supervisors may do this.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: claims_list
       parameters:
       - name: community
@@ -1446,7 +1532,12 @@ paths:
       tags:
       - claims
       summary: Confirm a claim and create a new version of the roll.
-      description: Only the preparatory group may do this.
+      description: |-
+        Only the preparatory group may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: claims_confirm
       parameters:
       - name: community
@@ -1524,7 +1615,7 @@ paths:
           description: |-
             - [`claim_decided`](/problems/claim_decided): This registration has already been reviewed or withdrawn. If something is still wrong, register again
             - [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses
-            - [`title_document_missing`](/problems/title_document_missing): This flat's owner is unknown, so a title document is required. Ask for a photo, or see the original and enter its number
+            - [`title_document_missing`](/problems/title_document_missing): This flat's owner is unknown, so a title document is required. Ask for a photo, or see the original and enter its number. Set `certificate`, or have the claimant upload the document with `POST …/claims/{number}/files`.
           headers:
             Yepiao-Request:
               schema:
@@ -1553,7 +1644,12 @@ paths:
       tags:
       - claims
       summary: Download a claimant's photo or document.
-      description: The access is recorded in the audit log.
+      description: |-
+        The access is recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: claims_paper
       parameters:
       - name: community
@@ -1601,7 +1697,12 @@ paths:
       tags:
       - claims
       summary: Get a claim with its personal data and the unit's entry on the roll.
-      description: The access is recorded in the audit log.
+      description: |-
+        The access is recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: claims_look
       parameters:
       - name: community
@@ -1686,7 +1787,12 @@ paths:
       tags:
       - claims
       summary: Reject a claim with a reason.
-      description: Only the preparatory group may do this.
+      description: |-
+        Only the preparatory group may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: claims_reject
       parameters:
       - name: community
@@ -1763,6 +1869,10 @@ paths:
       description: |-
         The caller must be the chair or a member, and not the person who confirmed the claim. An approval
         is published in the poll's `late_owners`, and changes no weight.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: claims_review_late_owner
       parameters:
       - name: community
@@ -1818,7 +1928,12 @@ paths:
       tags:
       - staff
       summary: List the property company's accounts.
-      description: Canvassers may not use this endpoint.
+      description: |-
+        Canvassers may not use this endpoint.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: staff_list_company_staff
       parameters:
       - name: community
@@ -1894,7 +2009,12 @@ paths:
       tags:
       - staff
       summary: Remove an account from the property company.
-      description: This takes effect immediately. Only the chair and operators may do this.
+      description: |-
+        This takes effect immediately. Only the chair and operators may do this.
+
+        **Roles:** `chair`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: staff_remove_company_staff
       parameters:
       - name: community
@@ -1930,6 +2050,10 @@ paths:
       description: |-
         The duty must be open and have `takes_tick` set. The committee and the supervisor have separate
         lists, and each marks only its own.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: meetings_tick_duty
       parameters:
       - name: community
@@ -1967,6 +2091,10 @@ paths:
       tags:
       - meetings
       summary: Mark a duty as not done.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: meetings_untick_duty
       parameters:
       - name: community
@@ -2005,7 +2133,12 @@ paths:
       tags:
       - voting
       summary: List the community's in-person checks.
-      description: Only the chair, members and supervisors may do this.
+      description: |-
+        Only the chair, members and supervisors may do this.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: voting_list_checks
       parameters:
       - name: community
@@ -2119,6 +2252,10 @@ paths:
       description: |-
         Only the chair may do this. The owners are signed out and their voting sessions end. Ballots
         that have been cast stay counted unless you void them.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: voting_revoke_checks
       parameters:
       - name: community
@@ -2172,6 +2309,10 @@ paths:
       tags:
       - staff
       summary: List invitations, without their links.
+      description: |-
+        **Roles:** `chair`, `office_staff`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: staff_invitations
       parameters:
       - name: community
@@ -2279,6 +2420,10 @@ paths:
       description: |-
         An operator who is also the chair can accept the link with their own account through
         `POST /api/v1/invitations/join`.
+
+        **Roles:** `chair`, `office_staff`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: staff_invite_somebody
       parameters:
       - name: community
@@ -2321,7 +2466,7 @@ paths:
           $ref: "#/components/responses/Unauthorized"
         "403":
           description: |-
-            - Your account may not do this, usually because of its role (`forbidden`).
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
             - [`not_superior`](/problems/not_superior): You cannot grant or remove this role. Ask the chair or the operator
             - [`no_caretaker_needed`](/problems/no_caretaker_needed): Only the supervisor can appoint a caretaker, and only if the term has ended, the next committee is being elected, too few members are left, there is no chair, or the chair's recall is being voted on
             - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
@@ -2363,6 +2508,10 @@ paths:
       tags:
       - staff
       summary: Withdraw an unused invitation.
+      description: |-
+        **Roles:** `chair`, `office_staff`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: staff_withdraw
       parameters:
       - name: community
@@ -2398,6 +2547,10 @@ paths:
       description: |-
         The chair, members and supervisors get all issues. The property company gets only those assigned
         to it.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `property_company`.
+
+        **Read-only tokens:** accepted.
       operationId: issues_list_issues
       parameters:
       - name: community
@@ -2460,6 +2613,10 @@ paths:
       tags:
       - issues
       summary: Get an issue, without the reporter's text and personal details.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `property_company`.
+
+        **Read-only tokens:** accepted.
       operationId: issues_show_issue
       parameters:
       - name: community
@@ -2502,7 +2659,12 @@ paths:
       tags:
       - issues
       summary: Accept an issue, or change its summary, responsible party or deadline.
-      description: Only the chair, members and supervisors may do this.
+      description: |-
+        Only the chair, members and supervisors may do this.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: issues_assign_issue
       parameters:
       - name: community
@@ -2569,7 +2731,12 @@ paths:
       tags:
       - issues
       summary: Link an issue to a meeting, consultation or poll that resulted from it.
-      description: Only the chair, members and supervisors may do this.
+      description: |-
+        Only the chair, members and supervisors may do this.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: issues_link_issue
       parameters:
       - name: community
@@ -2638,6 +2805,10 @@ paths:
       description: |-
         The access is recorded in the audit log. The property company may do this until the issue is
         closed.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `property_company`.
+
+        **Read-only tokens:** not accepted.
       operationId: issues_look_at_issue
       parameters:
       - name: community
@@ -2689,7 +2860,12 @@ paths:
       tags:
       - issues
       summary: Download an issue's photo.
-      description: The access is recorded in the audit log.
+      description: |-
+        The access is recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `property_company`.
+
+        **Read-only tokens:** not accepted.
       operationId: issues_download_issue_photo
       parameters:
       - name: community
@@ -2742,6 +2918,10 @@ paths:
       description: |-
         If staff reply to a closed issue without `closes`, the issue is reopened, unless it was
         withdrawn. The reporter is notified by SMS if a suitable template is registered.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `property_company`.
+
+        **Read-only tokens:** not accepted.
       operationId: issues_reply_to_issue
       parameters:
       - name: community
@@ -2810,6 +2990,10 @@ paths:
       description: |-
         This is equivalent to `POST …/take-downs` for a reply, without a reason. The reply stays in the
         public list without its text. Only the chair, members and supervisors may do this.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: issues_take_down_issue_reply
       parameters:
       - name: community
@@ -2852,6 +3036,10 @@ paths:
       tags:
       - lists
       summary: List the named lists of a community.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: lists_list_lists
       parameters:
       - name: community
@@ -2884,6 +3072,10 @@ paths:
       description: |-
         A consultation is independent of any poll. A community can have at most 30 consultations that
         are drafts or running.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: lists_create_list
       parameters:
       - name: community
@@ -2941,6 +3133,10 @@ paths:
       tags:
       - lists
       summary: Get a consultation.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: lists_show_list
       parameters:
       - name: community
@@ -2980,6 +3176,10 @@ paths:
       tags:
       - lists
       summary: Change the draft of a consultation.
+      description: |-
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: lists_update_list
       parameters:
       - name: community
@@ -3043,6 +3243,10 @@ paths:
       tags:
       - lists
       summary: Delete the draft of a consultation.
+      description: |-
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: lists_delete_list
       parameters:
       - name: community
@@ -3079,6 +3283,10 @@ paths:
         The list stays public with the reason, and gets no `totals`. A recorded vote in which owners
         have voted publishes its `head_count`, also on the board. It cannot be cancelled after
         `closes_at`.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: lists_cancel_list
       parameters:
       - name: community
@@ -3148,6 +3356,10 @@ paths:
         if every voter has responded. Removing non-responding owners from the roll does not satisfy this
         condition. A list closes automatically at `entry_ends_at`, after which this request simply
         returns it with its totals.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: lists_close_list
       parameters:
       - name: community
@@ -3201,7 +3413,12 @@ paths:
       tags:
       - lists
       summary: Read all comments on a draft.
-      description: The access is recorded in the audit log.
+      description: |-
+        The access is recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: lists_list_comments
       parameters:
       - name: community
@@ -3238,7 +3455,12 @@ paths:
       tags:
       - lists
       summary: Answer a comment, and publish the comment with its answer.
-      description: This also works after the list is closed. A second answer replaces the first.
+      description: |-
+        This also works after the list is closed. A second answer replaces the first.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: lists_answer_comment
       parameters:
       - name: community
@@ -3309,6 +3531,10 @@ paths:
         In addition to the public data, the file contains the responses with names and answers, the
         voters and the table, so that verifiers can recount the result. The download is recorded in the
         audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: lists_download_full_evidence
       parameters:
       - name: community
@@ -3349,6 +3575,10 @@ paths:
       description: |-
         The result is not paged, so that a phone can store it for visits without a network. Canvassers
         get only their own buildings.
+
+        **Roles:** `chair`, `member`, `supervisor`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: lists_list_households
       parameters:
       - name: community
@@ -3398,7 +3628,12 @@ paths:
       tags:
       - lists
       summary: List the responses (lines) to a list, with names and signatures.
-      description: The access is recorded in the audit log.
+      description: |-
+        The access is recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: lists_list_lines
       parameters:
       - name: community
@@ -3439,6 +3674,10 @@ paths:
         until the list is closed, at the latest until `entry_ends_at`. It replaces a response that was
         signed later only if `corrects` is set. Canvassers may enter responses only for their own
         buildings.
+
+        **Roles:** `chair`, `member`, `canvasser`.
+
+        **Read-only tokens:** not accepted.
       operationId: lists_enter_line
       parameters:
       - name: community
@@ -3498,7 +3737,12 @@ paths:
       tags:
       - lists
       summary: Get the current totals of a list.
-      description: The totals include no verdict. Only the chair, members and supervisors may use this endpoint.
+      description: |-
+        The totals include no verdict. Only the chair, members and supervisors may use this endpoint.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: lists_show_progress
       parameters:
       - name: community
@@ -3538,6 +3782,10 @@ paths:
       description: |-
         After this, the content cannot be changed. A recorded vote opens automatically after the notice
         period in the community's rules. Other consultations open immediately.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: lists_publish_list
       parameters:
       - name: community
@@ -3591,6 +3839,10 @@ paths:
       tags:
       - lists
       summary: List the scans of a list.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: lists_list_scans
       parameters:
       - name: community
@@ -3629,6 +3881,10 @@ paths:
       description: |-
         Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Responses refer to the scan by its id. A list
         can have up to 500 scans.
+
+        **Roles:** `chair`, `member`, `canvasser`.
+
+        **Read-only tokens:** not accepted.
       operationId: lists_upload_scan
       parameters:
       - name: community
@@ -3690,7 +3946,12 @@ paths:
       tags:
       - lists
       summary: Download a scan.
-      description: The access is recorded in the audit log.
+      description: |-
+        The access is recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: lists_download_scan
       parameters:
       - name: community
@@ -3738,7 +3999,12 @@ paths:
       tags:
       - lists
       summary: Get the flats of a recorded vote, with their weights for sharing the cost.
-      description: The access is recorded in the audit log.
+      description: |-
+        The access is recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: lists_show_list_shares
       parameters:
       - name: community
@@ -3777,6 +4043,10 @@ paths:
       description: |-
         This replaces any earlier shares. Each share is rounded down to a whole fen; the remaining fen
         go to the shares with the largest remainders.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: lists_save_list_shares
       parameters:
       - name: community
@@ -3840,6 +4110,10 @@ paths:
         After the list is closed, the `notice` includes the totals. The `form` is available until the
         list is closed, and the `table` afterwards. The table contains names, so each access to it is
         recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`. For the notice and the form, also `teller`, `canvasser`, `auditor`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: lists_print_list_sheet
       parameters:
       - name: community
@@ -3889,7 +4163,12 @@ paths:
       tags:
       - lists
       summary: Read the table of a closed list.
-      description: The access is recorded in the audit log.
+      description: |-
+        The access is recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: lists_show_table
       parameters:
       - name: community
@@ -3929,6 +4208,10 @@ paths:
       description: |-
         The SHA-256 of this file is the list's published `digest`. The download is recorded in the audit
         log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: lists_download_table
       parameters:
       - name: community
@@ -3968,6 +4251,10 @@ paths:
       description: |-
         Unlike `table.csv`, it has the remarks that owners wrote beside their answers. The access is
         recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: lists_export_list_table
       parameters:
       - name: community
@@ -4005,6 +4292,10 @@ paths:
       tags:
       - meetings
       summary: List the committee's meetings.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: meetings_list_meetings
       parameters:
       - name: community
@@ -4107,6 +4398,10 @@ paths:
       description: |-
         The community must have a committee whose term has not ended. Use a past date to record a
         meeting that has already taken place.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: meetings_create_meeting
       parameters:
       - name: community
@@ -4164,6 +4459,10 @@ paths:
       tags:
       - meetings
       summary: Count the meetings that each member missed in the last twelve months.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: meetings_show_meeting_attendance
       parameters:
       - name: community
@@ -4194,6 +4493,10 @@ paths:
       tags:
       - meetings
       summary: Get a meeting of the committee.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: meetings_show_meeting
       parameters:
       - name: community
@@ -4233,6 +4536,10 @@ paths:
       tags:
       - meetings
       summary: Change the draft of a meeting.
+      description: |-
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: meetings_update_meeting
       parameters:
       - name: community
@@ -4296,6 +4603,10 @@ paths:
       tags:
       - meetings
       summary: Delete a meeting that has no posted notice and no signed minutes.
+      description: |-
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: meetings_discard_meeting
       parameters:
       - name: community
@@ -4328,7 +4639,12 @@ paths:
       tags:
       - meetings
       summary: Post the agenda of a meeting on the community's board.
-      description: The meeting's date, time, place and agenda cannot be changed afterwards.
+      description: |-
+        The meeting's date, time, place and agenda cannot be changed afterwards.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: meetings_post_meeting_agenda
       parameters:
       - name: community
@@ -4392,6 +4708,10 @@ paths:
       tags:
       - meetings
       summary: Cancel a meeting whose agenda is already posted.
+      description: |-
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: meetings_cancel_meeting
       parameters:
       - name: community
@@ -4458,6 +4778,10 @@ paths:
       description: |-
         The file contains the notice of the resolutions, the board's signed log, and the minutes and
         scans that the notice refers to. The access is recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: meetings_download_meeting_evidence
       parameters:
       - name: community
@@ -4495,6 +4819,10 @@ paths:
       tags:
       - meetings
       summary: Get the minutes of a meeting as printable pages, for the attendees to sign.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: meetings_print_meeting_minutes
       parameters:
       - name: community
@@ -4533,6 +4861,10 @@ paths:
       description: |-
         This is possible from the day of the meeting until a scan of the signed minutes is added. The
         majority for a resolution is based on all members in office on that day, including absent ones.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: meetings_record_meeting
       parameters:
       - name: community
@@ -4600,6 +4932,10 @@ paths:
       description: |-
         If any resolution has passed, a scan of the signed minutes is required. The entry lists the
         digests of the minutes and the scans. The minutes cannot be changed afterwards.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: meetings_post_meeting_resolutions
       parameters:
       - name: community
@@ -4666,6 +5002,10 @@ paths:
       description: |-
         Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A meeting can have up to 40 scans. Scans are
         not published.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: meetings_add_meeting_scan
       parameters:
       - name: community
@@ -4731,7 +5071,12 @@ paths:
       tags:
       - meetings
       summary: Download a scan of the signed minutes.
-      description: The access is recorded in the audit log.
+      description: |-
+        The access is recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: meetings_download_meeting_scan
       parameters:
       - name: community
@@ -4778,7 +5123,12 @@ paths:
       tags:
       - meetings
       summary: Delete a scan of the signed minutes.
-      description: Not possible once the resolutions are posted.
+      description: |-
+        Not possible once the resolutions are posted.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: meetings_remove_meeting_scan
       parameters:
       - name: community
@@ -4820,6 +5170,10 @@ paths:
       description: |-
         Only the preparatory group, supervisors and operators may do this. Verification codes are not
         listed, because they could reveal who is voting.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: messages_list
       parameters:
       - name: community
@@ -4989,6 +5343,10 @@ paths:
       description: |-
         Between 21:00 and 08:00, sending is delayed until the morning. A community can send five in an
         hour. Only the chair and operators may do this.
+
+        **Roles:** `chair`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: messages_try_out
       parameters:
       - name: community
@@ -5032,6 +5390,10 @@ paths:
       tags:
       - offices
       summary: Get the offices whose staff supervise a community.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: offices_list_offices_above
       parameters:
       - name: community
@@ -5061,7 +5423,12 @@ paths:
       tags:
       - offices
       summary: Assign a community to a subdistrict office.
-      description: The staff of its earlier office lose their access immediately. Only operators may do this.
+      description: |-
+        The staff of its earlier office lose their access immediately. Only operators may do this.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: offices_assign_office
       parameters:
       - name: community
@@ -5101,7 +5468,12 @@ paths:
       tags:
       - offices
       summary: Remove a community from its subdistrict office.
-      description: Only operators may do this.
+      description: |-
+        Only operators may do this.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: offices_leave_office
       parameters:
       - name: community
@@ -5128,7 +5500,12 @@ paths:
       tags:
       - petitions
       summary: List petitions.
-      description: Supervisors get all petitions. The chair and the members get only those that were submitted.
+      description: |-
+        Supervisors get all petitions. The chair and the members get only those that were submitted.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: petitions_list_petitions
       parameters:
       - name: community
@@ -5162,6 +5539,10 @@ paths:
       description: |-
         The initiator can see who has read the names. No audit entry is written, because the chair can
         read the audit log.
+
+        **Roles:** `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: petitions_read_petition
       parameters:
       - name: community
@@ -5198,7 +5579,12 @@ paths:
       tags:
       - petitions
       summary: Download the `evidence.zip` of a petition that was submitted, as a supervisor.
-      description: It has the signers' names, so the initiator can see who has downloaded it.
+      description: |-
+        It has the signers' names, so the initiator can see who has downloaded it.
+
+        **Roles:** `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: petitions_download_petition_evidence
       parameters:
       - name: community
@@ -5236,6 +5622,10 @@ paths:
       tags:
       - petitions
       summary: Get the signatures of a petition as a printable page, as a supervisor.
+      description: |-
+        **Roles:** `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: petitions_print_petition
       parameters:
       - name: community
@@ -5272,6 +5662,10 @@ paths:
       tags:
       - polls
       summary: List a community's polls.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: polls_list
       parameters:
       - name: community
@@ -5371,6 +5765,10 @@ paths:
       description: |-
         The poll uses the community's rule set and saved overrides. Only the chair and members may do
         this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_begin
       parameters:
       - name: community
@@ -5453,7 +5851,7 @@ paths:
           $ref: "#/components/responses/Unauthorized"
         "403":
           description: |-
-            - Your account may not do this, usually because of its role (`forbidden`).
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
             - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
           headers:
             Yepiao-Request:
@@ -5481,6 +5879,10 @@ paths:
       tags:
       - polls
       summary: Get a poll.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: polls_show
       parameters:
       - name: community
@@ -5551,7 +5953,12 @@ paths:
       tags:
       - polls
       summary: Change a poll's texts and questions.
-      description: This is possible until the meeting is announced. Only the chair and members may do this.
+      description: |-
+        This is possible until the meeting is announced. Only the chair and members may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_change
       parameters:
       - name: community
@@ -5619,6 +6026,10 @@ paths:
       description: |-
         After this, the roll, the questions and the rules can no longer be changed. Only the chair may
         do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_announce
       parameters:
       - name: community
@@ -5795,7 +6206,7 @@ paths:
           $ref: "#/components/responses/Unauthorized"
         "403":
           description: |-
-            - Your account may not do this, usually because of its role (`forbidden`).
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
             - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
           headers:
             Yepiao-Request:
@@ -5811,26 +6222,26 @@ paths:
         "409":
           description: |-
             - [`too_late`](/problems/too_late), for example: It is too late for this step.
-            - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3).
-            - [`newer_roll`](/problems/newer_roll): A new roll has been imported since this one was published
-            - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first
-            - [`not_nominated`](/problems/not_nominated), for example: To elect a committee, first open nominations and publish the candidates.
-            - [`candidates_changed`](/problems/candidates_changed): The candidates have changed since they were published: finish the reviews and publish them again
-            - [`nothing_asked`](/problems/nothing_asked): There is nothing to vote on yet. Add a question first
-            - [`not_small`](/problems/not_small): The rules require a larger committee for this many households. Add more seats
-            - [`too_few_offers`](/problems/too_few_offers): This question needs at least two options. Add another, or make it a yes-or-no question
+            - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3). List them with `GET …/{community}/polls/{poll}/objections`, and answer each with `PUT …/objections/{objection}/answer`.
+            - [`newer_roll`](/problems/newer_roll): A new roll has been imported since this one was published. Set `keep_roll` to the published version's ID, or publish the new roll with `POST …/publish-roll`. If nominations have opened, publishing needs `POST …/go-back` first.
+            - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first. List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to `POST …/overlaps/{pair}`.
+            - [`not_nominated`](/problems/not_nominated), for example: To elect a committee, first open nominations and publish the candidates. Call `POST …/open-nomination` and, after the reviews, `POST …/publish-candidates`.
+            - [`candidates_changed`](/problems/candidates_changed): The candidates have changed since they were published: finish the reviews and publish them again. Call `POST …/publish-candidates` again.
+            - [`nothing_asked`](/problems/nothing_asked): There is nothing to vote on yet. Add a question first. Change the `items` with `PUT …/polls/{poll}`.
+            - [`not_small`](/problems/not_small): The rules require a larger committee for this many households. Add more seats. Change the `items` with `PUT …/polls/{poll}`.
+            - [`too_few_offers`](/problems/too_few_offers): This question needs at least two options. Add another, or make it a yes-or-no question. Change the `items` with `PUT …/polls/{poll}`.
             - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again
-            - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+            - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first. Look for `doubt` in `GET …/nominations`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
             - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
-            - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted.
-            - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early.
+            - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in `override_reasons`.
+            - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To shorten the periods, give a reason for each in `override_reasons`. The reasons are published.
             - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue.
-            - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules
-            - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first
-            - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote
+            - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules. Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to match the rules.
+            - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first. List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to `POST …/overlaps/{pair}`.
+            - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote. Change the `extent` with `PUT …/polls/{poll}`.
             - [`poll_too_large`](/problems/poll_too_large): There are too many voters. The limit is 50,000, or lower if there are many questions. Remove some questions, or split this into several votes
-            - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have blanks in brackets. Fill them in under “Change the questions”
+            - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have blanks in brackets. Fill them in under “Change the questions”. Change the `items` with `PUT …/polls/{poll}`.
           headers:
             Yepiao-Request:
               schema:
@@ -5850,7 +6261,7 @@ paths:
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
             - [`ends_before_beginning`](/problems/ends_before_beginning), for example: Voting must end after it begins.
-            - [`vote_window`](/problems/vote_window), for example: Voting must last 5 to 60 days, unless you publish a reason.
+            - [`vote_window`](/problems/vote_window), for example: Voting must last 5 to 60 days, unless you publish a reason. Announce different `opens` and `closes` times, or give a public reason in `override_reasons.vote_window`.
             - [`reason_missing`](/problems/reason_missing), for example: A reason is needed.
             - [`reason_text`](/problems/reason_text), for example: The reason is empty.
           headers:
@@ -5873,7 +6284,12 @@ paths:
       tags:
       - voting
       summary: Confirm a voter's identity.
-      description: Only tellers and canvassers may do this. They must first look at the voter's identity document.
+      description: |-
+        Only tellers and canvassers may do this. They must first look at the voter's identity document.
+
+        **Roles:** `teller`, `canvasser`.
+
+        **Read-only tokens:** not accepted.
       operationId: voting_attest
       parameters:
       - name: community
@@ -5902,6 +6318,9 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/Attestation"
+            example:
+              pairing: "5251"
+              serial: ZYGT-NKW3
         required: true
       responses:
         "204":
@@ -5911,15 +6330,73 @@ paths:
         "401":
           $ref: "#/components/responses/Unauthorized"
         "403":
-          $ref: "#/components/responses/Forbidden"
+          description: |-
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+            - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
+            - [`other_building`](/problems/other_building): This building is not assigned to you. Pass this to the person who covers it, or ask the chair to assign it to you. The chair assigns buildings with `PUT …/roles/{role}/buildings`.
+            - [`same_hand`](/problems/same_hand): You cannot check this voter's identity because you printed slips, or issued or delivered theirs. Ask a colleague
+            - [`witness_password_reset`](/problems/witness_password_reset): You cannot check this owner's identity, because your account is connected by a password reset to someone who handled their slip. Ask a colleague. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
+            - [`slip_unknown`](/problems/slip_unknown): This number is wrong. Check the number on your slip
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "404":
           $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+            - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
+            - [`staff_namesake`](/problems/staff_namesake): A nominee has your name, and nominees cannot work on their own election. If it is somebody else, ask a colleague to review that nomination and confirm this under Colleague confirmations. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
+            - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member. Use one of the `levels` that `POST …/cast-sessions` returns.
+            - [`nobody_waits`](/problems/nobody_waits): Nobody is waiting for an ID check with this slip. Ask the voter to scan it first. The voter starts a new session with `POST …/cast-sessions`.
+            - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+            - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+            - [`owner_change_pending`](/problems/owner_change_pending): The change of owners has been entered. A second staff member must approve it under “Changes of owner” before the new owner can vote. A second member of staff calls `POST …/owner-changes/look` and `POST …/owner-changes/review`.
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "410":
+          description: |-
+            - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
+            - [`slip_void`](/problems/slip_void): This slip was replaced. Use the new one, or ask a staff member if you have not received it
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "413":
           $ref: "#/components/responses/ContentTooLarge"
         "415":
           $ref: "#/components/responses/UnsupportedMediaType"
         "422":
-          $ref: "#/components/responses/UnprocessableContent"
+          description: |-
+            - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
+            - [`code_wrong`](/problems/code_wrong): That code is wrong. Check it and try again
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -5932,6 +6409,10 @@ paths:
       description: |-
         The caller must be allowed to confirm this voter's identity. The access is recorded in the audit
         log.
+
+        **Roles:** `teller`, `canvasser`.
+
+        **Read-only tokens:** not accepted.
       operationId: voting_look_up_voter
       parameters:
       - name: community
@@ -5960,6 +6441,9 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/Attestation"
+            example:
+              pairing: "5251"
+              serial: ZYGT-NKW3
         required: true
       responses:
         "200":
@@ -5968,20 +6452,86 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ExpectedVoter"
+              example:
+                is_developer: false
+                names:
+                - 丁文华
+                unit:
+                  building: "1"
+                  room: "101"
+                  stair: ""
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
           $ref: "#/components/responses/Unauthorized"
         "403":
-          $ref: "#/components/responses/Forbidden"
+          description: |-
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+            - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
+            - [`other_building`](/problems/other_building): This building is not assigned to you. Pass this to the person who covers it, or ask the chair to assign it to you. The chair assigns buildings with `PUT …/roles/{role}/buildings`.
+            - [`same_hand`](/problems/same_hand): You cannot check this voter's identity because you printed slips, or issued or delivered theirs. Ask a colleague
+            - [`witness_password_reset`](/problems/witness_password_reset): You cannot check this owner's identity, because your account is connected by a password reset to someone who handled their slip. Ask a colleague. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
+            - [`slip_unknown`](/problems/slip_unknown): This number is wrong. Check the number on your slip
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "404":
           $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+            - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
+            - [`staff_namesake`](/problems/staff_namesake): A nominee has your name, and nominees cannot work on their own election. If it is somebody else, ask a colleague to review that nomination and confirm this under Colleague confirmations. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
+            - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member. Use one of the `levels` that `POST …/cast-sessions` returns.
+            - [`nobody_waits`](/problems/nobody_waits): Nobody is waiting for an ID check with this slip. Ask the voter to scan it first. The voter starts a new session with `POST …/cast-sessions`.
+            - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+            - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+            - [`owner_change_pending`](/problems/owner_change_pending): The change of owners has been entered. A second staff member must approve it under “Changes of owner” before the new owner can vote. A second member of staff calls `POST …/owner-changes/look` and `POST …/owner-changes/review`.
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "410":
+          description: |-
+            - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
+            - [`slip_void`](/problems/slip_void): This slip was replaced. Use the new one, or ask a staff member if you have not received it
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "413":
           $ref: "#/components/responses/ContentTooLarge"
         "415":
           $ref: "#/components/responses/UnsupportedMediaType"
         "422":
-          $ref: "#/components/responses/UnprocessableContent"
+          description: |-
+            - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
+            - [`code_wrong`](/problems/code_wrong): That code is wrong. Check it and try again
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -5999,6 +6549,10 @@ paths:
         If the result has been published, the draft contains only the undecided questions. It always
         gets a new title, and inherits the same settings as a poll created with `…/next`. The timeline's
         `can_repeat` field tells you whether there are undecided questions that no later poll covers.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_begin_again
       parameters:
       - name: community
@@ -6063,7 +6617,12 @@ paths:
       tags:
       - polls
       summary: Cancel a poll.
-      description: This is possible until the poll is counted. Only the chair may do this.
+      description: |-
+        This is possible until the poll is counted. Only the chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_cancel
       parameters:
       - name: community
@@ -6140,6 +6699,10 @@ paths:
       description: |-
         The list is sorted by the names' stroke count and includes warnings. Only the preparatory group
         and supervisors may get it.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: nominations_propose
       parameters:
       - name: community
@@ -6179,6 +6742,10 @@ paths:
       description: |-
         Only the chair may do this, and only before anybody can know the seed. The announcement is
         public at once and never changes. Another draw is possible only if there are new candidates.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: nominations_announce
       parameters:
       - name: community
@@ -6241,6 +6808,10 @@ paths:
       description: |-
         The seed can be entered only once, and not before the draw's `seed_from` time. Only the chair
         may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: nominations_enter_seed
       parameters:
       - name: community
@@ -6305,6 +6876,10 @@ paths:
         the ballot and its votes are counted, but the seat goes to the next candidate by rank. The
         removal is public at once and cannot be undone. Only the chair may do this, and only until
         voting ends. Before the announcement, use `…/nominations/{nomination}/remove`.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: nominations_strike
       parameters:
       - name: community
@@ -6378,6 +6953,10 @@ paths:
       description: |-
         Compare the owner's identity document with the roll first. For the next 180 days, the owner can
         use the same browser to sign in and to vote with their slip. This replaces their previous check.
+
+        **Roles:** `teller`, `canvasser`.
+
+        **Read-only tokens:** not accepted.
       operationId: voting_confirm_check
       parameters:
       - name: community
@@ -6437,6 +7016,10 @@ paths:
       tags:
       - voting
       summary: Decline a request because the person is not the owner.
+      description: |-
+        **Roles:** `teller`, `canvasser`.
+
+        **Read-only tokens:** not accepted.
       operationId: voting_decline_check
       parameters:
       - name: community
@@ -6499,6 +7082,10 @@ paths:
       description: |-
         The caller must be a teller or canvasser who is allowed to confirm this owner's identity. The
         access is recorded in the audit log.
+
+        **Roles:** `teller`, `canvasser`.
+
+        **Read-only tokens:** not accepted.
       operationId: voting_look_up_check
       parameters:
       - name: community
@@ -6561,6 +7148,10 @@ paths:
       description: |-
         Web pages show the change at once, but slips only if they are printed afterwards. Only the chair
         and members may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_set
       parameters:
       - name: community
@@ -6625,7 +7216,12 @@ paths:
       tags:
       - filing
       summary: List the documents of a folder.
-      description: The required role depends on the kind of documents in the folder.
+      description: |-
+        The required role depends on the kind of documents in the folder.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`. For some folders, also `teller`, `canvasser`, `auditor`.
+
+        **Read-only tokens:** accepted.
       operationId: filing_list_documents
       parameters:
       - name: community
@@ -6674,6 +7270,10 @@ paths:
         Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A folder holds at most 40 files. The required
         role depends on the folder: only the staff who are responsible for that kind of document may add
         one.
+
+        **Roles:** `chair`, `member`. For some folders, also `teller`, `canvasser`.
+
+        **Read-only tokens:** not accepted.
       operationId: filing_add_document
       parameters:
       - name: community
@@ -6744,7 +7344,12 @@ paths:
       tags:
       - filing
       summary: Download a document.
-      description: The access is recorded in the audit log.
+      description: |-
+        The access is recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`. For some folders, also `teller`, `canvasser`, `auditor`.
+
+        **Read-only tokens:** not accepted.
       operationId: filing_download_document
       parameters:
       - name: community
@@ -6797,7 +7402,12 @@ paths:
       tags:
       - filing
       summary: Delete a document.
-      description: Not possible once a vote, the count or the filing depends on the document.
+      description: |-
+        Not possible once a vote, the count or the filing depends on the document.
+
+        **Roles:** `chair`, `member`. For some folders, also `teller`, `canvasser`.
+
+        **Read-only tokens:** not accepted.
       operationId: filing_remove_document
       parameters:
       - name: community
@@ -6842,7 +7452,12 @@ paths:
       tags:
       - slips
       summary: List the households with their slips and visits.
-      description: The list never shows who has voted. Canvassers get only their assigned buildings.
+      description: |-
+        The list never shows who has voted. Canvassers get only their assigned buildings.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: slips_list_doors
       parameters:
       - name: community
@@ -6879,7 +7494,12 @@ paths:
       tags:
       - slips
       summary: Get printable lists of households by stairwell (上门名单).
-      description: Canvassers get only their assigned buildings.
+      description: |-
+        Canvassers get only their assigned buildings.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: slips_print_lists
       parameters:
       - name: community
@@ -6935,6 +7555,10 @@ paths:
       description: |-
         The notice lists the flats whose last visit or SMS failed. It has the kind `reminder`, and is
         frozen and posted like any other notice. Only the preparatory group may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: slips_draft_delivery_notice
       parameters:
       - name: community
@@ -6987,6 +7611,10 @@ paths:
       description: |-
         A delivery without the required photo is still recorded, but it is marked in the register. Only
         the chair may set the rule.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: slips_set_photo_rule
       parameters:
       - name: community
@@ -7045,6 +7673,10 @@ paths:
       description: |-
         It contains the recipients' names and signatures, so the access is recorded in the audit log.
         The preparatory group and supervisors may get it, and so may canvassers for their own buildings.
+
+        **Roles:** `chair`, `member`, `supervisor`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: slips_print_register
       parameters:
       - name: community
@@ -7100,6 +7732,10 @@ paths:
       description: |-
         The chair may do this once, before voting ends, up to the limit set in the opening. It is
         recorded in the public log.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: opening_extend
       parameters:
       - name: community
@@ -7169,7 +7805,12 @@ paths:
       tags:
       - polls
       summary: Record that the result was filed with the authority (备案).
-      description: Only the chair may do this.
+      description: |-
+        Only the chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_file
       parameters:
       - name: community
@@ -7233,7 +7874,12 @@ paths:
       tags:
       - filing
       summary: Get the progress of the filing.
-      description: Only the preparatory group and supervisors may do this.
+      description: |-
+        Only the preparatory group and supervisors may do this.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: filing_show_filing
       parameters:
       - name: community
@@ -7273,6 +7919,10 @@ paths:
       description: |-
         The preparatory group and supervisors may do this after the count. Downloads are logged, as the
         file has personal data.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: filing_download_bundle
       parameters:
       - name: community
@@ -7313,6 +7963,10 @@ paths:
       description: |-
         This does not change the poll's state; use `…/file` for that. Only the preparatory group may
         call this route.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: filing_record_dealing
       parameters:
       - name: community
@@ -7371,6 +8025,10 @@ paths:
       description: |-
         Its uploaded files are also deleted. Only the preparatory group may do this, and only until the
         result is filed.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: filing_remove_dealing
       parameters:
       - name: community
@@ -7412,6 +8070,10 @@ paths:
       description: |-
         The service adds the dates, figures and decisions when it prints `…/sheets/minutes`. Only the
         preparatory group may save.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: filing_write_minutes
       parameters:
       - name: community
@@ -7461,6 +8123,10 @@ paths:
       description: |-
         Only the chair may do this, until the meeting is announced. Publishing a list again restarts its
         full publication period.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_go_back
       parameters:
       - name: community
@@ -7538,6 +8204,10 @@ paths:
         This is needed if the rule set has no holiday calendar for the year, because the result then
         cannot become final automatically. If a reason is given, it can also make the result final
         early. Only the chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_make_final
       parameters:
       - name: community
@@ -7611,7 +8281,12 @@ paths:
       tags:
       - papers
       summary: List the authorisations for proxies, guardians and assisted voting.
-      description: Canvassers see only their own buildings. Auditors have no access.
+      description: |-
+        Canvassers see only their own buildings. Auditors have no access.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: papers_list_mandates
       parameters:
       - name: community
@@ -7777,6 +8452,10 @@ paths:
         The poll's tellers and canvassers may do this until voting ends. The rule set limits proxies and
         can forbid some people to act as a proxy. An envelope returned under the authorisation is
         accepted once a scan of the authorisation is uploaded.
+
+        **Roles:** `teller`, `canvasser`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_record_mandate
       parameters:
       - name: community
@@ -7839,6 +8518,10 @@ paths:
       description: |-
         The poll's tellers and canvassers may do this until the authorisation has been used to vote. The
         authorisation stays in the list.
+
+        **Roles:** `teller`, `canvasser`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_withdraw_mandate
       parameters:
       - name: community
@@ -7877,7 +8560,12 @@ paths:
       tags:
       - polls
       summary: Get the settings that a new poll would inherit from this one.
-      description: Only the chair and members may do this.
+      description: |-
+        Only the chair and members may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** accepted.
       operationId: polls_show_handover
       parameters:
       - name: community
@@ -7916,6 +8604,10 @@ paths:
       description: |-
         The earlier poll may be in any state and does not change. Only the chair and members may do
         this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_begin_next_vote
       parameters:
       - name: community
@@ -7985,6 +8677,10 @@ paths:
       description: |-
         The list contains no personal data unless names are requested. Only the preparatory group and
         supervisors may get it.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: nominations_list
       parameters:
       - name: community
@@ -8136,6 +8832,10 @@ paths:
       description: |-
         Only the preparatory group may do this. A recommendation needs the nominee's consent. Give the
         nominee the returned secret.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: nominations_record
       parameters:
       - name: community
@@ -8198,6 +8898,10 @@ paths:
       description: |-
         Open and review a form like a nomination. Its first review moves it to the list of nominations.
         Access to the names is recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: nominations_list_forms
       parameters:
       - name: community
@@ -8331,6 +9035,10 @@ paths:
       description: |-
         The sender can see the reason, and the published candidate list shows how many forms were
         dismissed. Any reviewer can still review the form later.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: nominations_dismiss_form
       parameters:
       - name: community
@@ -8410,7 +9118,12 @@ paths:
       tags:
       - nominations
       summary: Record that a staff member checked the nominee's identity document.
-      description: If the nominee was not verified by an SMS code, two staff members have to record this check.
+      description: |-
+        If the nominee was not verified by an SMS code, two staff members have to record this check.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: nominations_identify
       parameters:
       - name: community
@@ -8490,7 +9203,12 @@ paths:
       tags:
       - nominations
       summary: Get a nomination with its personal data.
-      description: The access is recorded in the audit log.
+      description: |-
+        The access is recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: nominations_look
       parameters:
       - name: community
@@ -8606,6 +9324,10 @@ paths:
         Use this if the nomination's `doubt` is `not_on_roll`, but the nominee is still an owner. The
         entry must have a similar name in the same flat, or the same name in another flat, and must not
         have a different ID number. Only the chair may do this. The reviews stay valid.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: nominations_match_nominee
       parameters:
       - name: community
@@ -8685,7 +9407,12 @@ paths:
       tags:
       - nominations
       summary: Upload the photo for a nomination that was submitted on paper.
-      description: "The body is the file: JPEG, PNG or WebP, at most 10 MiB."
+      description: |-
+        The body is the file: JPEG, PNG or WebP, at most 10 MiB.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: nominations_record_photo
       parameters:
       - name: community
@@ -8767,7 +9494,12 @@ paths:
       tags:
       - nominations
       summary: Download a nominee's photo.
-      description: The access is recorded in the audit log.
+      description: |-
+        The access is recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: nominations_look_at_photo
       parameters:
       - name: community
@@ -8825,6 +9557,10 @@ paths:
         Use this if the nominee has died, is no longer on the roll or is nominated twice. Only the chair
         may do this. The nomination becomes `rejected`. A published list shows the removal immediately,
         and must be published again. To undo a removal, reopen the review.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: nominations_remove_nominee
       parameters:
       - name: community
@@ -8907,6 +9643,10 @@ paths:
       description: |-
         Use this after an objection or when there are new facts. The nomination is then reviewed again,
         even if the chair had removed the nominee.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: nominations_reopen
       parameters:
       - name: community
@@ -8980,6 +9720,10 @@ paths:
         The nomination is decided when two reviews have the same verdict. If the first two disagree, a
         third review decides. Only members of the preparatory group may review, and only if they are not
         candidates and did not recommend the nominee.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: nominations_review
       parameters:
       - name: community
@@ -9051,22 +9795,22 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates
+            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`. Reviews begin after `POST …/open-nomination`.
             - [`nomination_withdrawn`](/problems/nomination_withdrawn): This nomination was withdrawn. If you still want to stand, submit a new one
-            - [`no_consent`](/problems/no_consent): The nominee must first accept the nomination or sign the paper form
-            - [`not_identified`](/problems/not_identified): The nominee's identity has not been checked. They need to enter an SMS code or show their ID to two staff members
+            - [`no_consent`](/problems/no_consent): The nominee must first accept the nomination or sign the paper form. The nominee calls `POST …/nominations/{number}/consent`, or staff send the signed `form` to `POST …/nominations/{nomination}/identify`.
+            - [`not_identified`](/problems/not_identified): The nominee's identity has not been checked. They need to enter an SMS code or show their ID to two staff members. After seeing the nominee's ID, each reviewer sets `saw_document` to true in `POST …/nominations/{nomination}/reviews`.
             - [`not_in_group`](/problems/not_in_group): Only the chair and members can review nominations
             - [`nominated_already`](/problems/nominated_already): This person has already been nominated and must withdraw before applying again. If that nomination is forged, tell the reviewers
-            - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first.
-            - [`accounts_linked`](/problems/accounts_linked): Two accounts count as one person after a password reset. Ask another colleague to do this step, or to open Today and confirm the reset under Colleague confirmations. A confirmation does not apply to earlier acts
-            - [`staff_namesake`](/problems/staff_namesake): A nominee has your name, and nominees cannot work on their own election. If it is somebody else, ask a colleague to review that nomination and confirm this under Colleague confirmations
+            - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first. Remove the role with `DELETE …/{community}/staff/{account}/roles/{role}`.
+            - [`accounts_linked`](/problems/accounts_linked): Two accounts count as one person after a password reset. Ask another colleague to do this step, or to open Today and confirm the reset under Colleague confirmations. A confirmation does not apply to earlier acts. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
+            - [`staff_namesake`](/problems/staff_namesake): A nominee has your name, and nominees cannot work on their own election. If it is somebody else, ask a colleague to review that nomination and confirm this under Colleague confirmations. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
             - [`reviewed_twice`](/problems/reviewed_twice): You have already reviewed this nomination. A second member must review it too
             - [`reviewer_partial`](/problems/reviewer_partial): You cannot review this nomination if you are a candidate or recommended the nominee. Ask another member
-            - [`review_decided`](/problems/review_decided): This review is already complete
+            - [`review_decided`](/problems/review_decided): This review is already complete. To review it again, call `POST …/nominations/{nomination}/reopen`.
             - [`reasons`](/problems/reasons): Give at least one reason for the rejection, with no duplicates
             - [`note`](/problems/note): Add a note explaining what you found
             - [`sitting_member`](/problems/sitting_member): A sitting member cannot stand in a by-election. Reject the nomination and give the reason. If this is a different person with the same name, first enter the sitting member's flat under “Committee”
-            - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first
+            - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first. Look for `doubt` in `GET …/nominations`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
           headers:
             Yepiao-Request:
               schema:
@@ -9109,6 +9853,10 @@ paths:
       description: |-
         This is not possible if the nominee was verified by an SMS code. If they submitted the form
         online without a code, the withdrawal takes effect when a second staff member records it.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: nominations_record_withdrawal
       parameters:
       - name: community
@@ -9178,6 +9926,10 @@ paths:
       tags:
       - notices
       summary: List a poll's notices.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: notices_list
       parameters:
       - name: community
@@ -9286,6 +10038,10 @@ paths:
       description: |-
         Blanks that have to be filled in by hand are marked 【请填写】. Only the preparatory group may
         do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: notices_begin
       parameters:
       - name: community
@@ -9380,7 +10136,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count
+            - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count. The `stage` in `GET …/polls/{poll}/count` shows what the count is waiting for.
           headers:
             Yepiao-Request:
               schema:
@@ -9392,7 +10148,7 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "409":
           description: |-
-            - [`notice_too_early`](/problems/notice_too_early): It is too early to write this notice. Complete the next step under “Progress” first
+            - [`notice_too_early`](/problems/notice_too_early): It is too early to write this notice. Complete the next step under “Progress” first. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
             - [`not_published`](/problems/not_published): You can only object once this has been published
           headers:
             Yepiao-Request:
@@ -9432,6 +10188,10 @@ paths:
       description: |-
         For a draft, the response lists what is still missing. For a frozen notice, it lists where the
         notice was posted.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: notices_show
       parameters:
       - name: community
@@ -9477,7 +10237,12 @@ paths:
       tags:
       - notices
       summary: Change a draft's texts, dates or places.
-      description: Only the preparatory group may do this.
+      description: |-
+        Only the preparatory group may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: notices_change
       parameters:
       - name: community
@@ -9593,7 +10358,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: "- [`notice_frozen`](/problems/notice_frozen): This notice is final and cannot be edited. To fix a mistake, issue a correction"
+          description: "- [`notice_frozen`](/problems/notice_frozen): This notice is final and cannot be edited. To fix a mistake, issue a correction. Call `POST …/notices`, and name this notice in `corrects`."
           headers:
             Yepiao-Request:
               schema:
@@ -9621,7 +10386,12 @@ paths:
       tags:
       - notices
       summary: Discard a draft.
-      description: Only the preparatory group may do this.
+      description: |-
+        Only the preparatory group may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: notices_discard
       parameters:
       - name: community
@@ -9673,6 +10443,10 @@ paths:
       description: |-
         The notice becomes public and never changes again. Mistakes are corrected by another notice.
         Only the chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: notices_freeze
       parameters:
       - name: community
@@ -9771,9 +10545,9 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`notice_frozen`](/problems/notice_frozen): This notice is final and cannot be edited. To fix a mistake, issue a correction
+            - [`notice_frozen`](/problems/notice_frozen): This notice is final and cannot be edited. To fix a mistake, issue a correction. Call `POST …/notices`, and name this notice in `corrects`.
             - [`notice_twice`](/problems/notice_twice): An identical notice has already been finalised
-            - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have blanks in brackets. Fill them in under “Change the questions”
+            - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have blanks in brackets. Fill them in under “Change the questions”. Change the `items` with `PUT …/polls/{poll}`.
           headers:
             Yepiao-Request:
               schema:
@@ -9798,6 +10572,10 @@ paths:
       tags:
       - notices
       summary: List the posting records of a frozen notice.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: notices_postings
       parameters:
       - name: community
@@ -9907,6 +10685,10 @@ paths:
         The body is the photo: JPEG, PNG or WebP, at most 10 MiB. Location and camera data are removed.
         A posting record cannot be changed. Only the preparatory group, supervisors and canvassers may
         do this.
+
+        **Roles:** `chair`, `member`, `supervisor`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: notices_post
       parameters:
       - name: community
@@ -9988,8 +10770,8 @@ paths:
           $ref: "#/components/responses/Unauthorized"
         "403":
           description: |-
-            - Your account may not do this, usually because of its role (`forbidden`).
-            - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+            - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
           headers:
             Yepiao-Request:
               schema:
@@ -10003,7 +10785,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`notice_not_frozen`](/problems/notice_not_frozen): Finalise the notice before you post it
+            - [`notice_not_frozen`](/problems/notice_not_frozen): Finalise the notice before you post it. Call `POST …/notices/{notice}/freeze` first.
             - [`files_full`](/problems/files_full): You cannot add any more files. Remove one first
           headers:
             Yepiao-Request:
@@ -10047,7 +10829,7 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         "507":
           description: |-
-            - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member
+            - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member. The operator can raise the limit with `POST …/system/limits`.
             - [`disk_full`](/problems/disk_full): This file or signature was not saved because the server's remaining disk space is reserved for voting. Ask the operator to free up space, then try again
           headers:
             Yepiao-Request:
@@ -10065,7 +10847,12 @@ paths:
       tags:
       - notices
       summary: Get the photo of a posting record.
-      description: The access is recorded in the audit log.
+      description: |-
+        The access is recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: notices_show_photo
       parameters:
       - name: community
@@ -10118,6 +10905,10 @@ paths:
       description: |-
         A draft is marked as a draft. Unlike the public page, this includes the published roll even
         after its publication period has ended. Canvassers have no access.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: notices_sheet
       parameters:
       - name: community
@@ -10170,7 +10961,12 @@ paths:
       tags:
       - objections
       summary: Give one answer to several objections.
-      description: Only the chair and members may do this.
+      description: |-
+        Only the chair and members may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: objections_answer_many
       parameters:
       - name: community
@@ -10230,7 +11026,12 @@ paths:
       tags:
       - objections
       summary: List the objections to a poll.
-      description: Only the chair, members and supervisors may do this.
+      description: |-
+        Only the chair, members and supervisors may do this.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: objections_list
       parameters:
       - name: community
@@ -10362,7 +11163,12 @@ paths:
       tags:
       - objections
       summary: Answer an objection or replace its answer.
-      description: Only the chair and members may do this.
+      description: |-
+        Only the chair and members may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: objections_answer_one
       parameters:
       - name: community
@@ -10439,6 +11245,10 @@ paths:
         Returns the ballots for the objection's `flat`, or for its `room` if no flat was given. Only
         supervisors may do this, and the access is recorded in the audit log. Returns `404` if the
         objection is not about a ballot.
+
+        **Roles:** `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: objections_look_at_ballots
       parameters:
       - name: community
@@ -10496,7 +11306,12 @@ paths:
       tags:
       - objections
       summary: Get an objection's text and author.
-      description: The access is recorded in the audit log. Only the chair, members and supervisors may do this.
+      description: |-
+        The access is recorded in the audit log. Only the chair, members and supervisors may do this.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: objections_look
       parameters:
       - name: community
@@ -10560,6 +11375,10 @@ paths:
         `override_reasons.notice`. Before the announced time, the poll then stays `announced` and voting
         runs as scheduled. After that time, voting begins immediately. If fewer days remain than the
         rules require, a reason in `override_reasons.vote_window` is needed too.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_open_voting
       parameters:
       - name: community
@@ -10594,6 +11413,10 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/Advance"
+            example:
+              override_reasons:
+                notice: 试用，结果不作数。
+                vote_window: 试用，结果不作数。
         required: true
       responses:
         "200":
@@ -10606,6 +11429,134 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/Poll"
+              example:
+                candidates:
+                  digest: 3d6d776945ec145e53c4ff13043fa24f376ce5a23530e98a1b4c5479420e8c0f
+                  published_at: "2027-01-02T05:42:21.083Z"
+                community: 01a2d4eb-92f9-769b-a027-c187953c8ae4
+                convener: preparatory_group
+                created_at: "2027-01-02T05:42:18.609Z"
+                id: wvainBXFoqdMXDy1LMqqkF
+                items:
+                - alternates: 0
+                  candidates:
+                  - age_band: 60-69
+                    building: 1栋
+                    name: 丁文华
+                    plans: 每季度公布账目。
+                    resume: 退休会计。
+                  - age_band: 60-69
+                    building: 1栋
+                    name: 王秀兰
+                    plans: 每季度公布账目。
+                    resume: 退休会计。
+                  - age_band: 60-69
+                    building: 1栋
+                    name: 叶建国
+                    plans: 每季度公布账目。
+                    resume: 退休会计。
+                  - age_band: 60-69
+                    building: 1栋
+                    name: 刘桂英
+                    plans: 每季度公布账目。
+                    resume: 退休会计。
+                  - age_band: 60-69
+                    building: 1栋
+                    name: 李志强
+                    plans: 每季度公布账目。
+                    resume: 退休会计。
+                  - age_band: 60-69
+                    building: 1栋
+                    name: 陈玉梅
+                    plans: 每季度公布账目。
+                    resume: 退休会计。
+                  scope: whole
+                  seats: 5
+                  text: ""
+                  title: 选举业主委员会委员
+                  type: committee
+                  vote: up_to_seats
+                late: []
+                meeting:
+                  announced_at: "2027-01-02T05:42:21.346Z"
+                  closes: "2027-01-02T05:43:31.303Z"
+                  opens: "2027-01-02T05:42:31.303Z"
+                  package: 02453498021aef955ad7a99bed9653107f951ab530b1f69e3603e21f0763358f
+                overrides:
+                - at: "2027-01-02T05:42:19.475Z"
+                  due: "2027-01-11T16:00:00Z"
+                  period: roll
+                  reason: 试用，结果不作数。
+                - at: "2027-01-02T05:42:21.346Z"
+                  due: "2027-01-11T16:00:00Z"
+                  period: candidates
+                  reason: 试用，结果不作数。
+                - at: "2027-01-02T05:42:21.346Z"
+                  due: "2027-01-18T16:00:00Z"
+                  period: notice
+                  reason: 试用，结果不作数。
+                - at: "2027-01-02T05:42:21.346Z"
+                  due: "2027-01-07T05:42:31.303Z"
+                  period: vote_window
+                  reason: 试用，结果不作数。
+                - at: "2027-01-02T05:42:23.88Z"
+                  period: notice
+                  reason: 试用，结果不作数。
+                periods:
+                - began: "2027-01-02T05:42:19.427Z"
+                  ends: "2027-01-11T16:00:00Z"
+                  lacks_photos: false
+                  last_day: "2027-01-11"
+                  name:
+                    en: the roll display period
+                    zh: 名册公示期
+                  period: roll
+                  waits_for_notice: false
+                - began: "2027-01-02T05:42:21.083Z"
+                  ends: "2027-01-11T16:00:00Z"
+                  lacks_photos: false
+                  last_day: "2027-01-11"
+                  name:
+                    en: the candidate display period
+                    zh: 候选人公示期
+                  period: candidates
+                  waits_for_notice: false
+                - began: "2027-01-02T05:42:21.346Z"
+                  ends: "2027-01-18T16:00:00Z"
+                  lacks_photos: true
+                  last_day: "2027-01-18"
+                  name:
+                    en: the meeting notice period
+                    zh: 会议公告期
+                  period: notice
+                  waits_for_notice: false
+                - began: "2027-01-02T05:42:31.303Z"
+                  ends: "2027-01-02T05:43:31.303Z"
+                  lacks_photos: false
+                  last_day: "2027-01-02"
+                  name:
+                    en: the voting period
+                    zh: 投票期
+                  period: vote_window
+                  waits_for_notice: false
+                roll:
+                  digest: 05ffb94a673db24f49499bf8a13fa22872ff9a3dac169db872534eb9df82146a
+                  masked_digest: b94976305744b677322148ccd6149a14933b26f2d6c5ef4eccd160e17e7b87d8
+                  published_at: "2027-01-02T05:42:19.427Z"
+                round: 1
+                rules:
+                  digest: 38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582
+                  id: national
+                  name: 全国
+                state: announced
+                state_name:
+                  en: announced
+                  zh: 会议公告
+                struck: []
+                text: ""
+                title: 试选
+                version: 6
+                warnings: []
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -10614,6 +11565,24 @@ paths:
           $ref: "#/components/responses/Forbidden"
         "404":
           $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+            - [`no_opening`](/problems/no_opening), for example: The preparations are not locked yet. Finish the remaining steps under “Prepare for voting”. Call `POST …/polls/{poll}/opening` first.
+            - [`too_early`](/problems/too_early), for example: It is too early for this step. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+            - [`too_late`](/problems/too_late), for example: It is too late for this step.
+            - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in `override_reasons`.
+            - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To shorten the periods, give a reason for each in `override_reasons`. The reasons are published.
+            - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue.
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "412":
           $ref: "#/components/responses/PreconditionFailed"
         "413":
@@ -10621,7 +11590,20 @@ paths:
         "415":
           $ref: "#/components/responses/UnsupportedMediaType"
         "422":
-          $ref: "#/components/responses/UnprocessableContent"
+          description: |-
+            - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
+            - [`vote_window`](/problems/vote_window), for example: Voting must last 5 to 60 days, unless you publish a reason. Announce different `opens` and `closes` times, or give a public reason in `override_reasons.vote_window`.
+            - [`reason_missing`](/problems/reason_missing), for example: A reason is needed.
+            - [`reason_text`](/problems/reason_text), for example: The reason is empty.
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "428":
           $ref: "#/components/responses/PreconditionRequired"
         "429":
@@ -10633,7 +11615,12 @@ paths:
       tags:
       - polls
       summary: Open the nomination period (报名).
-      description: Only the chair may do this.
+      description: |-
+        Only the chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_open_nomination
       parameters:
       - name: community
@@ -10731,7 +11718,7 @@ paths:
           $ref: "#/components/responses/Unauthorized"
         "403":
           description: |-
-            - Your account may not do this, usually because of its role (`forbidden`).
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
             - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
           headers:
             Yepiao-Request:
@@ -10746,13 +11733,13 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations
-            - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3).
-            - [`roll_not_frozen`](/problems/roll_not_frozen), for example: Publish the roll first.
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+            - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations. Change the `items` with `PUT …/polls/{poll}`.
+            - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3). List them with `GET …/{community}/polls/{poll}/objections`, and answer each with `PUT …/objections/{objection}/answer`.
+            - [`roll_not_frozen`](/problems/roll_not_frozen), for example: Publish the roll first. Call `POST …/publish-roll`.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
             - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
-            - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted.
-            - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early.
+            - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in `override_reasons`.
+            - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To shorten the periods, give a reason for each in `override_reasons`. The reasons are published.
             - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue.
           headers:
             Yepiao-Request:
@@ -10794,6 +11781,10 @@ paths:
       tags:
       - opening
       summary: Get the opening and the times at which the poll opens and closes.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: opening_show
       parameters:
       - name: community
@@ -10833,6 +11824,10 @@ paths:
         This locks all decisions made before the voting. Only the chair may do this, and only once. The
         poll then opens automatically at the announced time, if the posting records show that the
         meeting notice was posted for long enough.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: opening_prepare
       parameters:
       - name: community
@@ -10887,11 +11882,11 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
-            - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again
-            - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first
-            - [`trustees_missing`](/problems/trustees_missing): The chair needs to appoint the trustees first
-            - [`points_missing`](/problems/points_missing): Some voters have no credentials yet. Import all the files from the credential authority first
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+            - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again. To start again, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
+            - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first. Call `POST …/polls/{poll}/voters` first.
+            - [`trustees_missing`](/problems/trustees_missing): The chair needs to appoint the trustees first. Every trustee, appointed with `POST …/team` or `POST …/trustees`, must send each round's message to `POST …/trustee/messages`.
+            - [`points_missing`](/problems/points_missing): Some voters have no credentials yet. Import all the files from the credential authority first. Upload the credential authority's file to `POST …/voters/points`.
             - [`no_web_origin`](/problems/no_web_origin): The service has no public https address. The operator must set one
           headers:
             Yepiao-Request:
@@ -10909,7 +11904,7 @@ paths:
         "422":
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-            - [`extension_not_allowed`](/problems/extension_not_allowed): The rules do not allow this extension of the voting period
+            - [`extension_not_allowed`](/problems/extension_not_allowed): The rules do not allow this extension of the voting period. Voting can be extended only if `POST …/polls/{poll}/opening` sets an `extend_until` that the rules allow.
           headers:
             Yepiao-Request:
               schema:
@@ -10931,6 +11926,10 @@ paths:
       description: |-
         After the announcement, every claim, correction or import that changes a unit's names creates
         one. The access is recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: claims_list_owner_changes
       parameters:
       - name: community
@@ -10983,6 +11982,10 @@ paths:
       description: |-
         The caller must be the chair or a member, and not the person who changed the roll. An approval
         is published in the poll's `late_owners`. It changes neither weights nor ballots already cast.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: claims_review_owner_change
       parameters:
       - name: community
@@ -11041,6 +12044,10 @@ paths:
       description: |-
         Shows the number of paper ballots in each state and the progress of the count, but never the
         totals. Canvassers have no access.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: papers_show
       parameters:
       - name: community
@@ -11076,7 +12083,12 @@ paths:
       tags:
       - papers
       summary: Create serials for more paper ballots.
-      description: The serials are printed on the envelopes. Only tellers of the poll may do this.
+      description: |-
+        The serials are printed on the envelopes. Only tellers of the poll may do this.
+
+        **Roles:** `teller`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_print
       parameters:
       - name: community
@@ -11139,6 +12151,10 @@ paths:
       description: |-
         A client can use the list to check each area that is typed in. Only the poll's tellers may get
         it, during the paper count.
+
+        **Roles:** `teller`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_list_areas
       parameters:
       - name: community
@@ -11179,6 +12195,10 @@ paths:
         Use this if two tellers agreed on the totals but one of them cannot confirm the sheet. Any two
         tellers then count again. The poll's tellers may do this until the sheet is sealed. The reason
         is stored with the count.
+
+        **Roles:** `teller`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_begin_anew
       parameters:
       - name: community
@@ -11238,7 +12258,12 @@ paths:
       tags:
       - papers
       summary: List the openings of the ballot boxes, with their times and witnesses.
-      description: Canvassers have no access.
+      description: |-
+        Canvassers have no access.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: papers_show_boxes
       parameters:
       - name: community
@@ -11278,6 +12303,10 @@ paths:
         The poll's tellers and the chair may do this after voting ends. It cannot be changed, and no
         envelope can be recorded afterwards. It therefore fails with `boxes_unbalanced` or
         `envelopes_unsettled` while envelopes are not accounted for.
+
+        **Roles:** `chair`, `teller`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_record_box_opening
       parameters:
       - name: community
@@ -11338,6 +12367,10 @@ paths:
         envelopes. Once two people have entered the same details, the box's envelopes can be recorded
         with `…/papers/return`. Until then, entering different details replaces the earlier ones. To
         correct a confirmed box, two people send the same new details with the same `reason`.
+
+        **Roles:** `chair`, `teller`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_confirm_box
       parameters:
       - name: community
@@ -11396,6 +12429,10 @@ paths:
       description: |-
         A client can use the key to encrypt the ballots that it stores locally. Each person who may count
         has their own key, which the first request creates. Sealing the tally sheet deletes all keys.
+
+        **Roles:** `teller`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_create_draft_key
       parameters:
       - name: community
@@ -11449,6 +12486,10 @@ paths:
         Each A4 page has a label with the serial and the voter's address. The label is cut off and put
         on the envelope. The ballot below it shows only the questions and the area. Only the poll's
         tellers may do this.
+
+        **Roles:** `teller`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_forms
       parameters:
       - name: community
@@ -11514,7 +12555,12 @@ paths:
       tags:
       - papers
       summary: Show which of a building's paper ballots have been handed out.
-      description: Only tellers and canvassers of the poll may do this. Canvassers see only their own buildings.
+      description: |-
+        Only tellers and canvassers of the poll may do this. Canvassers see only their own buildings.
+
+        **Roles:** `teller`, `canvasser`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_show_hand_outs
       parameters:
       - name: community
@@ -11565,6 +12611,10 @@ paths:
         out. Upload a photo of the signed list to the returned `folder`. Whoever records a hand-out
         cannot receive those envelopes. A list that is added after voting ends goes into the filing, but
         the result still discloses its ballots as unrecorded.
+
+        **Roles:** `teller`, `canvasser`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_record_hand_out
       parameters:
       - name: community
@@ -11627,6 +12677,10 @@ paths:
       description: |-
         Only tellers and canvassers of the poll may do this. Canvassers are limited to their assigned
         buildings.
+
+        **Roles:** `teller`, `canvasser`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_hand_over
       parameters:
       - name: community
@@ -11689,6 +12743,10 @@ paths:
       description: |-
         Issues paper ballots to the listed voters or to everybody in a building. If no serials are
         given, the next unused ones are taken. Only tellers of the poll may do this.
+
+        **Roles:** `teller`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_issue
       parameters:
       - name: community
@@ -11751,6 +12809,10 @@ paths:
       description: |-
         The paper ballots are listed in the order in which they were printed. Only tellers of the poll
         may do this.
+
+        **Roles:** `teller`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_list
       parameters:
       - name: community
@@ -11893,7 +12955,12 @@ paths:
       tags:
       - papers
       summary: List the envelopes that still need a second teller's entry.
-      description: Only tellers of the poll may do this.
+      description: |-
+        Only tellers of the poll may do this.
+
+        **Roles:** `teller`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_show_offline
       parameters:
       - name: community
@@ -11935,6 +13002,10 @@ paths:
         until the boxes are opened or, in a poll without boxes, 48 hours have passed.
         During that time the count does not start,
         and the log shows only hashes.
+
+        **Roles:** `teller`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_prepare_offline
       parameters:
       - name: community
@@ -11967,7 +13038,12 @@ paths:
       tags:
       - papers
       summary: Discard the pending entries for an envelope.
-      description: Only tellers of the poll may do this.
+      description: |-
+        Only tellers of the poll may do this.
+
+        **Roles:** `teller`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_discard_entries
       parameters:
       - name: community
@@ -12027,6 +13103,10 @@ paths:
         Copy the data from the signed form, which must have been uploaded to `…/documents/offline`. The
         envelope is accepted when two tellers have entered the same data. Only tellers of the poll may
         do this.
+
+        **Roles:** `teller`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_enter_envelope
       parameters:
       - name: community
@@ -12093,6 +13173,10 @@ paths:
 
         If an objection to the voter's earlier envelope was upheld, the new one replaces it. This works
         once, while voting is open, and only if the voter brings the envelope in person.
+
+        **Roles:** `chair`, `teller`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_receive
       parameters:
       - name: community
@@ -12155,6 +13239,10 @@ paths:
       description: |-
         The poll's tellers and the chair may do this until the log closes. The result names whoever
         reversed a rejection.
+
+        **Roles:** `chair`, `teller`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_reverse_rejection
       parameters:
       - name: community
@@ -12214,7 +13302,12 @@ paths:
       tags:
       - papers
       summary: Show the rejected envelopes, and the voters with several valid ones.
-      description: The poll's tellers and the chair may do this. Both lists are empty once the log is closed.
+      description: |-
+        The poll's tellers and the chair may do this. Both lists are empty once the log is closed.
+
+        **Roles:** `chair`, `teller`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_show_envelope_review
       parameters:
       - name: community
@@ -12251,7 +13344,12 @@ paths:
       tags:
       - papers
       summary: Download the scan of the tally sheet.
-      description: The download is recorded in the audit log. Canvassers have no access.
+      description: |-
+        The download is recorded in the audit log. Canvassers have no access.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_show_scan
       parameters:
       - name: community
@@ -12303,6 +13401,10 @@ paths:
       description: |-
         Send a JPEG, PNG, WebP or PDF of up to 10 MiB. It replaces an earlier scan. Only the two tellers
         who counted may do this.
+
+        **Roles:** `teller`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_keep_scan
       parameters:
       - name: community
@@ -12360,6 +13462,10 @@ paths:
         uploads the scan of the sheet. The other teller checks the scan and then calls this route.
 
         Sealing a recount signs the corrected result and restarts the objection period.
+
+        **Roles:** `teller`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_seal
       parameters:
       - name: community
@@ -12422,6 +13528,10 @@ paths:
       description: |-
         The choice takes effect when two people have sent the same serial. The poll's tellers and the
         chair may do this until the log closes, except for whoever issued the replacement.
+
+        **Roles:** `chair`, `teller`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_choose_envelope
       parameters:
       - name: community
@@ -12477,7 +13587,12 @@ paths:
       tags:
       - papers
       summary: Get the tally sheet as a printable page.
-      description: The page has spaces for both tellers' signatures. Canvassers have no access.
+      description: |-
+        The page has spaces for both tellers' signatures. Canvassers have no access.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_print_sheet
       parameters:
       - name: community
@@ -12518,6 +13633,10 @@ paths:
         Totals are entered after voting ends, by number of voters and by area. If the two tellers'
         totals differ, the tellers see which entries differ and count again. Only the poll's tellers may
         do this.
+
+        **Roles:** `teller`.
+
+        **Read-only tokens:** not accepted.
       operationId: papers_tally
       parameters:
       - name: community
@@ -12580,6 +13699,10 @@ paths:
       description: |-
         The totals are printed on the tally sheet, which the tellers sign by hand. Canvassers have no
         access.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: papers_totals
       parameters:
       - name: community
@@ -12619,6 +13742,10 @@ paths:
       description: |-
         The preview fails for the same reasons as the step itself. Nothing is changed or logged. Only
         the chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_preview_step
       parameters:
       - name: community
@@ -12682,6 +13809,10 @@ paths:
       description: |-
         If this replaces an earlier list, the full publication period starts again. Only the chair may
         do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: nominations_publish
       parameters:
       - name: community
@@ -12834,7 +13965,7 @@ paths:
           $ref: "#/components/responses/Unauthorized"
         "403":
           description: |-
-            - Your account may not do this, usually because of its role (`forbidden`).
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
             - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
           headers:
             Yepiao-Request:
@@ -12849,17 +13980,17 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations
-            - [`nominations_undecided`](/problems/nominations_undecided), for example: Review the remaining nominations first (3).
-            - [`no_candidates`](/problems/no_candidates), for example: There are no candidates yet. At least one nomination must be approved first.
+            - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations. Change the `items` with `PUT …/polls/{poll}`.
+            - [`nominations_undecided`](/problems/nominations_undecided), for example: Review the remaining nominations first (3). See `GET …/nominations` and `GET …/nominations/forms`. Two people review each with `POST …/nominations/{nomination}/reviews`.
+            - [`no_candidates`](/problems/no_candidates), for example: There are no candidates yet. At least one nomination must be approved first. See `GET …/nominations` and `GET …/nominations/forms`. Two people review each with `POST …/nominations/{nomination}/reviews`.
             - [`same_as_published`](/problems/same_as_published), for example: Nothing has changed since this was published.
-            - [`draw_missing`](/problems/draw_missing): Lots have not been drawn for the current candidates. Announce a draw and enter its random number first
-            - [`order_in_doubt`](/problems/order_in_doubt): Some names cannot be sorted by stroke count. Set the order yourself and give a reason, or draw lots
+            - [`draw_missing`](/problems/draw_missing): Lots have not been drawn for the current candidates. Announce a draw and enter its random number first. Call `POST …/candidates/lots`, then `POST …/candidates/lots/seed`.
+            - [`order_in_doubt`](/problems/order_in_doubt): Some names cannot be sorted by stroke count. Set the order yourself and give a reason, or draw lots. List all nomination numbers in `order`, and give a `reason`.
             - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again
             - [`sitting_member`](/problems/sitting_member): A sitting member cannot stand in a by-election. Reject the nomination and give the reason. If this is a different person with the same name, first enter the sitting member's flat under “Committee”
-            - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first.
-            - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+            - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first. Remove the role with `DELETE …/{community}/staff/{account}/roles/{role}`.
+            - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first. Look for `doubt` in `GET …/nominations`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
             - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
           headers:
             Yepiao-Request:
@@ -12879,7 +14010,7 @@ paths:
         "422":
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-            - [`order_wrong`](/problems/order_wrong): List every candidate once. You can only reorder names that cannot be sorted by stroke count
+            - [`order_wrong`](/problems/order_wrong): List every candidate once. You can only reorder names that cannot be sorted by stroke count. List all nomination numbers in `order`, and give a `reason`.
           headers:
             Yepiao-Request:
               schema:
@@ -12903,6 +14034,10 @@ paths:
       description: |-
         This starts the objection period, after which the result becomes final automatically. The
         request is refused while an objection is unanswered. Only the chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_publish_result
       parameters:
       - name: community
@@ -13101,8 +14236,8 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
-            - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3).
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+            - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3). List them with `GET …/{community}/polls/{poll}/objections`, and answer each with `PUT …/objections/{objection}/answer`.
           headers:
             Yepiao-Request:
               schema:
@@ -13130,6 +14265,10 @@ paths:
       description: |-
         Works like `publish-result`, but also publishes the reason and the number of missing answers.
         Only the chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_publish_result_before_answers
       parameters:
       - name: community
@@ -13206,6 +14345,10 @@ paths:
       description: |-
         A corrected version replaces the earlier one and restarts the publication period. Only the chair
         may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_publish_roll
       parameters:
       - name: community
@@ -13304,7 +14447,7 @@ paths:
           $ref: "#/components/responses/Unauthorized"
         "403":
           description: |-
-            - Your account may not do this, usually because of its role (`forbidden`).
+            - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
             - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
           headers:
             Yepiao-Request:
@@ -13321,13 +14464,13 @@ paths:
           description: |-
             - [`rows_waiting`](/problems/rows_waiting), for example: Resolve the roll rows that still need review (3).
             - [`same_as_published`](/problems/same_as_published), for example: Nothing has changed since this was published.
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
             - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
-            - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules
-            - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first
-            - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote
+            - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules. Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to match the rules.
+            - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first. List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to `POST …/overlaps/{pair}`.
+            - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote. Change the `extent` with `PUT …/polls/{poll}`.
             - [`poll_too_large`](/problems/poll_too_large): There are too many voters. The limit is 50,000, or lower if there are many questions. Remove some questions, or split this into several votes
-            - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have blanks in brackets. Fill them in under “Change the questions”
+            - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have blanks in brackets. Fill them in under “Change the questions”. Change the `items` with `PUT …/polls/{poll}`.
           headers:
             Yepiao-Request:
               schema:
@@ -13356,6 +14499,10 @@ paths:
       tags:
       - voting
       summary: List the reminders sent to whole stairwells, and count the reminders that voters requested.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: voting_list_reminders
       parameters:
       - name: community
@@ -13394,6 +14541,10 @@ paths:
       description: |-
         The chair can do this at most once every three days per stairwell. Messages are held back
         between 21:00 and 08:00. The response does not reveal the recipients.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: voting_remind_stair
       parameters:
       - name: community
@@ -13457,6 +14608,10 @@ paths:
         This is possible once a result with a tie for seats is published, if the rule set allows
         re-votes. The re-vote starts as a draft and follows the usual steps, but nobody else can be
         nominated. Only the chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_begin_revote
       parameters:
       - name: community
@@ -13510,6 +14665,10 @@ paths:
       tags:
       - polls
       summary: "Get the poll's timeline: its state, the next step, and what blocks it."
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: polls_road
       parameters:
       - name: community
@@ -13546,6 +14705,10 @@ paths:
       tags:
       - polls
       summary: Get a poll's rules with their sources.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: polls_rules_shown
       parameters:
       - name: community
@@ -13585,6 +14748,10 @@ paths:
         Only the chair may do this, until the roll is published. An override of a statutory rule (basis
         `L`) must still obey the law. It can set a longer minimum period, an earlier deadline or a
         narrower limit, or add `follows_majority` as a second tally.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_choose_rules
       parameters:
       - name: community
@@ -13649,7 +14816,12 @@ paths:
       tags:
       - rulings
       summary: Get a poll's rulings and the ones that you can make.
-      description: The chair, members, supervisors, the poll's tellers and the operator may do this.
+      description: |-
+        The chair, members, supervisors, the poll's tellers and the operator may do this.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: rulings_show_rulings
       parameters:
       - name: community
@@ -13689,6 +14861,10 @@ paths:
         The proposal replaces your earlier one, and has no effect until somebody else confirms it.
         Candidates cannot rule. Whoever voided a ballot or upheld the objection cannot annul, and the
         operator takes part only in orders.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `office_staff`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: rulings_propose_ruling
       parameters:
       - name: community
@@ -13754,6 +14930,10 @@ paths:
 
         An account counts as the same person as whoever last reset its password, or invited it after the
         meeting was announced.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `office_staff`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: rulings_confirm_ruling
       parameters:
       - name: community
@@ -13811,7 +14991,12 @@ paths:
       tags:
       - rulings
       summary: Download the scan of an order.
-      description: The download is recorded in the audit log.
+      description: |-
+        The download is recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `office_staff`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: rulings_download_order
       parameters:
       - name: community
@@ -13863,6 +15048,10 @@ paths:
       description: |-
         Send a JPEG, PNG, WebP or PDF of up to 10 MiB. The public result then warns of the order, but
         the scan stays private. To replace the scan, propose the order again.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `office_staff`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: rulings_upload_order
       parameters:
       - name: community
@@ -13926,6 +15115,10 @@ paths:
       description: |-
         You can withdraw your own proposal. A supervisor, or the operator if there is none, can also
         dismiss somebody else's order.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `office_staff`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: rulings_withdraw_ruling
       parameters:
       - name: community
@@ -13988,6 +15181,10 @@ paths:
         run-off starts as a draft with the options listed in the certificate's `run_off` field, which
         cannot be changed. It follows the usual steps, but cannot lead to another run-off. Only the
         chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_create_run_off
       parameters:
       - name: community
@@ -14045,6 +15242,10 @@ paths:
         The response contains only counts of voters, never an area or an address. The figures for paper
         ballots are available once two tellers agree, and those for electronic ballots once the poll is
         counted. Canvassers have no access.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: counting_show_secrecy
       parameters:
       - name: community
@@ -14081,7 +15282,12 @@ paths:
       tags:
       - polls
       summary: List each unit's estimated share of a poll's costs, for staff.
-      description: For a draft poll, the shares are calculated from the latest version of the roll.
+      description: |-
+        For a draft poll, the shares are calculated from the latest version of the roll.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: polls_list_shares
       parameters:
       - name: community
@@ -14138,6 +15344,10 @@ paths:
       tags:
       - polls
       summary: Get the table of shares as a printable page.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_print_shares
       parameters:
       - name: community
@@ -14196,6 +15406,10 @@ paths:
       tags:
       - polls
       summary: Download the table of shares as `.xlsx`.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_export_shares
       parameters:
       - name: community
@@ -14259,6 +15473,10 @@ paths:
         Auditors cannot get the blank forms. Canvassers cannot get `boxes`, `poster` or `summary`
         (汇总表). Only the preparatory group and supervisors can get the others. `details` (明细表) and
         `members` (当选名单) have personal data, so the audit log records each access.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`. For some sheets, also `teller`, `canvasser`, `auditor`.
+
+        **Read-only tokens:** not accepted.
       operationId: filing_print_sheet
       parameters:
       - name: community
@@ -14319,7 +15537,12 @@ paths:
       tags:
       - slips
       summary: Count delivered and undelivered slips by building and stairwell.
-      description: Canvassers get only their assigned buildings.
+      description: |-
+        Canvassers get only their assigned buildings.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: slips_by_stair
       parameters:
       - name: community
@@ -14359,6 +15582,10 @@ paths:
         The people who delivered the slip or recorded the delivery are no longer allowed to confirm this
         voter's identity. Tellers and the preparatory group may record deliveries, and so may canvassers
         for their own buildings.
+
+        **Roles:** `chair`, `member`, `teller`, `canvasser`.
+
+        **Read-only tokens:** not accepted.
       operationId: slips_deliver
       parameters:
       - name: community
@@ -14422,6 +15649,10 @@ paths:
         The list shows which slips are still to be delivered, and serves as proof of delivery for the
         others. Canvassers get only their assigned buildings. The `open` filter excludes households that
         were `served` with a paper ballot or a public notice instead.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: slips_list
       parameters:
       - name: community
@@ -14590,6 +15821,10 @@ paths:
         The slip then counts as not delivered. The record is kept, and the people named in it still must
         not confirm the voter's identity. Only the person who delivered the slip, the person who
         recorded the delivery, and the chair may do this.
+
+        **Roles:** `chair`, `member`, `teller`, `canvasser`.
+
+        **Read-only tokens:** not accepted.
       operationId: slips_take_back
       parameters:
       - name: community
@@ -14654,6 +15889,10 @@ paths:
       description: |-
         If the service generates the credentials, the request is logged as an access to credentials.
         Only the chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: slips_print
       parameters:
       - name: community
@@ -14767,10 +16006,10 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
-            - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first
-            - [`no_slips`](/problems/no_slips): These slips are void or were sent by SMS. Issue replacements if you need to print them
-            - [`slip_sent`](/problems/slip_sent): This voter's slip was sent by SMS. Issue a replacement if you need to print it
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+            - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first. Call `POST …/polls/{poll}/voters` first.
+            - [`no_slips`](/problems/no_slips): These slips are void or were sent by SMS. Issue replacements if you need to print them. Issue a replacement with `POST …/voters/{number}/slip`.
+            - [`slip_sent`](/problems/slip_sent): This voter's slip was sent by SMS. Issue a replacement if you need to print it. Issue a replacement with `POST …/voters/{number}/slip`.
           headers:
             Yepiao-Request:
               schema:
@@ -14799,6 +16038,10 @@ paths:
         Each A4 page has four slips with QR codes and stubs. With `"size": "whole"`, each page has one
         slip in a large font, with pictures. Only the chair may do this. If an authority generates the
         credentials, it prints the slips instead.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: slips_sheet
       parameters:
       - name: community
@@ -14858,7 +16101,12 @@ paths:
       tags:
       - polls
       summary: List the tellers (监票人、计票人) and canvassers (三长) of a poll.
-      description: Canvassers may not use this endpoint.
+      description: |-
+        Canvassers may not use this endpoint.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: polls_serving
       parameters:
       - name: community
@@ -14958,6 +16206,10 @@ paths:
       description: |-
         Use this after the errors `accounts_linked`, `witness_password_reset`, `same_person`,
         `staff_namesake` and `needed_for_ruling`.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: polls_show_staff_questions
       parameters:
       - name: community
@@ -14997,6 +16249,10 @@ paths:
       description: |-
         You must not be linked to their account or have an interest in the outcome. Confirming a `reset`
         or an `invitation` revokes the account's API tokens, and does not change its earlier acts.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `office_staff`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_confirm_staff_question
       parameters:
       - name: community
@@ -15059,6 +16315,10 @@ paths:
       description: |-
         The person must be on the community's staff. Candidates of the poll and staff of the property
         company are refused. Only the chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_name
       parameters:
       - name: community
@@ -15102,7 +16362,12 @@ paths:
       tags:
       - polls
       summary: Dismiss a teller or canvasser of a poll.
-      description: Only the chair may do this.
+      description: |-
+        Only the chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_dismiss
       parameters:
       - name: community
@@ -15147,6 +16412,10 @@ paths:
       tags:
       - polls
       summary: List the steps that a poll has taken.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: polls_history
       parameters:
       - name: community
@@ -15271,6 +16540,10 @@ paths:
       tags:
       - polls
       summary: Get a poll's team.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_show_team
       parameters:
       - name: community
@@ -15314,6 +16587,10 @@ paths:
         in a paper-only poll, or `others` if you appoint them separately or will prepare the opening
         with `service_key`. Only the chair may do this, until the opening is prepared or, if the
         service holds the key, until voting opens.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_name_team
       parameters:
       - name: community
@@ -15342,6 +16619,14 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/NewTeam"
+            example:
+              chair_side: office
+              colleagues:
+              - name: 吴芳
+                side: owners
+              - name: 郑刚
+                side: owners
+              key_holders: team
         required: true
       responses:
         "201":
@@ -15350,6 +16635,14 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/TeamInvitations"
+              example:
+                invitations:
+                - expires_at: "2027-01-09T05:42:18.665Z"
+                  link: http://127.0.0.1:42081/invite#7GL9M19hiJIgZ45bJumWMvgx0zvI0-RqjdVAxduM0k0
+                  place: 2
+                - expires_at: "2027-01-09T05:42:18.665Z"
+                  link: http://127.0.0.1:42081/invite#m0Fr-mGuF3rJILyzx8yIj6V485IIQRzfUuLx2mMpB44
+                  place: 3
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -15358,12 +16651,40 @@ paths:
           $ref: "#/components/responses/Forbidden"
         "404":
           $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+            - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again. To start again, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
+            - [`trustees_began`](/problems/trustees_began): Some trustees have already started. Confirm that you want them to start again. To discard their keys, set `anew` to true.
+            - [`team_member_twice`](/problems/team_member_twice): This account is already on the team. Each of the three team members needs their own account
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "413":
           $ref: "#/components/responses/ContentTooLarge"
         "415":
           $ref: "#/components/responses/UnsupportedMediaType"
         "422":
-          $ref: "#/components/responses/UnprocessableContent"
+          description: |-
+            - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
+            - [`name_twice`](/problems/name_twice): The same name appears twice. Add an organisation or building to tell them apart
+            - [`conflict_of_interest`](/problems/conflict_of_interest): Employees of the property company or a bidder cannot be tellers or canvassers. Choose someone else
+            - [`candidate_serves`](/problems/candidate_serves): A candidate cannot be a teller or canvasser in the same poll. Choose someone else
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -15373,7 +16694,12 @@ paths:
       tags:
       - trustees
       summary: Create your own trustee link.
-      description: Your previous link stops working. The response is 404 unless you are on the team and hold a key.
+      description: |-
+        Your previous link stops working. The response is 404 unless you are on the team and hold a key.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: trustees_create_own_link
       parameters:
       - name: community
@@ -15404,6 +16730,10 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/TrusteeLink"
+              example:
+                link: http://127.0.0.1:42081/trustee#qWUUldGp1baiWGRFK-mei6Rz-pxJSdSFqVSneqiLxe4
+                name: 周明
+                place: 1
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -15423,7 +16753,12 @@ paths:
       tags:
       - polls
       summary: Create a new invitation for a colleague who has not joined yet.
-      description: The previous invitation stops working. Only the chair may do this.
+      description: |-
+        The previous invitation stops working. Only the chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_renew_team_invitation
       parameters:
       - name: community
@@ -15485,6 +16820,10 @@ paths:
         alternates is drawn under every rule set. The announcement is published at once and recorded in
         the log. A poll has only one such draw, unless a recount changes who is tied. Only the chair may
         do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_announce_lot
       parameters:
       - name: community
@@ -15544,7 +16883,12 @@ paths:
       tags:
       - polls
       summary: Enter the seed of the draw between tied candidates.
-      description: The seed can be entered only once, and not before it can be known. Only the chair may do this.
+      description: |-
+        The seed can be entered only once, and not before it can be known. Only the chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_enter_seed
       parameters:
       - name: community
@@ -15604,6 +16948,10 @@ paths:
       tags:
       - trustees
       summary: Get the trustees and the state of their key ceremony.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: trustees_show
       parameters:
       - name: community
@@ -15639,7 +16987,12 @@ paths:
       tags:
       - trustees
       summary: Appoint the trustees and create a link for each.
-      description: Only the chair may do this.
+      description: |-
+        Only the chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: trustees_name
       parameters:
       - name: community
@@ -15703,9 +17056,9 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
-            - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again
-            - [`trustees_began`](/problems/trustees_began): Some trustees have already started. Confirm that you want them to start again
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+            - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again. To start again, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
+            - [`trustees_began`](/problems/trustees_began): Some trustees have already started. Confirm that you want them to start again. To discard their keys, set `anew` to true.
           headers:
             Yepiao-Request:
               schema:
@@ -15742,7 +17095,12 @@ paths:
       tags:
       - trustees
       summary: Create a new link for a trustee.
-      description: The previous link stops working. Only the chair may do this.
+      description: |-
+        The previous link stops working. Only the chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: trustees_relink
       parameters:
       - name: community
@@ -15802,6 +17160,10 @@ paths:
       description: |-
         Canvassers get only their assigned buildings. Like the list endpoints, it returns `.xlsx` if the
         `Accept` header asks for it.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: voting_by_stair
       parameters:
       - name: community
@@ -15841,6 +17203,10 @@ paths:
       description: |-
         Paper ballots are included; voided ballots are not. Canvassers get only their assigned
         buildings.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: voting_count_by_day
       parameters:
       - name: community
@@ -15882,6 +17248,10 @@ paths:
         second delivery is stored as a conflict. The person who delivered the slip is no longer allowed
         to confirm this voter's identity. Tellers and the preparatory group may record visits, and so
         may canvassers for their own buildings.
+
+        **Roles:** `chair`, `member`, `teller`, `canvasser`.
+
+        **Read-only tokens:** not accepted.
       operationId: slips_record_visit
       parameters:
       - name: community
@@ -15944,6 +17314,10 @@ paths:
       description: |-
         The preparatory group, supervisors, and canvassers (for their own buildings) may do this. It is
         recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: slips_show_visit_photo
       parameters:
       - name: community
@@ -15991,6 +17365,10 @@ paths:
         This also withdraws the delivery that the visit recorded. If a conflicting visit reported the
         same slip, that visit's delivery counts instead. The request is idempotent. Only the person who
         made the visit and the chair may do this.
+
+        **Roles:** `chair`, `member`, `teller`, `canvasser`.
+
+        **Read-only tokens:** not accepted.
       operationId: slips_withdraw_visit
       parameters:
       - name: community
@@ -16049,6 +17427,10 @@ paths:
       description: |-
         This list is for the staff who deliver slips. Canvassers see only the requests from their
         assigned buildings.
+
+        **Roles:** `chair`, `member`, `teller`, `canvasser`.
+
+        **Read-only tokens:** accepted.
       operationId: voting_list_requests
       parameters:
       - name: community
@@ -16211,6 +17593,10 @@ paths:
       description: |-
         This is not needed after replacing the slip or handing over the paper ballot, because these
         close the request automatically.
+
+        **Roles:** `chair`, `member`, `teller`, `canvasser`.
+
+        **Read-only tokens:** not accepted.
       operationId: voting_finish_request
       parameters:
       - name: community
@@ -16262,7 +17648,12 @@ paths:
       tags:
       - voting
       summary: Get the callback numbers that absent owners left with a request.
-      description: The access is recorded in the audit log.
+      description: |-
+        The access is recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `teller`, `canvasser`.
+
+        **Read-only tokens:** not accepted.
       operationId: voting_show_callbacks
       parameters:
       - name: community
@@ -16318,6 +17709,10 @@ paths:
       tags:
       - voters
       summary: Get the number of voters, and who generates their credentials.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: voters_show
       parameters:
       - name: community
@@ -16356,6 +17751,10 @@ paths:
       description: |-
         This also sets who generates the credentials, and issues a slip to every voter. Only the chair
         may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: voters_freeze
       parameters:
       - name: community
@@ -16413,7 +17812,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
             - [`voters_frozen`](/problems/voters_frozen): The voter list is already locked
           headers:
             Yepiao-Request:
@@ -16442,6 +17841,10 @@ paths:
       description: |-
         The file contains addresses, masked names and serials. Each export is logged. Only the chair may
         do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: voters_export
       parameters:
       - name: community
@@ -16494,6 +17897,10 @@ paths:
       description: |-
         The file contains a public credential for each voter and replaces an earlier import. Only the
         chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: voters_import
       parameters:
       - name: community
@@ -16558,6 +17965,10 @@ paths:
       description: |-
         The previous serial becomes void. If it was sent by SMS, the owner is notified by SMS. The new
         slip has to be printed afterwards. Only the chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: slips_reissue
       parameters:
       - name: community
@@ -16623,6 +18034,10 @@ paths:
       description: |-
         Only the chair may do this, and only if the service generates the credentials. It is logged as
         an access to credentials.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: slips_code
       parameters:
       - name: community
@@ -16671,10 +18086,10 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
-            - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first
-            - [`no_slips`](/problems/no_slips): These slips are void or were sent by SMS. Issue replacements if you need to print them
-            - [`slip_sent`](/problems/slip_sent): This voter's slip was sent by SMS. Issue a replacement if you need to print it
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+            - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first. Call `POST …/polls/{poll}/voters` first.
+            - [`no_slips`](/problems/no_slips): These slips are void or were sent by SMS. Issue replacements if you need to print them. Issue a replacement with `POST …/voters/{number}/slip`.
+            - [`slip_sent`](/problems/slip_sent): This voter's slip was sent by SMS. Issue a replacement if you need to print it. Issue a replacement with `POST …/voters/{number}/slip`.
             - [`made_by_authority`](/problems/made_by_authority): The credential authority prints the slips for this poll
             - [`no_web_origin`](/problems/no_web_origin): The service has no public https address. The operator must set one
           headers:
@@ -16702,6 +18117,10 @@ paths:
         new slip cannot be printed. Only the chair may do this, and only if the service generates the
         credentials. Between 21:00 and 08:00, sending is delayed until the morning. If voting ends
         before then, the request is refused.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: slips_send
       parameters:
       - name: community
@@ -16761,6 +18180,10 @@ paths:
       description: |-
         Use this if another person has the slip, or if the voter prefers a paper ballot. If the slip was
         sent by SMS, another SMS tells the owner that it is void. Only the chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: slips_void
       parameters:
       - name: community
@@ -16826,6 +18249,10 @@ paths:
       description: |-
         The decision is recorded in the public log. The voter can vote again until voting ends. Only the
         chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: voting_take_out
       parameters:
       - name: community
@@ -16895,6 +18322,10 @@ paths:
       description: |-
         Creates a separate community with the same flats, the same staff and fictional owners. Legal
         waiting periods do not apply in it, and it is deleted after a week. Only the chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: communities_rehearse
       parameters:
       - name: community
@@ -16947,6 +18378,10 @@ paths:
       description: |-
         Deletes the community in the URL with all its data. That community must be a rehearsal. Only its
         chair may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: communities_end_rehearsal
       parameters:
       - name: community
@@ -16973,7 +18408,12 @@ paths:
       tags:
       - communities
       summary: Get the retention periods of personal data and the upcoming erasures.
-      description: Only the preparatory group and supervisors may do this.
+      description: |-
+        Only the preparatory group and supervisors may do this.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: communities_show_retention
       parameters:
       - name: community
@@ -17008,6 +18448,10 @@ paths:
         The community's polls, named lists, petitions, roll versions, decided claims and issues are kept
         during the hold. Only the chair and supervisors may do this. A supervisor takes over a hold that
         exists; the chair cannot replace a supervisor's hold.
+
+        **Roles:** `chair`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: communities_place_hold
       parameters:
       - name: community
@@ -17059,6 +18503,10 @@ paths:
       description: |-
         Overdue erasures are announced again and carried out 30 days later. Only the chair and
         supervisors may do this, and only a supervisor lifts a supervisor's hold.
+
+        **Roles:** `chair`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: communities_lift_hold
       parameters:
       - name: community
@@ -17085,6 +18533,10 @@ paths:
       tags:
       - units
       summary: List the buildings with their number of units.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: units_buildings
       parameters:
       - name: community
@@ -17118,6 +18570,10 @@ paths:
       description: |-
         Names are masked; `…/units/{unit}/look` returns the full names. Canvassers see only their
         buildings. Auditors have no access.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: units_card
       parameters:
       - name: community
@@ -17167,6 +18623,10 @@ paths:
 
         Some rows need a decision first, such as those without an ID number. List the problems with
         `GET …/imports/{import}/causes`, and resolve each with `POST …/causes/decisions`.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: imports_begin_with_rows
       parameters:
       - name: community
@@ -17236,7 +18696,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: "- [`too_many_imports`](/problems/too_many_imports): There are too many unfinished imports. Finish or discard some first"
+          description: "- [`too_many_imports`](/problems/too_many_imports): There are too many unfinished imports. Finish or discard some first. List them with `GET …/roll/imports`, and discard one with `DELETE …/imports/{import}`."
           headers:
             Yepiao-Request:
               schema:
@@ -17267,7 +18727,7 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         "507":
           description: |-
-            - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member
+            - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member. The operator can raise the limit with `POST …/system/limits`.
             - [`disk_full`](/problems/disk_full): This file or signature was not saved because the server's remaining disk space is reserved for voting. Ask the operator to free up space, then try again
           headers:
             Yepiao-Request:
@@ -17285,6 +18745,10 @@ paths:
       tags:
       - imports
       summary: List a community's roll imports.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: imports_list
       parameters:
       - name: community
@@ -17381,6 +18845,10 @@ paths:
         Accepts `.xlsx`, `.xls`, `.et`, `.docx`, HTML, and `.csv` in UTF-8, GB18030 or UTF-16, regardless
         of the file name. The roll does not change yet: resolve the flagged rows with `…/decisions`, then
         finish with `…/take`. Only the chair and members may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: imports_begin
       parameters:
       - name: community
@@ -17453,7 +18921,7 @@ paths:
         "404":
           $ref: "#/components/responses/NotFound"
         "409":
-          description: "- [`too_many_imports`](/problems/too_many_imports): There are too many unfinished imports. Finish or discard some first"
+          description: "- [`too_many_imports`](/problems/too_many_imports): There are too many unfinished imports. Finish or discard some first. List them with `GET …/roll/imports`, and discard one with `DELETE …/imports/{import}`."
           headers:
             Yepiao-Request:
               schema:
@@ -17501,7 +18969,7 @@ paths:
           $ref: "#/components/responses/TooManyRequests"
         "507":
           description: |-
-            - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member
+            - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member. The operator can raise the limit with `POST …/system/limits`.
             - [`disk_full`](/problems/disk_full): This file or signature was not saved because the server's remaining disk space is reserved for voting. Ask the operator to free up space, then try again
           headers:
             Yepiao-Request:
@@ -17519,6 +18987,10 @@ paths:
       tags:
       - imports
       summary: Get an import with a preview of its result.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: imports_see
       parameters:
       - name: community
@@ -17558,7 +19030,12 @@ paths:
       tags:
       - imports
       summary: Discard an import and delete its file.
-      description: Only the chair and members may do this.
+      description: |-
+        Only the chair and members may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: imports_discard
       parameters:
       - name: community
@@ -17604,6 +19081,10 @@ paths:
       description: |-
         The answers replace the file's cells and are checked like any other cell. Only the chair and
         members may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: imports_answer
       parameters:
       - name: community
@@ -17682,6 +19163,10 @@ paths:
       description: |-
         The rows are grouped by cause. Each cause needs only one decision, no matter how many rows it
         affects.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: imports_causes
       parameters:
       - name: community
@@ -17711,6 +19196,32 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/ImportCauses"
+              example:
+                causes:
+                - code: id_missing
+                  column: id_number
+                  example:
+                    decisions: []
+                    line: 2
+                    names:
+                    - 丁**
+                    reasons:
+                    - code: id_missing
+                      column: id_number
+                      found: ""
+                      may_be_confirmed: true
+                      others: []
+                    table: 0
+                    unit:
+                      building: "1"
+                      room: "101"
+                      stair: ""
+                  id: 2a0dedd7c61e135c
+                  may_be_confirmed: true
+                  rows: 6
+                held: 0
+                taken: 0
+                waiting: 6
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -17719,6 +19230,17 @@ paths:
           $ref: "#/components/responses/Forbidden"
         "404":
           $ref: "#/components/responses/NotFound"
+        "409":
+          description: "- [`import_ended`](/problems/import_ended): This import has already been completed or discarded. Upload the file again"
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "422":
           $ref: "#/components/responses/UnprocessableContent"
         "429":
@@ -17733,6 +19255,10 @@ paths:
       description: |-
         The answer is stored as a batch of decisions, and undone like one. Only the chair and members
         may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: imports_answer_import_question
       parameters:
       - name: community
@@ -17809,6 +19335,10 @@ paths:
       description: |-
         If the decision does not solve a row's problem, that row stays unchanged. Only the chair and
         members may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: imports_decide_cause
       parameters:
       - name: community
@@ -17843,6 +19373,11 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/NewCauseDecision"
+            example:
+              actions:
+              - action: confirm
+                code: id_missing
+              cause: 2a0dedd7c61e135c
         required: true
       responses:
         "201":
@@ -17855,6 +19390,10 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/RowsDecided"
+              example:
+                id: 01a2d4eb-942b-7602-a1a3-ec119b796c07
+                rows: 6
+                waiting: 0
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -17863,6 +19402,17 @@ paths:
           $ref: "#/components/responses/Forbidden"
         "404":
           $ref: "#/components/responses/NotFound"
+        "409":
+          description: "- [`import_ended`](/problems/import_ended): This import has already been completed or discarded. Upload the file again"
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "412":
           $ref: "#/components/responses/PreconditionFailed"
         "413":
@@ -17870,7 +19420,20 @@ paths:
         "415":
           $ref: "#/components/responses/UnsupportedMediaType"
         "422":
-          $ref: "#/components/responses/UnprocessableContent"
+          description: |-
+            - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
+            - [`decides_nothing`](/problems/decides_nothing): This row does not exist or cannot be resolved that way. Reload the rows that need review. List the problems with `GET …/imports/{import}/causes`, and resolve each with `POST …/imports/{import}/causes/decisions`.
+            - [`too_many_decisions`](/problems/too_many_decisions): An import can hold 200,000 decisions. Correct the file and upload it again
+            - [`decisions_too_long`](/problems/decisions_too_long): The corrections and reasons for all rows exceed 48 MiB. Shorten them, or correct the file and upload it again
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "428":
           $ref: "#/components/responses/PreconditionRequired"
         "429":
@@ -17882,6 +19445,10 @@ paths:
       tags:
       - imports
       summary: Get one question about an import, with its predefined answers.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: imports_show_import_question
       parameters:
       - name: community
@@ -17947,6 +19514,10 @@ paths:
       tags:
       - imports
       summary: List what an import would change in the roll.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: imports_changes
       parameters:
       - name: community
@@ -18011,6 +19582,10 @@ paths:
       tags:
       - imports
       summary: List the columns of an import with samples of their cells.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: imports_columns
       parameters:
       - name: community
@@ -18049,6 +19624,10 @@ paths:
       description: |-
         Replaces the previous mapping and is also used for the community's next file. Only the chair and
         members may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: imports_map
       parameters:
       - name: community
@@ -18109,6 +19688,10 @@ paths:
       tags:
       - imports
       summary: List the automatic corrections of an import.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: imports_corrections
       parameters:
       - name: community
@@ -18188,6 +19771,8 @@ paths:
                   next:
                     type: string
                     description: "`cursor` for the next page; missing on the last page."
+              example:
+                items: []
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
@@ -18196,6 +19781,17 @@ paths:
           $ref: "#/components/responses/Forbidden"
         "404":
           $ref: "#/components/responses/NotFound"
+        "409":
+          description: "- [`import_ended`](/problems/import_ended): This import has already been completed or discarded. Upload the file again"
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "422":
           $ref: "#/components/responses/UnprocessableContent"
         "429":
@@ -18207,7 +19803,12 @@ paths:
       tags:
       - imports
       summary: List the decisions about an import.
-      description: A batch of decisions is listed as one item. Pass its id as `of` to list the batch row by row.
+      description: |-
+        A batch of decisions is listed as one item. Pass its id as `of` to list the batch row by row.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: imports_decisions
       parameters:
       - name: community
@@ -18337,6 +19938,10 @@ paths:
       description: |-
         A later decision of the same kind replaces an earlier one. Only the chair and members may do
         this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: imports_take
       parameters:
       - name: community
@@ -18410,7 +20015,12 @@ paths:
       tags:
       - imports
       summary: Undo a decision about one row, or a whole batch of decisions.
-      description: Only the chair and members may do this.
+      description: |-
+        Only the chair and members may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: imports_undo
       parameters:
       - name: community
@@ -18467,6 +20077,10 @@ paths:
         Give it to those who have the data, such as the developer or the property company. It has
         addresses and owners' names, but no ID or phone numbers. Only the chair and members may download
         it, and the download is recorded in the audit log.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: imports_questions
       parameters:
       - name: community
@@ -18520,6 +20134,10 @@ paths:
       description: |-
         Lists rows that need a decision, are blocked by other rows or were excluded, and lines that are
         not data rows.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: imports_list_rows
       parameters:
       - name: community
@@ -18640,6 +20258,10 @@ paths:
       description: |-
         Use it to compare the row with documents. Only the chair and members may do this. The access is
         recorded in the audit log.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: imports_look
       parameters:
       - name: community
@@ -18706,6 +20328,10 @@ paths:
 
         If you get `rows_wait`, list the problems with `GET …/imports/{import}/causes`, and resolve each
         with `POST …/causes/decisions`. Then try again with the `ETag` of the last decision.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: imports_accept
       parameters:
       - name: community
@@ -18790,12 +20416,12 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`rows_wait`](/problems/rows_wait): Some rows still need review. Resolve them first
+            - [`rows_wait`](/problems/rows_wait): Some rows still need review. Resolve them first. List the problems with `GET …/imports/{import}/causes`, and resolve each with `POST …/imports/{import}/causes/decisions`.
             - [`import_ended`](/problems/import_ended): This import has already been completed or discarded. Upload the file again
             - [`roll_empty`](/problems/roll_empty): None of the rows can be imported. Fix the problems shown, then upload the file again
-            - [`roll_moved`](/problems/roll_moved): The roll has changed since this file was uploaded, perhaps through an owner registration. Importing the file would undo those changes, so check the latest version first
+            - [`roll_moved`](/problems/roll_moved): The roll has changed since this file was uploaded, perhaps through an owner registration. Importing the file would undo those changes, so check the latest version first. To overwrite those changes, set `over` to the newest ID in `GET …/roll/versions`.
             - [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses
-            - [`units_vanish`](/problems/units_vanish): Some units on the roll are missing from this file and would be removed. Review them first
+            - [`units_vanish`](/problems/units_vanish): Some units on the roll are missing from this file and would be removed. Review them first. See `GET …/imports/{import}/changes`. Set `keep_others` to keep these units, or `most_removed` to remove them.
           headers:
             Yepiao-Request:
               schema:
@@ -18827,6 +20453,10 @@ paths:
       description: |-
         A merge corrects the roll and is kept by later imports. It does not affect polls that are
         already announced. Only the chair and members may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: rolls_answer_namesakes
       parameters:
       - name: community
@@ -18883,6 +20513,10 @@ paths:
       description: |-
         There is one question for each name. Until it is answered, the owners count as different people
         and polls have the warning `namesakes_unanswered`. The access is recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: rolls_list_namesakes
       parameters:
       - name: community
@@ -18926,6 +20560,10 @@ paths:
       tags:
       - units
       summary: List the stairwells of the newest version of the roll, with their voters and area.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: units_roll_stairs
       parameters:
       - name: community
@@ -18956,7 +20594,12 @@ paths:
       tags:
       - units
       summary: List the units of the newest version of the roll.
-      description: Canvassers get only their assigned buildings.
+      description: |-
+        Canvassers get only their assigned buildings.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: units_list
       parameters:
       - name: community
@@ -19096,6 +20739,10 @@ paths:
         polls get the correction when they are announced. If a phone number changes, the service logs
         the change, notifies the old number and revokes that owner's passes. Only the chair and members
         may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: units_correct
       parameters:
       - name: community
@@ -19155,7 +20802,12 @@ paths:
       tags:
       - units
       summary: Get a unit's right holders and their contact data.
-      description: The request and its purpose are recorded in the audit log. Canvassers see only names.
+      description: |-
+        The request and its purpose are recorded in the audit log. Canvassers see only names.
+
+        **Roles:** `chair`, `member`, `supervisor`, `canvasser`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: units_look
       parameters:
       - name: community
@@ -19215,7 +20867,12 @@ paths:
       tags:
       - units
       summary: Preview how correcting a unit would affect owners.
-      description: It changes nothing. Only the chair and members may do this.
+      description: |-
+        It changes nothing. Only the chair and members may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: units_effects
       parameters:
       - name: community
@@ -19266,6 +20923,10 @@ paths:
       tags:
       - rolls
       summary: List the versions of the roll.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: rolls_list
       parameters:
       - name: community
@@ -19394,6 +21055,10 @@ paths:
       tags:
       - rolls
       summary: Get a roll version, including the number of findings that need review.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: rolls_show
       parameters:
       - name: community
@@ -19430,6 +21095,10 @@ paths:
       tags:
       - rolls
       summary: List the differences between a version and an older one.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: rolls_changes
       parameters:
       - name: community
@@ -19539,6 +21208,10 @@ paths:
       description: |-
         The two voters are not merged, but somebody has to check each pair. If more than ten voters
         share one right holder, each of them is paired only with the next one.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: rolls_list_overlaps
       parameters:
       - name: community
@@ -19630,7 +21303,12 @@ paths:
       tags:
       - rolls
       summary: Record why two overlapping voters are not merged.
-      description: Only the chair and members may do this.
+      description: |-
+        Only the chair and members may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: rolls_decide_overlap
       parameters:
       - name: community
@@ -19696,7 +21374,12 @@ paths:
       tags:
       - rolls
       summary: Preview how restoring an older version of the roll would affect owners.
-      description: Only the chair and members may do this.
+      description: |-
+        Only the chair and members may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: rolls_effects
       parameters:
       - name: community
@@ -19736,6 +21419,10 @@ paths:
       description: |-
         The content is copied into a new version, so no version is lost. Polls whose meeting was
         announced keep their roll. Only the chair and members may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: rolls_restore
       parameters:
       - name: community
@@ -19801,6 +21488,10 @@ paths:
       tags:
       - rolls
       summary: List the voters of a roll version, masked as on the public roll.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: rolls_voters
       parameters:
       - name: community
@@ -19935,6 +21626,10 @@ paths:
       description: |-
         If all rows with the same problem contain the same word, the decision about these rows is saved
         as a replacement. It is then also applied to the community's other files.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: imports_list_words
       parameters:
       - name: community
@@ -19968,6 +21663,10 @@ paths:
       description: |-
         Unfinished and future imports then need a new decision about the word. Only the chair and
         members may do this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: imports_forget_word
       parameters:
       - name: community
@@ -20000,6 +21699,10 @@ paths:
       tags:
       - polls
       summary: Get the rules that the community has adopted.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: polls_show_estate_rules
       parameters:
       - name: community
@@ -20033,6 +21736,10 @@ paths:
         The rules apply to new polls only, and have the same limits as a single poll's overrides. The
         `calendar` rule and any values that match the regional rule set are not saved. Only the chair
         may do this.
+
+        **Roles:** `chair`.
+
+        **Read-only tokens:** not accepted.
       operationId: polls_save_estate_rules
       parameters:
       - name: community
@@ -20077,7 +21784,12 @@ paths:
       tags:
       - staff
       summary: List the staff.
-      description: Canvassers may not use this endpoint.
+      description: |-
+        Canvassers may not use this endpoint.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: staff_list
       parameters:
       - name: community
@@ -20178,7 +21890,12 @@ paths:
       tags:
       - staff
       summary: Get a staff member's phone number.
-      description: The request and its purpose are recorded in the audit log.
+      description: |-
+        The request and its purpose are recorded in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: staff_contact
       parameters:
       - name: community
@@ -20241,6 +21958,10 @@ paths:
       description: |-
         The caller must be allowed to grant every role that the account has. If the service uses SMS
         template set 4, the account holder is notified by SMS.
+
+        **Roles:** `chair`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: staff_reset
       parameters:
       - name: community
@@ -20290,7 +22011,12 @@ paths:
       tags:
       - staff
       summary: Remove a role.
-      description: This takes effect immediately. The caller must be allowed to grant the role.
+      description: |-
+        This takes effect immediately. The caller must be allowed to grant the role.
+
+        **Roles:** `chair`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: staff_remove
       parameters:
       - name: community
@@ -20339,7 +22065,12 @@ paths:
       tags:
       - staff
       summary: Assign buildings to a canvasser.
-      description: Replaces the buildings assigned earlier. Only the chair may do this.
+      description: |-
+        Replaces the buildings assigned earlier. Only the chair may do this.
+
+        **Roles:** `chair`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: staff_assign
       parameters:
       - name: community
@@ -20410,6 +22141,10 @@ paths:
       tags:
       - notices
       summary: List take-downs, as a supervisor.
+      description: |-
+        **Roles:** `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: notices_list_take_downs
       parameters:
       - name: community
@@ -20531,6 +22266,10 @@ paths:
         The chair, members, supervisors and the operator may do this. A petition's text, a list's title
         and a notice about the committee's members need a supervisor or operator who is not on the
         committee.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: notices_take_text_down
       parameters:
       - name: community
@@ -20587,6 +22326,10 @@ paths:
       description: |-
         The access is recorded with the copy, and in the audit log unless the text is a petition's. Once
         the copy is erased, the status is `410`.
+
+        **Roles:** `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: notices_read_taken_down_text
       parameters:
       - name: community
@@ -20623,7 +22366,12 @@ paths:
       tags:
       - notices
       summary: Download an attachment that was taken down, as a supervisor.
-      description: The access is recorded in the audit log.
+      description: |-
+        The access is recorded in the audit log.
+
+        **Roles:** `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: notices_download_taken_down_file
       parameters:
       - name: community
@@ -20674,6 +22422,10 @@ paths:
       description: |-
         The same restrictions apply as for undoing the take-down. If it is already undone, the status is
         `409`. The access is recorded with the copy and, except for petitions, in the audit log.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: notices_read_text_to_put_back
       parameters:
       - name: community
@@ -20718,6 +22470,10 @@ paths:
 
         If a text has several take-downs, undo the newest first, or the status is `409`. Once the copy
         is erased, the status is `410`.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: notices_undo_take_down
       parameters:
       - name: community
@@ -20766,6 +22522,10 @@ paths:
       description: |-
         Each task appears once, has at most one deadline, and can be done now. Chairs, members and
         supervisors also get each other's tasks. Other roles and operators get only their own.
+
+        **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: communities_list_tasks
       parameters:
       - name: community
@@ -20796,7 +22556,12 @@ paths:
       tags:
       - terms
       summary: List the committee changes that are awaiting approval.
-      description: A request to change a term returns 202 if the change needs approval.
+      description: |-
+        A request to change a term returns 202 if the change needs approval.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: terms_list_term_proposals
       parameters:
       - name: community
@@ -20827,7 +22592,12 @@ paths:
       tags:
       - terms
       summary: Confirm a committee change.
-      description: It takes effect and is posted on the community's board. Nobody can confirm their own proposal.
+      description: |-
+        It takes effect and is posted on the community's board. Nobody can confirm their own proposal.
+
+        **Roles:** `chair`, `supervisor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: terms_confirm_term_proposal
       parameters:
       - name: community
@@ -20873,6 +22643,10 @@ paths:
       tags:
       - terms
       summary: Reject a committee change, or withdraw your own.
+      description: |-
+        **Roles:** `chair`, `supervisor`, `office_staff`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: terms_reject_term_proposal
       parameters:
       - name: community
@@ -20918,6 +22692,10 @@ paths:
       tags:
       - terms
       summary: List the terms of the community's committees.
+      description: |-
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: terms_list_terms
       parameters:
       - name: community
@@ -21050,6 +22828,10 @@ paths:
         election on this service creates its term automatically when the result becomes final. Only the
         chair and the supervisor may change terms. If the community already has a committee, the new one
         may need a second approver (see `…/term-proposals`).
+
+        **Roles:** `chair`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: terms_create_term
       parameters:
       - name: community
@@ -21120,6 +22902,10 @@ paths:
       description: |-
         A change is posted on the community's board. If the committee director has an account, it gets the
         `chair` role.
+
+        **Roles:** `chair`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: terms_update_term
       parameters:
       - name: community
@@ -21197,6 +22983,10 @@ paths:
       description: |-
         The change is posted on the community's board. A member who leaves loses the role of chair or
         member immediately.
+
+        **Roles:** `chair`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: terms_record_event
       parameters:
       - name: community
@@ -21273,6 +23063,10 @@ paths:
       description: |-
         A correction is posted on the community's board. An event that resulted from a poll cannot be
         undone.
+
+        **Roles:** `chair`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: terms_withdraw_event
       parameters:
       - name: community
@@ -21324,6 +23118,10 @@ paths:
       description: |-
         Removes the roles `chair` and `member` from everybody who is not on the committee. If the term
         has ended, only the caretaker keeps a role. The request is refused unless a chair would remain.
+
+        **Roles:** `chair`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: terms_hand_over
       parameters:
       - name: community
@@ -21372,6 +23170,10 @@ paths:
       description: |-
         It names both sides and lists what changes hands. It can be printed before and after the
         hand-over.
+
+        **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: terms_print_hand_over
       parameters:
       - name: community
@@ -21413,6 +23215,10 @@ paths:
         links stay valid after the outgoing committee has handed its roles over to the new committee or
         the caretaker. A caretaker becomes chair, and can be invited only while
         `outlook.needs_caretaker` is true.
+
+        **Roles:** `chair`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: terms_invite_member
       parameters:
       - name: community
@@ -21472,6 +23278,10 @@ paths:
       tags:
       - terms
       summary: Add the winner of a by-election that was held outside this service.
+      description: |-
+        **Roles:** `chair`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: terms_add_member
       parameters:
       - name: community
@@ -21545,7 +23355,12 @@ paths:
       tags:
       - terms
       summary: Correct a member's name or flat, or link the member to an account.
-      description: This also clears the member's `in_doubt` flag.
+      description: |-
+        This also clears the member's `in_doubt` flag.
+
+        **Roles:** `chair`, `supervisor`, `office_staff`.
+
+        **Read-only tokens:** not accepted.
       operationId: terms_update_member
       parameters:
       - name: community
@@ -21619,6 +23434,10 @@ paths:
       description: |-
         The draft copies the settings of the community's latest poll. Only the chair and members may do
         this.
+
+        **Roles:** `chair`, `member`.
+
+        **Read-only tokens:** not accepted.
       operationId: terms_begin_poll
       parameters:
       - name: community
@@ -21768,7 +23587,7 @@ paths:
         "400":
           $ref: "#/components/responses/BadRequest"
         "409":
-          description: "- [`login_taken`](/problems/login_taken): This login is already taken. Choose another"
+          description: "- [`login_taken`](/problems/login_taken): This login is already taken. Choose another. Choose another `login`. If the account is yours, sign in and call `POST …/invitations/join`."
           headers:
             Yepiao-Request:
               schema:
@@ -21796,7 +23615,7 @@ paths:
         "422":
           description: |-
             - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-            - [`invitation_of_other_kind`](/problems/invitation_of_other_kind): This link cannot be used that way. If you were invited as a new staff member, create an account. For any other link, use your existing account
+            - [`invitation_of_other_kind`](/problems/invitation_of_other_kind): This link cannot be used that way. If you were invited as a new staff member, create an account. For any other link, use your existing account. Use `POST …/invitations/accept` to create an account, `POST …/invitations/join` to add a role to yours, or `POST …/invitations/reset` to reset a password.
             - [`conflict_of_interest`](/problems/conflict_of_interest): Employees of the property company or a bidder cannot be tellers or canvassers. Choose someone else
           headers:
             Yepiao-Request:
@@ -21818,6 +23637,10 @@ paths:
       tags:
       - invitations
       summary: Give the caller's account the role that a link grants.
+      description: |-
+        **Roles:** any staff account.
+
+        **Read-only tokens:** not accepted.
       operationId: invitations_join_in
       parameters:
       - name: Idempotency-Key
@@ -21834,6 +23657,8 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/Join"
+            example:
+              secret: bC_NJ78N_TpwMrUm6bCCUWa-kQeyjNcCo64AzXspQwE
         required: true
       responses:
         "204":
@@ -21844,12 +23669,48 @@ paths:
           $ref: "#/components/responses/Unauthorized"
         "403":
           $ref: "#/components/responses/Forbidden"
+        "409":
+          description: |-
+            - [`role_held`](/problems/role_held): This account already has that role
+            - [`team_member_twice`](/problems/team_member_twice): This account is already on the team. Each of the three team members needs their own account
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "410":
+          description: "- [`invitation_worthless`](/problems/invitation_worthless): This link has expired, been withdrawn or already been used. Ask for a new one"
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "413":
           $ref: "#/components/responses/ContentTooLarge"
         "415":
           $ref: "#/components/responses/UnsupportedMediaType"
         "422":
-          $ref: "#/components/responses/UnprocessableContent"
+          description: |-
+            - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
+            - [`invitation_of_other_kind`](/problems/invitation_of_other_kind): This link cannot be used that way. If you were invited as a new staff member, create an account. For any other link, use your existing account. Use `POST …/invitations/accept` to create an account, `POST …/invitations/join` to add a role to yours, or `POST …/invitations/reset` to reset a password.
+            - [`conflict_of_interest`](/problems/conflict_of_interest): Employees of the property company or a bidder cannot be tellers or canvassers. Choose someone else
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "429":
           $ref: "#/components/responses/TooManyRequests"
         default:
@@ -21930,6 +23791,10 @@ paths:
       tags:
       - me
       summary: Get the caller's account and roles.
+      description: |-
+        **Roles:** any staff account.
+
+        **Read-only tokens:** accepted.
       operationId: me_show
       responses:
         "200":
@@ -21955,6 +23820,10 @@ paths:
         The app must use RFC 6238 with SHA-1, six digits and 30-second steps. From now on, signing in
         from a new browser requires its code, even after a password reset. All other sessions end, but
         API tokens stay valid.
+
+        **Roles:** any staff account.
+
+        **Read-only tokens:** not accepted.
       operationId: me_add_authenticator
       parameters:
       - name: Idempotency-Key
@@ -22003,6 +23872,10 @@ paths:
       description: |-
         If both the app and the recovery codes are lost, the operator can run
         `yepiao admin remove-authenticator` instead.
+
+        **Roles:** any staff account.
+
+        **Read-only tokens:** not accepted.
       operationId: me_remove_authenticator
       parameters:
       - name: Idempotency-Key
@@ -22048,6 +23921,10 @@ paths:
         If two-factor authentication is enabled, a code is required to change the phone number or create
         a token. Operators also need a code to change that setting. Each phone number is limited to one
         code a minute and ten a day.
+
+        **Roles:** any staff account.
+
+        **Read-only tokens:** not accepted.
       operationId: me_send_own_code
       parameters:
       - name: Idempotency-Key
@@ -22093,7 +23970,12 @@ paths:
       tags:
       - terms
       summary: List the hand-overs that ended the caller's roles.
-      description: There is at most one for each community in which the caller no longer has a role.
+      description: |-
+        There is at most one for each community in which the caller no longer has a role.
+
+        **Roles:** any staff account.
+
+        **Read-only tokens:** accepted.
       operationId: terms_list_own_hand_overs
       responses:
         "200":
@@ -22118,6 +24000,10 @@ paths:
       description: |-
         The account's other browsers are no longer trusted, so they need a code again. API tokens stay
         valid.
+
+        **Roles:** any staff account.
+
+        **Read-only tokens:** not accepted.
       operationId: me_end_other_sessions
       responses:
         "204":
@@ -22138,6 +24024,10 @@ paths:
       description: |-
         Ends all other sessions of the account and stops trusting its other browsers. API tokens stay
         valid.
+
+        **Roles:** any staff account.
+
+        **Read-only tokens:** not accepted.
       operationId: me_change_password
       requestBody:
         content:
@@ -22169,6 +24059,10 @@ paths:
       tags:
       - me
       summary: Get the caller's name and phone number.
+      description: |-
+        **Roles:** any staff account.
+
+        **Read-only tokens:** not accepted.
       operationId: me_show_profile
       responses:
         "200":
@@ -22193,7 +24087,12 @@ paths:
       tags:
       - me
       summary: Change the caller's name and phone number.
-      description: The audit log of each community in which the caller has a role records the change.
+      description: |-
+        The audit log of each community in which the caller has a role records the change.
+
+        **Roles:** any staff account.
+
+        **Read-only tokens:** not accepted.
       operationId: me_update_profile
       parameters:
       - name: If-Match
@@ -22244,6 +24143,10 @@ paths:
       tags:
       - me
       summary: Get the security status of the caller's account.
+      description: |-
+        **Roles:** any staff account.
+
+        **Read-only tokens:** not accepted.
       operationId: me_show_security
       responses:
         "200":
@@ -22265,7 +24168,12 @@ paths:
       tags:
       - me
       summary: List the sign-ins, failures and lock-outs of the caller's account.
-      description: They are kept for six months.
+      description: |-
+        They are kept for six months.
+
+        **Roles:** any staff account.
+
+        **Read-only tokens:** not accepted.
       operationId: me_list_own_sign_ins
       parameters:
       - name: cursor
@@ -22322,6 +24230,7 @@ paths:
                           type: string
                           description: |-
                             The kind of event. `password`, `code`, `known_browser` and `token` are successful sign-ins.
+                            A bearer token is recorded once an hour, and `revoked_token` includes expired tokens.
                             More kinds may be added later.
                           enum:
                           - password
@@ -22360,6 +24269,10 @@ paths:
       tags:
       - me
       summary: List the valid tokens of the caller's account.
+      description: |-
+        **Roles:** any staff account.
+
+        **Read-only tokens:** not accepted.
       operationId: me_list_own_tokens
       parameters:
       - name: cursor
@@ -22403,6 +24316,10 @@ paths:
                         created_at:
                           type: string
                           format: date-time
+                        expires_at:
+                          type: string
+                          format: date-time
+                          description: Missing if the token never expires.
                         id:
                           type: string
                         login:
@@ -22411,10 +24328,16 @@ paths:
                         name:
                           type: string
                           description: The name of the API client that uses the token.
+                        read_only:
+                          type: boolean
+                          description: Whether the token is limited to the operations that accept read-only tokens.
+                        sign_in_only:
+                          type: boolean
+                          description: Whether the token is from before version 0.6.0, and so cannot be used as a bearer token.
                         used_at:
                           type: string
                           format: date-time
-                          description: When the token was last used to sign in. Missing if it has never been used.
+                          description: When the token was last used, to within an hour. Missing if it has never been used.
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -22436,9 +24359,16 @@ paths:
       - me
       summary: Create an API token.
       description: |-
-        A client signs in with the token instead of the password. It needs no code and has the same
-        permissions as the caller's account. A token is valid until it is revoked, or until the password
-        is set through a reset link.
+        Use the token (API key) as a bearer token. It needs no code and has your account's current
+        roles. Unless it is read-only, it also works as the password in `POST /api/v1/sessions`. It is
+        valid until it expires or is revoked, or until the password is set through a reset link.
+
+        The token is shown once. If the response is lost, repeat the request with the same password and
+        `Idempotency-Key`.
+
+        **Roles:** any staff account.
+
+        **Read-only tokens:** not accepted.
       operationId: me_create_token
       parameters:
       - name: Idempotency-Key
@@ -22542,6 +24472,10 @@ paths:
       description: |-
         Returns the offices that the caller works for, and the subdistrict offices in the caller's
         districts. Operators get all offices.
+
+        **Roles:** any staff account.
+
+        **Read-only tokens:** accepted.
       operationId: offices_list_offices
       parameters:
       - name: cursor
@@ -22616,7 +24550,12 @@ paths:
       tags:
       - offices
       summary: Create a subdistrict office or a district.
-      description: Only operators may do this.
+      description: |-
+        Only operators may do this.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: offices_create_office
       parameters:
       - name: Idempotency-Key
@@ -22669,6 +24608,10 @@ paths:
       tags:
       - offices
       summary: Get an office.
+      description: |-
+        **Roles:** `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: offices_show_office
       parameters:
       - name: office
@@ -22702,7 +24645,12 @@ paths:
       tags:
       - offices
       summary: Change an office's name, district or address.
-      description: Only operators may do this.
+      description: |-
+        Only operators may do this.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: offices_update_office
       parameters:
       - name: office
@@ -22761,7 +24709,12 @@ paths:
       tags:
       - communities
       summary: Create a community that belongs to a subdistrict office.
-      description: Operators, the office's staff and those of its district may do this.
+      description: |-
+        Operators, the office's staff and those of its district may do this.
+
+        **Roles:** `office_staff`, `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: communities_create_in_office
       parameters:
       - name: office
@@ -22822,7 +24775,12 @@ paths:
       tags:
       - offices
       summary: List an office's invitations, without their links.
-      description: Only operators may do this.
+      description: |-
+        Only operators may do this.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: offices_list_office_invitations
       parameters:
       - name: office
@@ -22930,6 +24888,10 @@ paths:
       description: |-
         They become a supervisor of all the office's communities, including those added later. Only
         operators may do this.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: offices_create_office_invitation
       parameters:
       - name: office
@@ -22983,7 +24945,12 @@ paths:
       tags:
       - offices
       summary: Withdraw an office's unused invitation.
-      description: Only operators may do this.
+      description: |-
+        Only operators may do this.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: offices_withdraw_office_invitation
       parameters:
       - name: office
@@ -23020,6 +24987,10 @@ paths:
         Only staff of the office or of its district may do this. `q` searches the community's name and
         address. The time for a default page does not depend on the number of communities. Filtering by
         state, sorting in another order or requesting a count loads all communities, and is slower.
+
+        **Roles:** `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: offices_list_overview
       parameters:
       - name: office
@@ -23203,6 +25174,10 @@ paths:
       tags:
       - offices
       summary: List an office's staff.
+      description: |-
+        **Roles:** `office_staff`, `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: offices_list_office_staff
       parameters:
       - name: office
@@ -23278,7 +25253,12 @@ paths:
       tags:
       - offices
       summary: Remove an account from an office's staff.
-      description: This takes effect immediately in all its communities. Only operators may do this.
+      description: |-
+        This takes effect immediately in all its communities. Only operators may do this.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: offices_remove_office_staff
       parameters:
       - name: office
@@ -23311,7 +25291,12 @@ paths:
       tags:
       - offices
       summary: Create a password reset link for an office staff member.
-      description: Only operators may do this.
+      description: |-
+        Only operators may do this.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: offices_create_office_reset_link
       parameters:
       - name: office
@@ -23361,7 +25346,12 @@ paths:
       tags:
       - offices
       summary: Get statistics of an office's communities.
-      description: Only staff of the office or of its district may do this.
+      description: |-
+        Only staff of the office or of its district may do this.
+
+        **Roles:** `office_staff`.
+
+        **Read-only tokens:** accepted.
       operationId: offices_show_summary
       parameters:
       - name: office
@@ -23512,7 +25502,7 @@ paths:
           $ref: "#/components/responses/BadRequest"
         "401":
           description: |-
-            - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
+            - The credential is missing, wrong or expired. For staff, the code is `not_signed_in`, `session_ended`, `token_expired` or `token_revoked`.
             - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Confirm your identity again
           headers:
             Yepiao-Request:
@@ -23594,7 +25584,7 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "507":
           description: |-
-            - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member
+            - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member. The operator can raise the limit with `POST …/system/limits`.
             - [`disk_full`](/problems/disk_full): This file or signature was not saved because the server's remaining disk space is reserved for voting. Ask the operator to free up space, then try again
           headers:
             Yepiao-Request:
@@ -24325,7 +26315,7 @@ paths:
           $ref: "#/components/responses/BadRequest"
         "401":
           description: |-
-            - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
+            - The credential is missing, wrong or expired. For staff, the code is `not_signed_in`, `session_ended`, `token_expired` or `token_revoked`.
             - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Confirm your identity again
           headers:
             Yepiao-Request:
@@ -27641,8 +29631,8 @@ paths:
           $ref: "#/components/responses/BadRequest"
         "401":
           description: |-
-            - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
-            - [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again
+            - The credential is missing, wrong or expired. For staff, the code is `not_signed_in`, `session_ended`, `token_expired` or `token_revoked`.
+            - [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again. The voter starts a new session with `POST …/cast-sessions`.
           headers:
             Yepiao-Request:
               schema:
@@ -27655,7 +29645,7 @@ paths:
         "403":
           description: |-
             - [`ballot_of_another`](/problems/ballot_of_another): This ballot does not match your slip. Scan your own slip and vote again
-            - [`not_recognised`](/problems/not_recognised): Please verify your identity first
+            - [`not_recognised`](/problems/not_recognised): Please verify your identity first. Send an SMS code to `POST …/cast-sessions/confirm`, or try again after a witness has called `POST …/attestations`.
           headers:
             Yepiao-Request:
               schema:
@@ -27674,7 +29664,7 @@ paths:
             - [`voted_on_paper`](/problems/voted_on_paper): You have already voted on paper, so you cannot vote online
             - [`voting_ended`](/problems/voting_ended): Voting has ended
             - [`voting_elsewhere`](/problems/voting_elsewhere): Local rules require online votes to be cast on the official platform. You can request a paper ballot here
-            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
+            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
             - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
           headers:
             Yepiao-Request:
@@ -27904,7 +29894,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
+            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
             - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
           headers:
             Yepiao-Request:
@@ -27917,7 +29907,7 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "410":
           description: |-
-            - [`challenge_worthless`](/problems/challenge_worthless): That took too long. Try again
+            - [`challenge_worthless`](/problems/challenge_worthless): That took too long. Try again. Get a new `nonce` from `POST …/challenges`.
             - [`slip_void`](/problems/slip_void): This slip was replaced. Use the new one, or ask a staff member if you have not received it
             - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
           headers:
@@ -28026,7 +30016,7 @@ paths:
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
-          description: "- [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again"
+          description: "- [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again. The voter starts a new session with `POST …/cast-sessions`."
           headers:
             Yepiao-Request:
               schema:
@@ -28040,13 +30030,13 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`voter_has_no_phone`](/problems/voter_has_no_phone): Your phone number is not on the roll for this poll. Show your ID to a staff member instead
-            - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member
-            - [`witness_only`](/problems/witness_only): Companies, the developer and owners with no ID number on the roll must show their documents to a staff member
-            - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved
-            - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance
-            - [`owner_change_pending`](/problems/owner_change_pending): The change of owners has been entered. A second staff member must approve it under “Changes of owner” before the new owner can vote
-            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
+            - [`voter_has_no_phone`](/problems/voter_has_no_phone): Your phone number is not on the roll for this poll. Show your ID to a staff member instead. A witness sends the `serial` and `pairing` to `POST …/attestations`. Then call `POST …/cast-sessions/token`.
+            - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member. Use one of the `levels` that `POST …/cast-sessions` returns.
+            - [`witness_only`](/problems/witness_only): Companies, the developer and owners with no ID number on the roll must show their documents to a staff member. A witness sends the `serial` and `pairing` to `POST …/attestations`. Then call `POST …/cast-sessions/token`.
+            - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+            - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+            - [`owner_change_pending`](/problems/owner_change_pending): The change of owners has been entered. A second staff member must approve it under “Changes of owner” before the new owner can vote. A second member of staff calls `POST …/owner-changes/look` and `POST …/owner-changes/review`.
+            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
             - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
           headers:
             Yepiao-Request:
@@ -28081,7 +30071,7 @@ paths:
             - You reached a rate limit (`too_many_requests`). Wait for `Retry-After`.
             - [`code_too_soon`](/problems/code_too_soon): A code has just been sent. If it does not arrive soon, ask a staff member
             - [`phone_busy`](/problems/phone_busy): Too many codes have been sent to this phone. Try again later, or ask a staff member if it is urgent
-            - [`sms_budget_spent`](/problems/sms_budget_spent): No code was sent because today's SMS limit has been reached. Ask a staff member to have it raised, or try again tomorrow
+            - [`sms_budget_spent`](/problems/sms_budget_spent): No code was sent because today's SMS limit has been reached. Ask a staff member to have it raised, or try again tomorrow. The operator can raise the limit with `POST …/system/limits`.
           headers:
             Yepiao-Request:
               schema:
@@ -28139,7 +30129,7 @@ paths:
         "400":
           $ref: "#/components/responses/BadRequest"
         "401":
-          description: "- [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again"
+          description: "- [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again. The voter starts a new session with `POST …/cast-sessions`."
           headers:
             Yepiao-Request:
               schema:
@@ -28164,12 +30154,12 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member
-            - [`witness_only`](/problems/witness_only): Companies, the developer and owners with no ID number on the roll must show their documents to a staff member
-            - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved
-            - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance
-            - [`owner_change_pending`](/problems/owner_change_pending): The change of owners has been entered. A second staff member must approve it under “Changes of owner” before the new owner can vote
-            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
+            - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member. Use one of the `levels` that `POST …/cast-sessions` returns.
+            - [`witness_only`](/problems/witness_only): Companies, the developer and owners with no ID number on the roll must show their documents to a staff member. A witness sends the `serial` and `pairing` to `POST …/attestations`. Then call `POST …/cast-sessions/token`.
+            - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+            - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+            - [`owner_change_pending`](/problems/owner_change_pending): The change of owners has been entered. A second staff member must approve it under “Changes of owner” before the new owner can vote. A second member of staff calls `POST …/owner-changes/look` and `POST …/owner-changes/review`.
+            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
             - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
           headers:
             Yepiao-Request:
@@ -28388,6 +30378,13 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/Renewal"
+            example:
+              credential: 912ae33f080980396a3f58ac04866b3a855cca1f071b69a570d4a5081fcdd223
+              nonce: 000001a2d4eda145938a3238e5e8270507f3ab4f8f2d6b02bad100c3b0e63e18
+              proof:
+                challenge: "5082886925270351338437598608292690525833562206569293464617700007934973112515"
+                response: "10305026984188594243846986289393329009455158538154334406066140912072590463"
+              session: DEsfkvzZ99EvFb50NY6b5nFWFjFvi6iqNcab9-wa8HI
         required: true
       responses:
         "200":
@@ -28396,10 +30393,66 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/CastToken"
+              example:
+                access_token: eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDIifQ.eyJhdWQiOiJjYXN0Iiwic3ViIjoiOTEyYWUzM2YwODA5ODAzOTZhM2Y1OGFjMDQ4NjZiM2E4NTVjY2ExZjA3MWI2OWE1NzBkNGE1MDgxZmNkZDIyMyIsInBvbGwiOiJ3dmFpbkJYRm9xZE1YRHkxTE1xcWtGIiwic2lkIjoiNzk5NjI3OTVjNGNhYTA3NzhiMjEzMjlhMTI5YzU4MzA4NGI5OWRlYTYxYzUxNThmM2VhYTkyOWU1MTRhYjZkZSIsInNsaXAiOiIwMWEyZDRlYi1hODliLTczN2EtODllMC1kODNhY2Q0MjAyMTMiLCJsZXZlbCI6IndpdG5lc3MiLCJpYXQiOjE3OTg4Njg1NTIsImV4cCI6MTc5ODg2OTE1Mn0.HX8jji-1MSaAEClh5V4PdNUknqxCTc-9lkGE58B7ud2mmIpDfuOpy14iPM6eiscWj8236uTyZj-DCDPtXcmMAQ
+                expires_at: "2027-01-02T05:52:32Z"
+                level: witness
+                renewable_until: "2027-01-02T06:22:32.865Z"
         "400":
           $ref: "#/components/responses/BadRequest"
+        "401":
+          description: "- [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again. The voter starts a new session with `POST …/cast-sessions`."
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "403":
+          description: |-
+            - [`not_proven`](/problems/not_proven): This QR code is not valid. Scan the code on your slip again
+            - [`not_recognised`](/problems/not_recognised): Please verify your identity first. Send an SMS code to `POST …/cast-sessions/confirm`, or try again after a witness has called `POST …/attestations`.
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "404":
           $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+            - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
+        "410":
+          description: |-
+            - [`challenge_worthless`](/problems/challenge_worthless): That took too long. Try again. Get a new `nonce` from `POST …/challenges`.
+            - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
+            - [`slip_void`](/problems/slip_void): This slip was replaced. Use the new one, or ask a staff member if you have not received it
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "413":
           $ref: "#/components/responses/ContentTooLarge"
         "415":
@@ -28447,7 +30500,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count
+            - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count. The `stage` in `GET …/polls/{poll}/count` shows what the count is waiting for.
           headers:
             Yepiao-Request:
               schema:
@@ -28523,7 +30576,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
+            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
             - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
           headers:
             Yepiao-Request:
@@ -28670,7 +30723,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
+            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
             - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
           headers:
             Yepiao-Request:
@@ -28886,7 +30939,7 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "409":
           description: |-
-            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
+            - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
             - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
           headers:
             Yepiao-Request:
@@ -29042,12 +31095,12 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates
-            - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations
+            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`. Reviews begin after `POST …/open-nomination`.
+            - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations. Change the `items` with `PUT …/polls/{poll}`.
             - [`only_the_tied`](/problems/only_the_tied): Only the tied candidates can stand in a tie-break vote
             - [`nominated_already`](/problems/nominated_already): This person has already been nominated and must withdraw before applying again. If that nomination is forged, tell the reviewers
-            - [`candidate_touches_ballots`](/problems/candidate_touches_ballots): A candidate cannot be a teller or canvasser in the same vote.
-            - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first.
+            - [`candidate_touches_ballots`](/problems/candidate_touches_ballots): A candidate cannot be a teller or canvasser in the same vote. End the appointment with `DELETE …/polls/{poll}/staff/{account}/roles/{role}`.
+            - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first. Remove the role with `DELETE …/{community}/staff/{account}/roles/{role}`.
           headers:
             Yepiao-Request:
               schema:
@@ -29145,8 +31198,8 @@ paths:
           $ref: "#/components/responses/NotFound"
         "409":
           description: |-
-            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates
-            - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations
+            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`. Reviews begin after `POST …/open-nomination`.
+            - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations. Change the `items` with `PUT …/polls/{poll}`.
             - [`only_the_tied`](/problems/only_the_tied): Only the tied candidates can stand in a tie-break vote
           headers:
             Yepiao-Request:
@@ -29168,7 +31221,7 @@ paths:
             - You reached a rate limit (`too_many_requests`). Wait for `Retry-After`.
             - [`code_too_soon`](/problems/code_too_soon): A code has just been sent. If it does not arrive soon, ask a staff member
             - [`phone_busy`](/problems/phone_busy): Too many codes have been sent to this phone. Try again later, or ask a staff member if it is urgent
-            - [`sms_budget_spent`](/problems/sms_budget_spent): No code was sent because today's SMS limit has been reached. Ask a staff member to have it raised, or try again tomorrow
+            - [`sms_budget_spent`](/problems/sms_budget_spent): No code was sent because today's SMS limit has been reached. Ask a staff member to have it raised, or try again tomorrow. The operator can raise the limit with `POST …/system/limits`.
           headers:
             Yepiao-Request:
               schema:
@@ -29266,6 +31319,26 @@ paths:
           application/json:
             schema:
               $ref: "#/components/schemas/NewUncheckedForm"
+            example:
+              form:
+                birth:
+                  month: 5
+                  year: 1960
+                plans: 每季度公布账目。
+                pledged: true
+                publishable: true
+                resume: 退休会计。
+                sex: female
+                statements:
+                  dishonest_or_convicted: false
+                  illegal_building: false
+                  owes_maintenance_fund: false
+                  owes_property_fee: false
+                  serves_property_company: false
+              name: 丁文华
+              unit:
+                building: "1"
+                room: "101"
         required: true
       responses:
         "201":
@@ -29274,10 +31347,29 @@ paths:
             application/json:
               schema:
                 $ref: "#/components/schemas/NominationMade"
+              example:
+                id: 01a2d4eb-987b-739a-964b-1c00407cb7cf
+                number: DR64-JYR6
+                secret: hV_BASM_v0feYAoAqaKZ_exSjO2l5P-21Sajc_HRa5o
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
           $ref: "#/components/responses/NotFound"
+        "409":
+          description: |-
+            - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`. Reviews begin after `POST …/open-nomination`.
+            - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations. Change the `items` with `PUT …/polls/{poll}`.
+            - [`only_the_tied`](/problems/only_the_tied): Only the tied candidates can stand in a tie-break vote
+            - [`forms_full`](/problems/forms_full): Too many nomination forms are waiting for review. Try a different internet connection, or take your ID card to a staff member and fill in a paper form
+          headers:
+            Yepiao-Request:
+              schema:
+                type: string
+              description: The request's ID in the service's log
+          content:
+            application/problem+json:
+              schema:
+                $ref: "#/components/schemas/Problem"
         "413":
           $ref: "#/components/responses/ContentTooLarge"
         "415":
@@ -29817,7 +31909,7 @@ paths:
                 version: 1
         "401":
           description: |-
-            - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
+            - The credential is missing, wrong or expired. For staff, the code is `not_signed_in`, `session_ended`, `token_expired` or `token_revoked`.
             - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Confirm your identity again
           headers:
             Yepiao-Request:
@@ -29845,7 +31937,7 @@ paths:
           $ref: "#/components/responses/NotFound"
         "410":
           description: |-
-            - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member
+            - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can get access with `POST …/record/code` and `POST …/record/pass`.
             - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
           headers:
             Yepiao-Request:
@@ -30127,7 +32219,7 @@ paths:
           $ref: "#/components/responses/BadRequest"
         "401":
           description: |-
-            - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
+            - The credential is missing, wrong or expired. For staff, the code is `not_signed_in`, `session_ended`, `token_expired` or `token_revoked`.
             - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Confirm your identity again
           headers:
             Yepiao-Request:
@@ -30154,7 +32246,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later
+            - [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later. The `stage` in `GET …/polls/{poll}/count` shows what the count is waiting for.
           headers:
             Yepiao-Request:
               schema:
@@ -30177,7 +32269,7 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "410":
           description: |-
-            - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member
+            - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can get access with `POST …/record/code` and `POST …/record/pass`.
             - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
           headers:
             Yepiao-Request:
@@ -30622,7 +32714,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count
+            - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count. The `stage` in `GET …/polls/{poll}/count` shows what the count is waiting for.
           headers:
             Yepiao-Request:
               schema:
@@ -31540,9 +33632,9 @@ paths:
           $ref: "#/components/responses/BadRequest"
         "409":
           description: |-
-            - [`step_too_early`](/problems/step_too_early): This round of key creation has not started. Wait for the other trustees to finish
-            - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+            - [`step_too_early`](/problems/step_too_early): This round of key creation has not started. Wait for the other trustees to finish. Every trustee, appointed with `POST …/team` or `POST …/trustees`, must send each round's message to `POST …/trustee/messages`.
+            - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again. To start again, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
             - [`message_given`](/problems/message_given): You have already completed this round and cannot change it. If you made a mistake, ask the chair to appoint the trustees again
           headers:
             Yepiao-Request:
@@ -31554,7 +33646,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
         "410":
-          description: "- [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee link is not valid. Ask the chair for a new one"
+          description: "- [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee link is not valid. Ask the chair for a new one. `secret` is the part of the link after #. Get a new link from `POST …/team/trustee-link` or `POST …/trustees/{place}/link`."
           headers:
             Yepiao-Request:
               schema:
@@ -31631,7 +33723,7 @@ paths:
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
-          description: "- [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later"
+          description: "- [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later. The `stage` in `GET …/polls/{poll}/count` shows what the count is waiting for."
           headers:
             Yepiao-Request:
               schema:
@@ -31643,9 +33735,9 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "409":
           description: |-
-            - [`too_few_signed`](/problems/too_few_signed): More trustees must sign before the totals can be decrypted
+            - [`too_few_signed`](/problems/too_few_signed): More trustees must sign before the totals can be decrypted. Trustees sign with `POST …/trustee/signature`.
             - [`shares_complete`](/problems/shares_complete): Enough trustees have done their part. Nothing more is needed
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
             - [`message_given`](/problems/message_given): You have already completed this round and cannot change it. If you made a mistake, ask the chair to appoint the trustees again
           headers:
             Yepiao-Request:
@@ -31657,7 +33749,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
         "410":
-          description: "- [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee link is not valid. Ask the chair for a new one"
+          description: "- [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee link is not valid. Ask the chair for a new one. `secret` is the part of the link after #. Get a new link from `POST …/team/trustee-link` or `POST …/trustees/{place}/link`."
           headers:
             Yepiao-Request:
               schema:
@@ -31730,7 +33822,7 @@ paths:
         "400":
           $ref: "#/components/responses/BadRequest"
         "404":
-          description: "- [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later"
+          description: "- [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later. The `stage` in `GET …/polls/{poll}/count` shows what the count is waiting for."
           headers:
             Yepiao-Request:
               schema:
@@ -31742,7 +33834,7 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "409":
           description: |-
-            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+            - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
             - [`message_given`](/problems/message_given): You have already completed this round and cannot change it. If you made a mistake, ask the chair to appoint the trustees again
           headers:
             Yepiao-Request:
@@ -31754,7 +33846,7 @@ paths:
               schema:
                 $ref: "#/components/schemas/Problem"
         "410":
-          description: "- [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee link is not valid. Ask the chair for a new one"
+          description: "- [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee link is not valid. Ask the chair for a new one. `secret` is the part of the link after #. Get a new link from `POST …/team/trustee-link` or `POST …/trustees/{place}/link`."
           headers:
             Yepiao-Request:
               schema:
@@ -31818,6 +33910,10 @@ paths:
       description: |-
         Returns an `.xlsx` workbook with the columns, their accepted values, and a page that explains
         them.
+
+        **Roles:** any staff account.
+
+        **Read-only tokens:** accepted.
       operationId: imports_template
       responses:
         "200":
@@ -31843,8 +33939,8 @@ paths:
       description: |-
         If two-factor authentication is enabled, signing in from a new browser with the correct password
         returns 403 `sign_in_code_required`, or `phone_required` if the account has no phone number. In
-        that case, request a code and repeat the request with it. API clients send their token as the
-        password and do not need a code.
+        that case, request a code and repeat the request with it. An API token needs no code, whether
+        you send it as the password or use it directly as a bearer token.
 
         An account with an authenticator app gets 403 `authenticator_code_required` instead, whether or
         not SMS codes are enabled.
@@ -31877,6 +33973,7 @@ paths:
           description: |-
             - [`sign_in_failed`](/problems/sign_in_failed): The login or password is wrong. If you forgot your password, ask the chair for a reset link
             - [`token_revoked`](/problems/token_revoked): This API token was revoked. Create a new one under “My account”
+            - [`token_expired`](/problems/token_expired): This API token has expired. Create a new one under “My account”
           headers:
             Yepiao-Request:
               schema:
@@ -31888,8 +33985,9 @@ paths:
                 $ref: "#/components/schemas/Problem"
         "403":
           description: |-
-            - [`sign_in_code_required`](/problems/sign_in_code_required): Enter the code sent to you by SMS. API clients should use an API token instead, which you can create under “My account”
+            - [`sign_in_code_required`](/problems/sign_in_code_required): Enter the code sent to you by SMS. API clients should use an API token instead, which you can create under “My account”. Call `POST …/sessions/codes`, then sign in with the `code`.
             - [`phone_required`](/problems/phone_required): To receive codes, first add a mainland China mobile number to your account
+            - [`token_read_only`](/problems/token_read_only): A read-only API token cannot sign in, make changes, print, export, or read credentials or personal data. Use a token with full access
             - [`authenticator_code_required`](/problems/authenticator_code_required): Enter the 6-digit code from your authenticator app, or a recovery code
           headers:
             Yepiao-Request:
@@ -31989,7 +34087,13 @@ paths:
       tags:
       - sessions
       summary: Sign out.
-      description: The session's tokens become invalid.
+      description: |-
+        The session's tokens become invalid. If the bearer token is an API token, there is no session
+        and the response is 404. Revoke the token instead.
+
+        **Roles:** any staff account.
+
+        **Read-only tokens:** not accepted.
       operationId: sessions_close
       responses:
         "204":
@@ -32045,6 +34149,10 @@ paths:
       description: |-
         This can take a few seconds, because the service connects to its public address and to the SMS
         provider. Only operators may do this.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: system_show_checks
       parameters:
       - name: fresh
@@ -32077,6 +34185,10 @@ paths:
       tags:
       - system
       summary: Check whether the time needs to be confirmed.
+      description: |-
+        **Roles:** any staff account.
+
+        **Read-only tokens:** accepted.
       operationId: system_show_clock
       responses:
         "200":
@@ -32101,6 +34213,10 @@ paths:
       description: |-
         Polls whose end has passed then close, which cannot be undone. Operators may do this. On a
         service without a public address, other staff may confirm a gap of up to eight days.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: system_confirm_clock
       parameters:
       - name: Idempotency-Key
@@ -32142,7 +34258,12 @@ paths:
       tags:
       - system
       summary: Get the manually entered holidays and the next year that has none.
-      description: Only operators may do this.
+      description: |-
+        Only operators may do this.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: system_show_holidays
       responses:
         "200":
@@ -32166,6 +34287,10 @@ paths:
       description: |-
         They apply immediately on all instances, to every poll whose roll is not published yet. A poll
         whose roll is published keeps its rules and its deadlines. Only operators may do this.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: system_enter_holidays
       parameters:
       - name: Idempotency-Key
@@ -32210,6 +34335,10 @@ paths:
       description: |-
         The limit applies immediately on all instances, and overrides the option of the same name. Only
         operators may do this.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: system_set_limit
       parameters:
       - name: Idempotency-Key
@@ -32251,7 +34380,12 @@ paths:
       tags:
       - system
       summary: Get the status of two-factor authentication.
-      description: Only operators may do this.
+      description: |-
+        Only operators may do this.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: system_show_second_factor
       responses:
         "200":
@@ -32275,6 +34409,10 @@ paths:
       description: |-
         This requires a code sent to the operator's own phone, so that they cannot lock themselves out.
         Existing sessions stay valid. Only operators may do this.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: system_switch_second_factor
       requestBody:
         content:
@@ -32310,7 +34448,12 @@ paths:
       tags:
       - system
       summary: List the sign-ins, failures and lock-outs of all accounts.
-      description: Use `q` to filter by exact login name. Only operators may do this.
+      description: |-
+        Use `q` to filter by exact login name. Only operators may do this.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: system_list_sign_ins
       parameters:
       - name: q
@@ -32374,6 +34517,7 @@ paths:
                           type: string
                           description: |-
                             The kind of event. `password`, `code`, `known_browser` and `token` are successful sign-ins.
+                            A bearer token is recorded once an hour, and `revoked_token` includes expired tokens.
                             More kinds may be added later.
                           enum:
                           - password
@@ -32415,6 +34559,10 @@ paths:
       description: |-
         The message is sent immediately, with the template for voting codes. After five messages, one
         more is allowed every twelve minutes. Only operators may do this.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: system_send_test_message
       parameters:
       - name: Idempotency-Key
@@ -32460,7 +34608,10 @@ paths:
       tags:
       - system
       summary: List the valid tokens of all accounts.
-      description: Only operators may do this.
+      description: |-
+        **Roles:** `operator`.
+
+        **Read-only tokens:** not accepted.
       operationId: system_list_tokens
       parameters:
       - name: cursor
@@ -32504,6 +34655,10 @@ paths:
                         created_at:
                           type: string
                           format: date-time
+                        expires_at:
+                          type: string
+                          format: date-time
+                          description: Missing if the token never expires.
                         id:
                           type: string
                         login:
@@ -32512,10 +34667,16 @@ paths:
                         name:
                           type: string
                           description: The name of the API client that uses the token.
+                        read_only:
+                          type: boolean
+                          description: Whether the token is limited to the operations that accept read-only tokens.
+                        sign_in_only:
+                          type: boolean
+                          description: Whether the token is from before version 0.6.0, and so cannot be used as a bearer token.
                         used_at:
                           type: string
                           format: date-time
-                          description: When the token was last used to sign in. Missing if it has never been used.
+                          description: When the token was last used, to within an hour. Missing if it has never been used.
                     description: The items, in a fixed order.
                   next:
                     type: string
@@ -32537,7 +34698,12 @@ paths:
       tags:
       - system
       summary: Get the service's SMS and disk usage and limits.
-      description: Only operators may do this.
+      description: |-
+        Only operators may do this.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: system_show_usage
       parameters:
       - name: month
@@ -32576,6 +34742,10 @@ paths:
         excluded, but the spreadsheet has a row with the service's total. With the default options, the
         response time does not depend on the number of communities. Sorting in another order or
         requesting a count loads all communities.
+
+        **Roles:** `operator`.
+
+        **Read-only tokens:** accepted.
       operationId: system_list_estate_usage
       parameters:
       - name: month
@@ -32712,6 +34882,10 @@ paths:
       description: |-
         Sessions that were started with the token end immediately. Users may revoke their own tokens,
         and operators may revoke any token.
+
+        **Roles:** any staff account.
+
+        **Read-only tokens:** not accepted.
       operationId: me_revoke_token
       parameters:
       - name: token
@@ -32741,6 +34915,10 @@ paths:
       description: |-
         This returns only counts. Use `GET /api/v1/communities/{community}/tasks` to get one community's
         tasks in order, with descriptions and dates.
+
+        **Roles:** any staff account.
+
+        **Read-only tokens:** accepted.
       operationId: me_list_work
       parameters:
       - name: q
@@ -34380,6 +36558,8 @@ components:
           type: string
           format: date-time
           description: When the code will be sent.
+        sms_unavailable:
+          $ref: "#/components/schemas/SmsUnavailable"
         wait_seconds:
           type: integer
           format: int64
@@ -34980,6 +37160,8 @@ components:
         challenge:
           type: string
           description: Identifies this request. Send it back together with the code.
+        sms_unavailable:
+          $ref: "#/components/schemas/SmsUnavailable"
     ClaimantPass:
       type: object
       description: A pass for one phone number, and the claims that were filed with that number.
@@ -35078,6 +37260,8 @@ components:
         expires_at:
           type: string
           format: date-time
+        sms_unavailable:
+          $ref: "#/components/schemas/SmsUnavailable"
     CollectedSignature:
       type: object
       description: A signature that the initiator has collected.
@@ -35736,7 +37920,7 @@ components:
           type: string
         token:
           type: string
-          description: The token. Send it as the `password` of `POST /api/v1/sessions`, with the account's login.
+          description: "The token. Send it in the header `Authorization: Bearer TOKEN`."
     DataRetention:
       type: object
       description: How long a community's personal data is kept, and what will be erased next.
@@ -42150,6 +44334,12 @@ components:
             A code from the account's authenticator app, if it has one. Otherwise, if SMS codes are
             enabled, the code from `POST /api/v1/me/codes`.
           maxLength: 40
+        expires_at:
+          type:
+          - string
+          - "null"
+          format: date-time
+          description: When the token expires, along with any session that it opened. By default, it never does.
         name:
           type: string
           description: The name of the API client that will use the token.
@@ -42160,6 +44350,13 @@ components:
           format: password
           description: The account's password.
           maxLength: 1024
+        read_only:
+          type:
+          - boolean
+          - "null"
+          description: |-
+            Whether to limit the token to the operations that accept read-only tokens. The default is
+            false.
       additionalProperties: false
     NewRecall:
       type: object
@@ -44779,6 +46976,8 @@ components:
           description: |-
             When to try again, if no code was sent because the phone number has reached its limit.
             Present only if the `yepiao_owner` cookie remembers this owner.
+        sms_unavailable:
+          $ref: "#/components/schemas/SmsUnavailable"
     OwnerCorrection:
       type: object
       description: A right holder of a corrected unit.
@@ -45972,6 +48171,8 @@ components:
         challenge:
           type: string
           description: Send this value back together with the SMS code.
+        sms_unavailable:
+          $ref: "#/components/schemas/SmsUnavailable"
     PetitionCheck:
       type: object
       description: A recount against the newest roll, for a petition that began without a roll.
@@ -47058,6 +49259,11 @@ components:
           items:
             $ref: "#/components/schemas/FieldProblem"
           description: The invalid fields.
+        hint:
+          type: string
+          description: |-
+            The call or field that resolves the error. It is meant for programmers, so do not show it to
+            your users.
         instance:
           type: string
           description: The request id. The operator needs it to find the request in the log.
@@ -47879,6 +50085,8 @@ components:
         expires_at:
           type: string
           format: date-time
+        sms_unavailable:
+          $ref: "#/components/schemas/SmsUnavailable"
     RecordPass:
       type: object
       description: A token that lets an owner download one poll's record.
@@ -49436,6 +51644,9 @@ components:
           description: |-
             Whether this is the demo: one process generated all keys and credentials, and nothing is
             secret.
+        desktop:
+          type: boolean
+          description: Whether the service runs as `yepiao desktop`, whose operator uses a menu instead of commands.
         has_public_address:
           type: boolean
           description: Whether owners' phones can reach the service. If not, printouts carry no links.
@@ -49773,7 +51984,7 @@ components:
         password:
           type: string
           format: password
-          description: The password, or an API token from `POST /api/v1/me/tokens`.
+          description: The password, or an API token from `POST /api/v1/me/tokens` that is not read-only.
           maxLength: 1024
         phone:
           type:
@@ -50109,6 +52320,15 @@ components:
         voting_codes_out:
           type: boolean
           description: Whether voting codes are affected.
+    SmsUnavailable:
+      type: string
+      description: |-
+        Present only if the service cannot send such codes to anyone. With `no_provider`, it has no SMS,
+        so use a method that needs no code. With `outage`, the code is sent if the problem is fixed
+        within ten minutes.
+      enum:
+      - no_provider
+      - outage
     StaffCodeSent:
       type: object
       description: Confirms that a verification code was sent by SMS.
@@ -50623,8 +52843,16 @@ components:
           - bad
         state:
           $ref: "#/components/schemas/Words"
+          description: The result. Scripts can rely on the English text.
         subject:
           $ref: "#/components/schemas/Words"
+          description: What was checked. Scripts can rely on the English text.
+        summary:
+          $ref: "#/components/schemas/Words"
+          description: The result in sentences for people. Its wording may change.
+        title:
+          $ref: "#/components/schemas/Words"
+          description: The subject as a heading for people. Its wording may change.
         topic:
           type: string
           description: The topic of the check. More topics may be added later.
@@ -50650,6 +52878,9 @@ components:
       - findings
       - version
       properties:
+        administration:
+          $ref: "#/components/schemas/Words"
+          description: How to change settings and run commands on this installation.
         checked_at:
           type: string
           format: date-time
@@ -52536,7 +54767,7 @@ components:
             title: The upload is too large. Split it up, or choose a smaller file
             type: /problems/too_large
     Forbidden:
-      description: Your account may not do this, usually because of its role (`forbidden`).
+      description: You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
       headers:
         Yepiao-Request:
           schema:
@@ -52626,7 +54857,7 @@ components:
           schema:
             $ref: "#/components/schemas/Problem"
     Unauthorized:
-      description: The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
+      description: The credential is missing, wrong or expired. For staff, the code is `not_signed_in`, `session_ended`, `token_expired` or `token_revoked`.
       headers:
         Yepiao-Request:
           schema:
@@ -52694,8 +54925,7 @@ components:
     session:
       type: http
       scheme: bearer
-      bearerFormat: JWT
-      description: A staff member's `access_token` from `POST /api/v1/sessions`. To use an API token, send it to that route as the password.
+      description: An API token from `POST /api/v1/me/tokens`, or an `access_token` from `POST /api/v1/sessions`. Each operation lists the roles that may call it. `office_staff` are the staff of the community's subdistrict or district office. Tellers and canvassers may also need to be appointed to the poll.
     signature:
       type: apiKey
       in: header
@@ -52704,7 +54934,6 @@ components:
     voting_token:
       type: http
       scheme: bearer
-      bearerFormat: JWT
       description: A voter's `access_token` from `POST …/cast-sessions/confirm` or `…/cast-sessions/token`. It is valid for one voter in one poll.
 security:
 - session: []

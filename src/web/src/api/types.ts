@@ -32,12 +32,20 @@ export interface paths {
          * List communities.
          * @description Returns the communities in which the caller has a role, and those of the caller's offices.
          *     Operators get all communities.
+         *
+         *     **Roles:** any staff account.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["communities_list"];
         put?: never;
         /**
          * Create a community.
          * @description Only operators may do this.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["communities_found"];
         delete?: never;
@@ -53,11 +61,20 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a community. */
+        /**
+         * Get a community.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["communities_show"];
         /**
          * Change a community's data.
          * @description Only operators, the chair, and the staff of its subdistrict office or district may do this.
+         *
+         *     **Roles:** `chair`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["communities_change"];
         post?: never;
@@ -77,6 +94,10 @@ export interface paths {
         /**
          * List accounts with frequent access to personal data or an expired term.
          * @description Only supervisors may do this.
+         *
+         *     **Roles:** `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["staff_show_account_warnings"];
         put?: never;
@@ -102,6 +123,10 @@ export interface paths {
          *     converted to JPEG without metadata. Any poll, consultation or notice board entry in the
          *     community can then refer to the file by `sha256` and `bytes`. Unreferenced files are deleted
          *     after 7 days.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_upload_annex"];
         delete?: never;
@@ -120,6 +145,10 @@ export interface paths {
         /**
          * Download an attachment as a staff member.
          * @description This also works before the announcement. Returns `404` if the file was taken down.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["polls_download_annex"];
         put?: never;
@@ -140,6 +169,10 @@ export interface paths {
         /**
          * List the entries of the audit log.
          * @description Only the chair, supervisors and auditors may do this.
+         *
+         *     **Roles:** `chair`, `supervisor`, `auditor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["audit_list"];
         put?: never;
@@ -157,13 +190,22 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the entries of the notice board, including the notices of the community's polls. */
+        /**
+         * List the entries of the notice board, including the notices of the community's polls.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["notices_list_board"];
         put?: never;
         /**
          * Post an entry on the board.
          * @description The entry is public immediately and cannot be edited. To correct it, post a new entry with
          *     `corrects`.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["notices_post_entry"];
         delete?: never;
@@ -179,7 +221,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get default values for a new entry: the signer, the latest accounts and the approved projects. */
+        /**
+         * Get default values for a new entry: the signer, the latest accounts and the approved projects.
+         * @description **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["notices_show_board_defaults"];
         put?: never;
         post?: never;
@@ -196,7 +243,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a poster for the stairwells, with the QR code of the community's page and the fingerprint of its key. */
+        /**
+         * Get a poster for the stairwells, with the QR code of the community's page and the fingerprint of its key.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         get: operations["notices_print_stair_poster"];
         put?: never;
         post?: never;
@@ -219,6 +271,10 @@ export interface paths {
          * Find the phone, ID and bank card numbers in a text before it is posted.
          * @description Nothing is stored. These numbers never prevent posting, because a notice may legitimately
          *     include an office's phone number.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["notices_preview_entry"];
         delete?: never;
@@ -234,7 +290,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get an entry of the board. */
+        /**
+         * Get an entry of the board.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["notices_show_entry"];
         put?: never;
         post?: never;
@@ -251,7 +312,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get an entry as A4 pages to print. */
+        /**
+         * Get an entry as A4 pages to print.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         get: operations["notices_print_entry"];
         put?: never;
         post?: never;
@@ -275,6 +341,10 @@ export interface paths {
          * @description This is equivalent to `POST …/take-downs` for an entry. The board still shows the entry's
          *     number, kind, date and figures, and says that it was taken down. Supervisors can read it for
          *     three years. The result of a consultation cannot be taken down.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["notices_take_entry_down"];
         delete?: never;
@@ -292,7 +362,12 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Confirm an owner's identity, without naming a poll. */
+        /**
+         * Confirm an owner's identity, without naming a poll.
+         * @description **Roles:** `supervisor`, `teller`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         post: operations["voting_confirm_owner"];
         delete?: never;
         options?: never;
@@ -309,7 +384,12 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Decline a request to be checked, without naming a poll. */
+        /**
+         * Decline a request to be checked, without naming a poll.
+         * @description **Roles:** `supervisor`, `teller`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         post: operations["voting_decline_owner"];
         delete?: never;
         options?: never;
@@ -330,6 +410,10 @@ export interface paths {
          * See which owner is asking to be checked, without naming a poll.
          * @description Between polls, any teller, canvasser or supervisor may check owners. While a poll accepts checks,
          *     this route applies that poll's rules.
+         *
+         *     **Roles:** `supervisor`, `teller`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["voting_look_up_owner"];
         delete?: never;
@@ -348,6 +432,10 @@ export interface paths {
         /**
          * List claims without personal data.
          * @description Only the preparatory group and supervisors may do this.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["claims_list"];
         put?: never;
@@ -370,6 +458,10 @@ export interface paths {
         /**
          * Confirm a claim and create a new version of the roll.
          * @description Only the preparatory group may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["claims_confirm"];
         delete?: never;
@@ -388,6 +480,10 @@ export interface paths {
         /**
          * Download a claimant's photo or document.
          * @description The access is recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["claims_paper"];
         put?: never;
@@ -410,6 +506,10 @@ export interface paths {
         /**
          * Get a claim with its personal data and the unit's entry on the roll.
          * @description The access is recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["claims_look"];
         delete?: never;
@@ -430,6 +530,10 @@ export interface paths {
         /**
          * Reject a claim with a reason.
          * @description Only the preparatory group may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["claims_reject"];
         delete?: never;
@@ -451,6 +555,10 @@ export interface paths {
          * Decide whether an owner who registered after the announcement may vote.
          * @description The caller must be the chair or a member, and not the person who confirmed the claim. An approval
          *     is published in the poll's `late_owners`, and changes no weight.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["claims_review_late_owner"];
         delete?: never;
@@ -469,6 +577,10 @@ export interface paths {
         /**
          * List the property company's accounts.
          * @description Canvassers may not use this endpoint.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["staff_list_company_staff"];
         put?: never;
@@ -492,6 +604,10 @@ export interface paths {
         /**
          * Remove an account from the property company.
          * @description This takes effect immediately. Only the chair and operators may do this.
+         *
+         *     **Roles:** `chair`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         delete: operations["staff_remove_company_staff"];
         options?: never;
@@ -511,10 +627,19 @@ export interface paths {
          * Mark a duty as done.
          * @description The duty must be open and have `takes_tick` set. The committee and the supervisor have separate
          *     lists, and each marks only its own.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["meetings_tick_duty"];
         post?: never;
-        /** Mark a duty as not done. */
+        /**
+         * Mark a duty as not done.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         delete: operations["meetings_untick_duty"];
         options?: never;
         head?: never;
@@ -531,6 +656,10 @@ export interface paths {
         /**
          * List the community's in-person checks.
          * @description Only the chair, members and supervisors may do this.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["voting_list_checks"];
         put?: never;
@@ -554,6 +683,10 @@ export interface paths {
          * Revoke an in-person check, or all checks by one witness.
          * @description Only the chair may do this. The owners are signed out and their voting sessions end. Ballots
          *     that have been cast stay counted unless you void them.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["voting_revoke_checks"];
         delete?: never;
@@ -569,13 +702,22 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List invitations, without their links. */
+        /**
+         * List invitations, without their links.
+         * @description **Roles:** `chair`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         get: operations["staff_invitations"];
         put?: never;
         /**
          * Invite somebody to take a role.
          * @description An operator who is also the chair can accept the link with their own account through
          *     `POST /api/v1/invitations/join`.
+         *
+         *     **Roles:** `chair`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["staff_invite_somebody"];
         delete?: never;
@@ -594,7 +736,12 @@ export interface paths {
         get?: never;
         put?: never;
         post?: never;
-        /** Withdraw an unused invitation. */
+        /**
+         * Withdraw an unused invitation.
+         * @description **Roles:** `chair`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         delete: operations["staff_withdraw"];
         options?: never;
         head?: never;
@@ -612,6 +759,10 @@ export interface paths {
          * List issues and objections to named lists.
          * @description The chair, members and supervisors get all issues. The property company gets only those assigned
          *     to it.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `property_company`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["issues_list_issues"];
         put?: never;
@@ -629,7 +780,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get an issue, without the reporter's text and personal details. */
+        /**
+         * Get an issue, without the reporter's text and personal details.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `property_company`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["issues_show_issue"];
         put?: never;
         post?: never;
@@ -650,6 +806,10 @@ export interface paths {
         /**
          * Accept an issue, or change its summary, responsible party or deadline.
          * @description Only the chair, members and supervisors may do this.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["issues_assign_issue"];
         post?: never;
@@ -671,6 +831,10 @@ export interface paths {
         /**
          * Link an issue to a meeting, consultation or poll that resulted from it.
          * @description Only the chair, members and supervisors may do this.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["issues_link_issue"];
         delete?: never;
@@ -692,6 +856,10 @@ export interface paths {
          * Get an issue's text and the reporter's personal details.
          * @description The access is recorded in the audit log. The property company may do this until the issue is
          *     closed.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `property_company`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["issues_look_at_issue"];
         delete?: never;
@@ -710,6 +878,10 @@ export interface paths {
         /**
          * Download an issue's photo.
          * @description The access is recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `property_company`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["issues_download_issue_photo"];
         put?: never;
@@ -733,6 +905,10 @@ export interface paths {
          * Publish a progress report or the answer to an issue.
          * @description If staff reply to a closed issue without `closes`, the issue is reopened, unless it was
          *     withdrawn. The reporter is notified by SMS if a suitable template is registered.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `property_company`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["issues_reply_to_issue"];
         delete?: never;
@@ -755,6 +931,10 @@ export interface paths {
          * Take down a reply's text.
          * @description This is equivalent to `POST …/take-downs` for a reply, without a reason. The reply stays in the
          *     public list without its text. Only the chair, members and supervisors may do this.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         delete: operations["issues_take_down_issue_reply"];
         options?: never;
@@ -769,13 +949,22 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the named lists of a community. */
+        /**
+         * List the named lists of a community.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["lists_list_lists"];
         put?: never;
         /**
          * Create the draft of a consultation.
          * @description A consultation is independent of any poll. A community can have at most 30 consultations that
          *     are drafts or running.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["lists_create_list"];
         delete?: never;
@@ -791,12 +980,27 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a consultation. */
+        /**
+         * Get a consultation.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["lists_show_list"];
-        /** Change the draft of a consultation. */
+        /**
+         * Change the draft of a consultation.
+         * @description **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         put: operations["lists_update_list"];
         post?: never;
-        /** Delete the draft of a consultation. */
+        /**
+         * Delete the draft of a consultation.
+         * @description **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         delete: operations["lists_delete_list"];
         options?: never;
         head?: never;
@@ -817,6 +1021,10 @@ export interface paths {
          * @description The list stays public with the reason, and gets no `totals`. A recorded vote in which owners
          *     have voted publishes its `head_count`, also on the board. It cannot be cancelled after
          *     `closes_at`.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["lists_cancel_list"];
         delete?: never;
@@ -841,6 +1049,10 @@ export interface paths {
          *     if every voter has responded. Removing non-responding owners from the roll does not satisfy this
          *     condition. A list closes automatically at `entry_ends_at`, after which this request simply
          *     returns it with its totals.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["lists_close_list"];
         delete?: never;
@@ -859,6 +1071,10 @@ export interface paths {
         /**
          * Read all comments on a draft.
          * @description The access is recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["lists_list_comments"];
         put?: never;
@@ -881,6 +1097,10 @@ export interface paths {
         /**
          * Answer a comment, and publish the comment with its answer.
          * @description This also works after the list is closed. A second answer replaces the first.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["lists_answer_comment"];
         delete?: never;
@@ -901,6 +1121,10 @@ export interface paths {
          * @description In addition to the public data, the file contains the responses with names and answers, the
          *     voters and the table, so that verifiers can recount the result. The download is recorded in the
          *     audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["lists_download_full_evidence"];
         put?: never;
@@ -922,6 +1146,10 @@ export interface paths {
          * List the voters of a consultation.
          * @description The result is not paged, so that a phone can store it for visits without a network. Canvassers
          *     get only their own buildings.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["lists_list_households"];
         put?: never;
@@ -942,6 +1170,10 @@ export interface paths {
         /**
          * List the responses (lines) to a list, with names and signatures.
          * @description The access is recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["lists_list_lines"];
         put?: never;
@@ -951,6 +1183,10 @@ export interface paths {
          *     until the list is closed, at the latest until `entry_ends_at`. It replaces a response that was
          *     signed later only if `corrects` is set. Canvassers may enter responses only for their own
          *     buildings.
+         *
+         *     **Roles:** `chair`, `member`, `canvasser`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["lists_enter_line"];
         delete?: never;
@@ -969,6 +1205,10 @@ export interface paths {
         /**
          * Get the current totals of a list.
          * @description The totals include no verdict. Only the chair, members and supervisors may use this endpoint.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["lists_show_progress"];
         put?: never;
@@ -992,6 +1232,10 @@ export interface paths {
          * Publish a consultation.
          * @description After this, the content cannot be changed. A recorded vote opens automatically after the notice
          *     period in the community's rules. Other consultations open immediately.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["lists_publish_list"];
         delete?: never;
@@ -1007,13 +1251,22 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the scans of a list. */
+        /**
+         * List the scans of a list.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["lists_list_scans"];
         put?: never;
         /**
          * Upload a scan of a signed form or a proxy authorisation.
          * @description Accepts PDF, JPEG, PNG or WebP of at most 10 MiB. Responses refer to the scan by its id. A list
          *     can have up to 500 scans.
+         *
+         *     **Roles:** `chair`, `member`, `canvasser`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["lists_upload_scan"];
         delete?: never;
@@ -1032,6 +1285,10 @@ export interface paths {
         /**
          * Download a scan.
          * @description The access is recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["lists_download_scan"];
         put?: never;
@@ -1052,6 +1309,10 @@ export interface paths {
         /**
          * Get the flats of a recorded vote, with their weights for sharing the cost.
          * @description The access is recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["lists_show_list_shares"];
         put?: never;
@@ -1059,6 +1320,10 @@ export interface paths {
          * Split the cost of a recorded vote by weights.
          * @description This replaces any earlier shares. Each share is rounded down to a whole fen; the remaining fen
          *     go to the shares with the largest remainders.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["lists_save_list_shares"];
         delete?: never;
@@ -1079,6 +1344,10 @@ export interface paths {
          * @description After the list is closed, the `notice` includes the totals. The `form` is available until the
          *     list is closed, and the `table` afterwards. The table contains names, so each access to it is
          *     recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`. For the notice and the form, also `teller`, `canvasser`, `auditor`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["lists_print_list_sheet"];
         put?: never;
@@ -1099,6 +1368,10 @@ export interface paths {
         /**
          * Read the table of a closed list.
          * @description The access is recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["lists_show_table"];
         put?: never;
@@ -1120,6 +1393,10 @@ export interface paths {
          * Download the table of a closed list.
          * @description The SHA-256 of this file is the list's published `digest`. The download is recorded in the audit
          *     log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["lists_download_table"];
         put?: never;
@@ -1141,6 +1418,10 @@ export interface paths {
          * Download the table of a closed list as `.xlsx`.
          * @description Unlike `table.csv`, it has the remarks that owners wrote beside their answers. The access is
          *     recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["lists_export_list_table"];
         put?: never;
@@ -1158,13 +1439,22 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the committee's meetings. */
+        /**
+         * List the committee's meetings.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["meetings_list_meetings"];
         put?: never;
         /**
          * Draft a meeting of the committee.
          * @description The community must have a committee whose term has not ended. Use a past date to record a
          *     meeting that has already taken place.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["meetings_create_meeting"];
         delete?: never;
@@ -1180,7 +1470,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Count the meetings that each member missed in the last twelve months. */
+        /**
+         * Count the meetings that each member missed in the last twelve months.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["meetings_show_meeting_attendance"];
         put?: never;
         post?: never;
@@ -1197,12 +1492,27 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a meeting of the committee. */
+        /**
+         * Get a meeting of the committee.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["meetings_show_meeting"];
-        /** Change the draft of a meeting. */
+        /**
+         * Change the draft of a meeting.
+         * @description **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         put: operations["meetings_update_meeting"];
         post?: never;
-        /** Delete a meeting that has no posted notice and no signed minutes. */
+        /**
+         * Delete a meeting that has no posted notice and no signed minutes.
+         * @description **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         delete: operations["meetings_discard_meeting"];
         options?: never;
         head?: never;
@@ -1221,6 +1531,10 @@ export interface paths {
         /**
          * Post the agenda of a meeting on the community's board.
          * @description The meeting's date, time, place and agenda cannot be changed afterwards.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["meetings_post_meeting_agenda"];
         delete?: never;
@@ -1238,7 +1552,12 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Cancel a meeting whose agenda is already posted. */
+        /**
+         * Cancel a meeting whose agenda is already posted.
+         * @description **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         post: operations["meetings_cancel_meeting"];
         delete?: never;
         options?: never;
@@ -1257,6 +1576,10 @@ export interface paths {
          * Download the full `evidence.zip` of a meeting whose resolutions are posted.
          * @description The file contains the notice of the resolutions, the board's signed log, and the minutes and
          *     scans that the notice refers to. The access is recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["meetings_download_meeting_evidence"];
         put?: never;
@@ -1274,12 +1597,21 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the minutes of a meeting as printable pages, for the attendees to sign. */
+        /**
+         * Get the minutes of a meeting as printable pages, for the attendees to sign.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         get: operations["meetings_print_meeting_minutes"];
         /**
          * Enter or correct the minutes of a meeting.
          * @description This is possible from the day of the meeting until a scan of the signed minutes is added. The
          *     majority for a resolution is based on all members in office on that day, including absent ones.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["meetings_record_meeting"];
         post?: never;
@@ -1302,6 +1634,10 @@ export interface paths {
          * Post the resolutions of a meeting on the community's board.
          * @description If any resolution has passed, a scan of the signed minutes is required. The entry lists the
          *     digests of the minutes and the scans. The minutes cannot be changed afterwards.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["meetings_post_meeting_resolutions"];
         delete?: never;
@@ -1323,6 +1659,10 @@ export interface paths {
          * Add a scan of the signed minutes.
          * @description Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A meeting can have up to 40 scans. Scans are
          *     not published.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["meetings_add_meeting_scan"];
         delete?: never;
@@ -1341,6 +1681,10 @@ export interface paths {
         /**
          * Download a scan of the signed minutes.
          * @description The access is recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["meetings_download_meeting_scan"];
         put?: never;
@@ -1348,6 +1692,10 @@ export interface paths {
         /**
          * Delete a scan of the signed minutes.
          * @description Not possible once the resolutions are posted.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         delete: operations["meetings_remove_meeting_scan"];
         options?: never;
@@ -1366,6 +1714,10 @@ export interface paths {
          * List the community's messages.
          * @description Only the preparatory group, supervisors and operators may do this. Verification codes are not
          *     listed, because they could reveal who is voting.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["messages_list"];
         put?: never;
@@ -1389,6 +1741,10 @@ export interface paths {
          * Send a test message to the caller's own phone.
          * @description Between 21:00 and 08:00, sending is delayed until the morning. A community can send five in an
          *     hour. Only the chair and operators may do this.
+         *
+         *     **Roles:** `chair`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["messages_try_out"];
         delete?: never;
@@ -1404,17 +1760,30 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the offices whose staff supervise a community. */
+        /**
+         * Get the offices whose staff supervise a community.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["offices_list_offices_above"];
         /**
          * Assign a community to a subdistrict office.
          * @description The staff of its earlier office lose their access immediately. Only operators may do this.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["offices_assign_office"];
         post?: never;
         /**
          * Remove a community from its subdistrict office.
          * @description Only operators may do this.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         delete: operations["offices_leave_office"];
         options?: never;
@@ -1432,6 +1801,10 @@ export interface paths {
         /**
          * List petitions.
          * @description Supervisors get all petitions. The chair and the members get only those that were submitted.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["petitions_list_petitions"];
         put?: never;
@@ -1453,6 +1826,10 @@ export interface paths {
          * Get a petition with the signers' names, as a supervisor.
          * @description The initiator can see who has read the names. No audit entry is written, because the chair can
          *     read the audit log.
+         *
+         *     **Roles:** `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["petitions_read_petition"];
         put?: never;
@@ -1473,6 +1850,10 @@ export interface paths {
         /**
          * Download the `evidence.zip` of a petition that was submitted, as a supervisor.
          * @description It has the signers' names, so the initiator can see who has downloaded it.
+         *
+         *     **Roles:** `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["petitions_download_petition_evidence"];
         put?: never;
@@ -1490,7 +1871,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the signatures of a petition as a printable page, as a supervisor. */
+        /**
+         * Get the signatures of a petition as a printable page, as a supervisor.
+         * @description **Roles:** `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         get: operations["petitions_print_petition"];
         put?: never;
         post?: never;
@@ -1507,13 +1893,22 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List a community's polls. */
+        /**
+         * List a community's polls.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["polls_list"];
         put?: never;
         /**
          * Create a poll.
          * @description The poll uses the community's rule set and saved overrides. Only the chair and members may do
          *     this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_begin"];
         delete?: never;
@@ -1529,11 +1924,20 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a poll. */
+        /**
+         * Get a poll.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["polls_show"];
         /**
          * Change a poll's texts and questions.
          * @description This is possible until the meeting is announced. Only the chair and members may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["polls_change"];
         post?: never;
@@ -1556,6 +1960,10 @@ export interface paths {
          * Announce the meeting (会议公告).
          * @description After this, the roll, the questions and the rules can no longer be changed. Only the chair may
          *     do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_announce"];
         delete?: never;
@@ -1576,6 +1984,10 @@ export interface paths {
         /**
          * Confirm a voter's identity.
          * @description Only tellers and canvassers may do this. They must first look at the voter's identity document.
+         *
+         *     **Roles:** `teller`, `canvasser`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["voting_attest"];
         delete?: never;
@@ -1597,6 +2009,10 @@ export interface paths {
          * Get a voter's flat and full name before confirming their identity.
          * @description The caller must be allowed to confirm this voter's identity. The access is recorded in the audit
          *     log.
+         *
+         *     **Roles:** `teller`, `canvasser`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["voting_look_up_voter"];
         delete?: never;
@@ -1623,6 +2039,10 @@ export interface paths {
          *     If the result has been published, the draft contains only the undecided questions. It always
          *     gets a new title, and inherits the same settings as a poll created with `…/next`. The timeline's
          *     `can_repeat` field tells you whether there are undecided questions that no later poll covers.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_begin_again"];
         delete?: never;
@@ -1643,6 +2063,10 @@ export interface paths {
         /**
          * Cancel a poll.
          * @description This is possible until the poll is counted. Only the chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_cancel"];
         delete?: never;
@@ -1662,6 +2086,10 @@ export interface paths {
          * Get the list of candidates as it would be published now.
          * @description The list is sorted by the names' stroke count and includes warnings. Only the preparatory group
          *     and supervisors may get it.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["nominations_propose"];
         put?: never;
@@ -1685,6 +2113,10 @@ export interface paths {
          * Announce a random draw for the order of candidates.
          * @description Only the chair may do this, and only before anybody can know the seed. The announcement is
          *     public at once and never changes. Another draw is possible only if there are new candidates.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["nominations_announce"];
         delete?: never;
@@ -1706,6 +2138,10 @@ export interface paths {
          * Enter the seed of the latest draw.
          * @description The seed can be entered only once, and not before the draw's `seed_from` time. Only the chair
          *     may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["nominations_enter_seed"];
         delete?: never;
@@ -1729,6 +2165,10 @@ export interface paths {
          *     the ballot and its votes are counted, but the seat goes to the next candidate by rank. The
          *     removal is public at once and cannot be undone. Only the chair may do this, and only until
          *     voting ends. Before the announcement, use `…/nominations/{nomination}/remove`.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["nominations_strike"];
         delete?: never;
@@ -1750,6 +2190,10 @@ export interface paths {
          * Confirm an owner's identity in advance.
          * @description Compare the owner's identity document with the roll first. For the next 180 days, the owner can
          *     use the same browser to sign in and to vote with their slip. This replaces their previous check.
+         *
+         *     **Roles:** `teller`, `canvasser`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["voting_confirm_check"];
         delete?: never;
@@ -1767,7 +2211,12 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Decline a request because the person is not the owner. */
+        /**
+         * Decline a request because the person is not the owner.
+         * @description **Roles:** `teller`, `canvasser`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         post: operations["voting_decline_check"];
         delete?: never;
         options?: never;
@@ -1788,6 +2237,10 @@ export interface paths {
          * See which owner is asking to be checked.
          * @description The caller must be a teller or canvasser who is allowed to confirm this owner's identity. The
          *     access is recorded in the audit log.
+         *
+         *     **Roles:** `teller`, `canvasser`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["voting_look_up_check"];
         delete?: never;
@@ -1808,6 +2261,10 @@ export interface paths {
          * Set the contact person whom owners can ask for help.
          * @description Web pages show the change at once, but slips only if they are printed afterwards. Only the chair
          *     and members may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["polls_set"];
         post?: never;
@@ -1827,6 +2284,10 @@ export interface paths {
         /**
          * List the documents of a folder.
          * @description The required role depends on the kind of documents in the folder.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`. For some folders, also `teller`, `canvasser`, `auditor`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["filing_list_documents"];
         put?: never;
@@ -1835,6 +2296,10 @@ export interface paths {
          * @description Accepts JPEG, PNG, WebP or PDF of at most 10 MiB. A folder holds at most 40 files. The required
          *     role depends on the folder: only the staff who are responsible for that kind of document may add
          *     one.
+         *
+         *     **Roles:** `chair`, `member`. For some folders, also `teller`, `canvasser`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["filing_add_document"];
         delete?: never;
@@ -1853,6 +2318,10 @@ export interface paths {
         /**
          * Download a document.
          * @description The access is recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`. For some folders, also `teller`, `canvasser`, `auditor`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["filing_download_document"];
         put?: never;
@@ -1860,6 +2329,10 @@ export interface paths {
         /**
          * Delete a document.
          * @description Not possible once a vote, the count or the filing depends on the document.
+         *
+         *     **Roles:** `chair`, `member`. For some folders, also `teller`, `canvasser`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         delete: operations["filing_remove_document"];
         options?: never;
@@ -1877,6 +2350,10 @@ export interface paths {
         /**
          * List the households with their slips and visits.
          * @description The list never shows who has voted. Canvassers get only their assigned buildings.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["slips_list_doors"];
         put?: never;
@@ -1897,6 +2374,10 @@ export interface paths {
         /**
          * Get printable lists of households by stairwell (上门名单).
          * @description Canvassers get only their assigned buildings.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["slips_print_lists"];
         put?: never;
@@ -1920,6 +2401,10 @@ export interface paths {
          * Draft the public notice for owners who were not reached (送达公告).
          * @description The notice lists the flats whose last visit or SMS failed. It has the kind `reminder`, and is
          *     frozen and posted like any other notice. Only the preparatory group may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["slips_draft_delivery_notice"];
         delete?: never;
@@ -1941,6 +2426,10 @@ export interface paths {
          * Set which deliveries need a photo.
          * @description A delivery without the required photo is still recorded, but it is marked in the register. Only
          *     the chair may set the rule.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["slips_set_photo_rule"];
         delete?: never;
@@ -1960,6 +2449,10 @@ export interface paths {
          * Get the printable register of deliveries (送达登记表).
          * @description It contains the recipients' names and signatures, so the access is recorded in the audit log.
          *     The preparatory group and supervisors may get it, and so may canvassers for their own buildings.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["slips_print_register"];
         put?: never;
@@ -1983,6 +2476,10 @@ export interface paths {
          * Extend voting (延期).
          * @description The chair may do this once, before voting ends, up to the limit set in the opening. It is
          *     recorded in the public log.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["opening_extend"];
         delete?: never;
@@ -2003,6 +2500,10 @@ export interface paths {
         /**
          * Record that the result was filed with the authority (备案).
          * @description Only the chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_file"];
         delete?: never;
@@ -2021,6 +2522,10 @@ export interface paths {
         /**
          * Get the progress of the filing.
          * @description Only the preparatory group and supervisors may do this.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["filing_show_filing"];
         put?: never;
@@ -2042,6 +2547,10 @@ export interface paths {
          * Download all documents for the filing office as `filing.zip`.
          * @description The preparatory group and supervisors may do this after the count. Downloads are logged, as the
          *     file has personal data.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["filing_download_bundle"];
         put?: never;
@@ -2065,6 +2574,10 @@ export interface paths {
          * Record a submission to the filing office, or the office's response.
          * @description This does not change the poll's state; use `…/file` for that. Only the preparatory group may
          *     call this route.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["filing_record_dealing"];
         delete?: never;
@@ -2087,6 +2600,10 @@ export interface paths {
          * Delete a contact with the filing office that was recorded by mistake.
          * @description Its uploaded files are also deleted. Only the preparatory group may do this, and only until the
          *     result is filed.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         delete: operations["filing_remove_dealing"];
         options?: never;
@@ -2106,6 +2623,10 @@ export interface paths {
          * Save the minutes.
          * @description The service adds the dates, figures and decisions when it prints `…/sheets/minutes`. Only the
          *     preparatory group may save.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["filing_write_minutes"];
         post?: never;
@@ -2128,6 +2649,10 @@ export interface paths {
          * Return a poll to an earlier state.
          * @description Only the chair may do this, until the meeting is announced. Publishing a list again restarts its
          *     full publication period.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_go_back"];
         delete?: never;
@@ -2150,6 +2675,10 @@ export interface paths {
          * @description This is needed if the rule set has no holiday calendar for the year, because the result then
          *     cannot become final automatically. If a reason is given, it can also make the result final
          *     early. Only the chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_make_final"];
         delete?: never;
@@ -2168,6 +2697,10 @@ export interface paths {
         /**
          * List the authorisations for proxies, guardians and assisted voting.
          * @description Canvassers see only their own buildings. Auditors have no access.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["papers_list_mandates"];
         put?: never;
@@ -2176,6 +2709,10 @@ export interface paths {
          * @description The poll's tellers and canvassers may do this until voting ends. The rule set limits proxies and
          *     can forbid some people to act as a proxy. An envelope returned under the authorisation is
          *     accepted once a scan of the authorisation is uploaded.
+         *
+         *     **Roles:** `teller`, `canvasser`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["papers_record_mandate"];
         delete?: never;
@@ -2198,6 +2735,10 @@ export interface paths {
          * Withdraw the authorisation for a proxy, a guardian or assisted voting.
          * @description The poll's tellers and canvassers may do this until the authorisation has been used to vote. The
          *     authorisation stays in the list.
+         *
+         *     **Roles:** `teller`, `canvasser`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         delete: operations["papers_withdraw_mandate"];
         options?: never;
@@ -2215,6 +2756,10 @@ export interface paths {
         /**
          * Get the settings that a new poll would inherit from this one.
          * @description Only the chair and members may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["polls_show_handover"];
         put?: never;
@@ -2222,6 +2767,10 @@ export interface paths {
          * Create a poll with the same settings as this one.
          * @description The earlier poll may be in any state and does not change. Only the chair and members may do
          *     this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_begin_next_vote"];
         delete?: never;
@@ -2241,6 +2790,10 @@ export interface paths {
          * List a poll's nominations.
          * @description The list contains no personal data unless names are requested. Only the preparatory group and
          *     supervisors may get it.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["nominations_list"];
         put?: never;
@@ -2248,6 +2801,10 @@ export interface paths {
          * Record a nomination that was submitted on paper.
          * @description Only the preparatory group may do this. A recommendation needs the nominee's consent. Give the
          *     nominee the returned secret.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["nominations_record"];
         delete?: never;
@@ -2267,6 +2824,10 @@ export interface paths {
          * List the forms whose senders have not been checked.
          * @description Open and review a form like a nomination. Its first review moves it to the list of nominations.
          *     Access to the names is recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["nominations_list_forms"];
         put?: never;
@@ -2290,6 +2851,10 @@ export interface paths {
          * Dismiss an unchecked form.
          * @description The sender can see the reason, and the published candidate list shows how many forms were
          *     dismissed. Any reviewer can still review the form later.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["nominations_dismiss_form"];
         delete?: never;
@@ -2310,6 +2875,10 @@ export interface paths {
         /**
          * Record that a staff member checked the nominee's identity document.
          * @description If the nominee was not verified by an SMS code, two staff members have to record this check.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["nominations_identify"];
         delete?: never;
@@ -2330,6 +2899,10 @@ export interface paths {
         /**
          * Get a nomination with its personal data.
          * @description The access is recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["nominations_look"];
         delete?: never;
@@ -2352,6 +2925,10 @@ export interface paths {
          * @description Use this if the nomination's `doubt` is `not_on_roll`, but the nominee is still an owner. The
          *     entry must have a similar name in the same flat, or the same name in another flat, and must not
          *     have a different ID number. Only the chair may do this. The reviews stay valid.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["nominations_match_nominee"];
         delete?: never;
@@ -2372,6 +2949,10 @@ export interface paths {
         /**
          * Upload the photo for a nomination that was submitted on paper.
          * @description The body is the file: JPEG, PNG or WebP, at most 10 MiB.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["nominations_record_photo"];
         delete?: never;
@@ -2390,6 +2971,10 @@ export interface paths {
         /**
          * Download a nominee's photo.
          * @description The access is recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["nominations_look_at_photo"];
         put?: never;
@@ -2414,6 +2999,10 @@ export interface paths {
          * @description Use this if the nominee has died, is no longer on the roll or is nominated twice. Only the chair
          *     may do this. The nomination becomes `rejected`. A published list shows the removal immediately,
          *     and must be published again. To undo a removal, reopen the review.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["nominations_remove_nominee"];
         delete?: never;
@@ -2435,6 +3024,10 @@ export interface paths {
          * Reset a nomination's reviews.
          * @description Use this after an objection or when there are new facts. The nomination is then reviewed again,
          *     even if the chair had removed the nominee.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["nominations_reopen"];
         delete?: never;
@@ -2457,6 +3050,10 @@ export interface paths {
          * @description The nomination is decided when two reviews have the same verdict. If the first two disagree, a
          *     third review decides. Only members of the preparatory group may review, and only if they are not
          *     candidates and did not recommend the nominee.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["nominations_review"];
         delete?: never;
@@ -2478,6 +3075,10 @@ export interface paths {
          * Record a withdrawal that was submitted on paper.
          * @description This is not possible if the nominee was verified by an SMS code. If they submitted the form
          *     online without a code, the withdrawal takes effect when a second staff member records it.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["nominations_record_withdrawal"];
         delete?: never;
@@ -2493,13 +3094,22 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List a poll's notices. */
+        /**
+         * List a poll's notices.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["notices_list"];
         put?: never;
         /**
          * Draft a notice from the poll's data.
          * @description Blanks that have to be filled in by hand are marked 【请填写】. Only the preparatory group may
          *     do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["notices_begin"];
         delete?: never;
@@ -2519,17 +3129,29 @@ export interface paths {
          * Get a notice.
          * @description For a draft, the response lists what is still missing. For a frozen notice, it lists where the
          *     notice was posted.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["notices_show"];
         /**
          * Change a draft's texts, dates or places.
          * @description Only the preparatory group may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["notices_change"];
         post?: never;
         /**
          * Discard a draft.
          * @description Only the preparatory group may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         delete: operations["notices_discard"];
         options?: never;
@@ -2550,6 +3172,10 @@ export interface paths {
          * Freeze a draft.
          * @description The notice becomes public and never changes again. Mistakes are corrected by another notice.
          *     Only the chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["notices_freeze"];
         delete?: never;
@@ -2565,7 +3191,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the posting records of a frozen notice. */
+        /**
+         * List the posting records of a frozen notice.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["notices_postings"];
         put?: never;
         /**
@@ -2573,6 +3204,10 @@ export interface paths {
          * @description The body is the photo: JPEG, PNG or WebP, at most 10 MiB. Location and camera data are removed.
          *     A posting record cannot be changed. Only the preparatory group, supervisors and canvassers may
          *     do this.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["notices_post"];
         delete?: never;
@@ -2591,6 +3226,10 @@ export interface paths {
         /**
          * Get the photo of a posting record.
          * @description The access is recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["notices_show_photo"];
         put?: never;
@@ -2612,6 +3251,10 @@ export interface paths {
          * Get a notice as A4 pages to print, with its attachments.
          * @description A draft is marked as a draft. Unlike the public page, this includes the published roll even
          *     after its publication period has ended. Canvassers have no access.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["notices_sheet"];
         put?: never;
@@ -2634,6 +3277,10 @@ export interface paths {
         /**
          * Give one answer to several objections.
          * @description Only the chair and members may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["objections_answer_many"];
         delete?: never;
@@ -2652,6 +3299,10 @@ export interface paths {
         /**
          * List the objections to a poll.
          * @description Only the chair, members and supervisors may do this.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["objections_list"];
         put?: never;
@@ -2673,6 +3324,10 @@ export interface paths {
         /**
          * Answer an objection or replace its answer.
          * @description Only the chair and members may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["objections_answer_one"];
         post?: never;
@@ -2696,6 +3351,10 @@ export interface paths {
          * @description Returns the ballots for the objection's `flat`, or for its `room` if no flat was given. Only
          *     supervisors may do this, and the access is recorded in the audit log. Returns `404` if the
          *     objection is not about a ballot.
+         *
+         *     **Roles:** `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["objections_look_at_ballots"];
         delete?: never;
@@ -2716,6 +3375,10 @@ export interface paths {
         /**
          * Get an objection's text and author.
          * @description The access is recorded in the audit log. Only the chair, members and supervisors may do this.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["objections_look"];
         delete?: never;
@@ -2740,6 +3403,10 @@ export interface paths {
          *     `override_reasons.notice`. Before the announced time, the poll then stays `announced` and voting
          *     runs as scheduled. After that time, voting begins immediately. If fewer days remain than the
          *     rules require, a reason in `override_reasons.vote_window` is needed too.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_open_voting"];
         delete?: never;
@@ -2760,6 +3427,10 @@ export interface paths {
         /**
          * Open the nomination period (报名).
          * @description Only the chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_open_nomination"];
         delete?: never;
@@ -2775,7 +3446,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the opening and the times at which the poll opens and closes. */
+        /**
+         * Get the opening and the times at which the poll opens and closes.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["opening_show"];
         put?: never;
         /**
@@ -2783,6 +3459,10 @@ export interface paths {
          * @description This locks all decisions made before the voting. Only the chair may do this, and only once. The
          *     poll then opens automatically at the announced time, if the posting records show that the
          *     meeting notice was posted for long enough.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["opening_prepare"];
         delete?: never;
@@ -2804,6 +3484,10 @@ export interface paths {
          * List the changes of owners that wait for approval.
          * @description After the announcement, every claim, correction or import that changes a unit's names creates
          *     one. The access is recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["claims_list_owner_changes"];
         delete?: never;
@@ -2825,6 +3509,10 @@ export interface paths {
          * Decide whether a change of owners applies to a poll.
          * @description The caller must be the chair or a member, and not the person who changed the roll. An approval
          *     is published in the poll's `late_owners`. It changes neither weights nor ballots already cast.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["claims_review_owner_change"];
         delete?: never;
@@ -2844,12 +3532,20 @@ export interface paths {
          * Get the state of a poll's paper ballots.
          * @description Shows the number of paper ballots in each state and the progress of the count, but never the
          *     totals. Canvassers have no access.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["papers_show"];
         put?: never;
         /**
          * Create serials for more paper ballots.
          * @description The serials are printed on the envelopes. Only tellers of the poll may do this.
+         *
+         *     **Roles:** `teller`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["papers_print"];
         delete?: never;
@@ -2869,6 +3565,10 @@ export interface paths {
          * List the areas of the valid paper ballots.
          * @description A client can use the list to check each area that is typed in. Only the poll's tellers may get
          *     it, during the paper count.
+         *
+         *     **Roles:** `teller`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["papers_list_areas"];
         put?: never;
@@ -2893,6 +3593,10 @@ export interface paths {
          * @description Use this if two tellers agreed on the totals but one of them cannot confirm the sheet. Any two
          *     tellers then count again. The poll's tellers may do this until the sheet is sealed. The reason
          *     is stored with the count.
+         *
+         *     **Roles:** `teller`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["papers_begin_anew"];
         delete?: never;
@@ -2911,6 +3615,10 @@ export interface paths {
         /**
          * List the openings of the ballot boxes, with their times and witnesses.
          * @description Canvassers have no access.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["papers_show_boxes"];
         put?: never;
@@ -2919,6 +3627,10 @@ export interface paths {
          * @description The poll's tellers and the chair may do this after voting ends. It cannot be changed, and no
          *     envelope can be recorded afterwards. It therefore fails with `boxes_unbalanced` or
          *     `envelopes_unsettled` while envelopes are not accounted for.
+         *
+         *     **Roles:** `chair`, `teller`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["papers_record_box_opening"];
         delete?: never;
@@ -2942,6 +3654,10 @@ export interface paths {
          *     envelopes. Once two people have entered the same details, the box's envelopes can be recorded
          *     with `…/papers/return`. Until then, entering different details replaces the earlier ones. To
          *     correct a confirmed box, two people send the same new details with the same `reason`.
+         *
+         *     **Roles:** `chair`, `teller`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["papers_confirm_box"];
         delete?: never;
@@ -2963,6 +3679,10 @@ export interface paths {
          * Get the key for your unfinished count.
          * @description A client can use the key to encrypt the ballots that it stores locally. Each person who may count
          *     has their own key, which the first request creates. Sealing the tally sheet deletes all keys.
+         *
+         *     **Roles:** `teller`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["papers_create_draft_key"];
         delete?: never;
@@ -2985,6 +3705,10 @@ export interface paths {
          * @description Each A4 page has a label with the serial and the voter's address. The label is cut off and put
          *     on the envelope. The ballot below it shows only the questions and the area. Only the poll's
          *     tellers may do this.
+         *
+         *     **Roles:** `teller`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["papers_forms"];
         delete?: never;
@@ -3003,6 +3727,10 @@ export interface paths {
         /**
          * Show which of a building's paper ballots have been handed out.
          * @description Only tellers and canvassers of the poll may do this. Canvassers see only their own buildings.
+         *
+         *     **Roles:** `teller`, `canvasser`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["papers_show_hand_outs"];
         put?: never;
@@ -3012,6 +3740,10 @@ export interface paths {
          *     out. Upload a photo of the signed list to the returned `folder`. Whoever records a hand-out
          *     cannot receive those envelopes. A list that is added after voting ends goes into the filing, but
          *     the result still discloses its ballots as unrecorded.
+         *
+         *     **Roles:** `teller`, `canvasser`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["papers_record_hand_out"];
         delete?: never;
@@ -3033,6 +3765,10 @@ export interface paths {
          * Record that a voter received the paper ballot (已送达).
          * @description Only tellers and canvassers of the poll may do this. Canvassers are limited to their assigned
          *     buildings.
+         *
+         *     **Roles:** `teller`, `canvasser`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["papers_hand_over"];
         delete?: never;
@@ -3054,6 +3790,10 @@ export interface paths {
          * Issue paper ballots to voters.
          * @description Issues paper ballots to the listed voters or to everybody in a building. If no serials are
          *     given, the next unused ones are taken. Only tellers of the poll may do this.
+         *
+         *     **Roles:** `teller`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["papers_issue"];
         delete?: never;
@@ -3073,6 +3813,10 @@ export interface paths {
          * List all paper ballots with their state.
          * @description The paper ballots are listed in the order in which they were printed. Only tellers of the poll
          *     may do this.
+         *
+         *     **Roles:** `teller`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["papers_list"];
         put?: never;
@@ -3093,6 +3837,10 @@ export interface paths {
         /**
          * List the envelopes that still need a second teller's entry.
          * @description Only tellers of the poll may do this.
+         *
+         *     **Roles:** `teller`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["papers_show_offline"];
         /**
@@ -3102,6 +3850,10 @@ export interface paths {
          *     until the boxes are opened or, in a poll without boxes, 48 hours have passed.
          *     During that time the count does not start,
          *     and the log shows only hashes.
+         *
+         *     **Roles:** `teller`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["papers_prepare_offline"];
         post?: never;
@@ -3123,6 +3875,10 @@ export interface paths {
         /**
          * Discard the pending entries for an envelope.
          * @description Only tellers of the poll may do this.
+         *
+         *     **Roles:** `teller`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["papers_discard_entries"];
         delete?: never;
@@ -3145,6 +3901,10 @@ export interface paths {
          * @description Copy the data from the signed form, which must have been uploaded to `…/documents/offline`. The
          *     envelope is accepted when two tellers have entered the same data. Only tellers of the poll may
          *     do this.
+         *
+         *     **Roles:** `teller`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["papers_enter_envelope"];
         delete?: never;
@@ -3170,6 +3930,10 @@ export interface paths {
          *
          *     If an objection to the voter's earlier envelope was upheld, the new one replaces it. This works
          *     once, while voting is open, and only if the voter brings the envelope in person.
+         *
+         *     **Roles:** `chair`, `teller`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["papers_receive"];
         delete?: never;
@@ -3191,6 +3955,10 @@ export interface paths {
          * Accept an envelope that somebody else rejected.
          * @description The poll's tellers and the chair may do this until the log closes. The result names whoever
          *     reversed a rejection.
+         *
+         *     **Roles:** `chair`, `teller`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["papers_reverse_rejection"];
         delete?: never;
@@ -3209,6 +3977,10 @@ export interface paths {
         /**
          * Show the rejected envelopes, and the voters with several valid ones.
          * @description The poll's tellers and the chair may do this. Both lists are empty once the log is closed.
+         *
+         *     **Roles:** `chair`, `teller`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["papers_show_envelope_review"];
         put?: never;
@@ -3229,12 +4001,20 @@ export interface paths {
         /**
          * Download the scan of the tally sheet.
          * @description The download is recorded in the audit log. Canvassers have no access.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["papers_show_scan"];
         /**
          * Upload the scan of the signed tally sheet.
          * @description Send a JPEG, PNG, WebP or PDF of up to 10 MiB. It replaces an earlier scan. Only the two tellers
          *     who counted may do this.
+         *
+         *     **Roles:** `teller`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["papers_keep_scan"];
         post?: never;
@@ -3259,6 +4039,10 @@ export interface paths {
          *     uploads the scan of the sheet. The other teller checks the scan and then calls this route.
          *
          *     Sealing a recount signs the corrected result and restarts the objection period.
+         *
+         *     **Roles:** `teller`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["papers_seal"];
         delete?: never;
@@ -3280,6 +4064,10 @@ export interface paths {
          * Choose which of a voter's envelopes counts.
          * @description The choice takes effect when two people have sent the same serial. The poll's tellers and the
          *     chair may do this until the log closes, except for whoever issued the replacement.
+         *
+         *     **Roles:** `chair`, `teller`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["papers_choose_envelope"];
         delete?: never;
@@ -3298,6 +4086,10 @@ export interface paths {
         /**
          * Get the tally sheet as a printable page.
          * @description The page has spaces for both tellers' signatures. Canvassers have no access.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["papers_print_sheet"];
         put?: never;
@@ -3322,6 +4114,10 @@ export interface paths {
          * @description Totals are entered after voting ends, by number of voters and by area. If the two tellers'
          *     totals differ, the tellers see which entries differ and count again. Only the poll's tellers may
          *     do this.
+         *
+         *     **Roles:** `teller`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["papers_tally"];
         delete?: never;
@@ -3341,6 +4137,10 @@ export interface paths {
          * Get the totals on which both tellers agree.
          * @description The totals are printed on the tally sheet, which the tellers sign by hand. Canvassers have no
          *     access.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["papers_totals"];
         put?: never;
@@ -3364,6 +4164,10 @@ export interface paths {
          * Preview a step without performing it.
          * @description The preview fails for the same reasons as the step itself. Nothing is changed or logged. Only
          *     the chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_preview_step"];
         delete?: never;
@@ -3385,6 +4189,10 @@ export interface paths {
          * Publish the list of candidates (候选人公示).
          * @description If this replaces an earlier list, the full publication period starts again. Only the chair may
          *     do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["nominations_publish"];
         delete?: never;
@@ -3406,6 +4214,10 @@ export interface paths {
          * Publish the result (结果公示).
          * @description This starts the objection period, after which the result becomes final automatically. The
          *     request is refused while an objection is unanswered. Only the chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_publish_result"];
         delete?: never;
@@ -3427,6 +4239,10 @@ export interface paths {
          * Publish the result although some objections are unanswered.
          * @description Works like `publish-result`, but also publishes the reason and the number of missing answers.
          *     Only the chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_publish_result_before_answers"];
         delete?: never;
@@ -3448,6 +4264,10 @@ export interface paths {
          * Publish a version of the roll (名册公示).
          * @description A corrected version replaces the earlier one and restarts the publication period. Only the chair
          *     may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_publish_roll"];
         delete?: never;
@@ -3463,13 +4283,22 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the reminders sent to whole stairwells, and count the reminders that voters requested. */
+        /**
+         * List the reminders sent to whole stairwells, and count the reminders that voters requested.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["voting_list_reminders"];
         put?: never;
         /**
          * Remind the voters in a stairwell who have not voted yet.
          * @description The chair can do this at most once every three days per stairwell. Messages are held back
          *     between 21:00 and 08:00. The response does not reveal the recipients.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["voting_remind_stair"];
         delete?: never;
@@ -3492,6 +4321,10 @@ export interface paths {
          * @description This is possible once a result with a tie for seats is published, if the rule set allows
          *     re-votes. The re-vote starts as a draft and follows the usual steps, but nobody else can be
          *     nominated. Only the chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_begin_revote"];
         delete?: never;
@@ -3507,7 +4340,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the poll's timeline: its state, the next step, and what blocks it. */
+        /**
+         * Get the poll's timeline: its state, the next step, and what blocks it.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["polls_road"];
         put?: never;
         post?: never;
@@ -3524,13 +4362,22 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a poll's rules with their sources. */
+        /**
+         * Get a poll's rules with their sources.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["polls_rules_shown"];
         /**
          * Override rules for a poll.
          * @description Only the chair may do this, until the roll is published. An override of a statutory rule (basis
          *     `L`) must still obey the law. It can set a longer minimum period, an earlier deadline or a
          *     narrower limit, or add `follows_majority` as a second tally.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["polls_choose_rules"];
         post?: never;
@@ -3550,6 +4397,10 @@ export interface paths {
         /**
          * Get a poll's rulings and the ones that you can make.
          * @description The chair, members, supervisors, the poll's tellers and the operator may do this.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["rulings_show_rulings"];
         put?: never;
@@ -3558,6 +4409,10 @@ export interface paths {
          * @description The proposal replaces your earlier one, and has no effect until somebody else confirms it.
          *     Candidates cannot rule. Whoever voided a ballot or upheld the objection cannot annul, and the
          *     operator takes part only in orders.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["rulings_propose_ruling"];
         delete?: never;
@@ -3582,6 +4437,10 @@ export interface paths {
          *
          *     An account counts as the same person as whoever last reset its password, or invited it after the
          *     meeting was announced.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["rulings_confirm_ruling"];
         delete?: never;
@@ -3600,12 +4459,20 @@ export interface paths {
         /**
          * Download the scan of an order.
          * @description The download is recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["rulings_download_order"];
         /**
          * Upload the scan of an order that you proposed.
          * @description Send a JPEG, PNG, WebP or PDF of up to 10 MiB. The public result then warns of the order, but
          *     the scan stays private. To replace the scan, propose the order again.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["rulings_upload_order"];
         post?: never;
@@ -3628,6 +4495,10 @@ export interface paths {
          * Withdraw a proposed ruling.
          * @description You can withdraw your own proposal. A supervisor, or the operator if there is none, can also
          *     dismiss somebody else's order.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["rulings_withdraw_ruling"];
         delete?: never;
@@ -3651,6 +4522,10 @@ export interface paths {
          *     run-off starts as a draft with the options listed in the certificate's `run_off` field, which
          *     cannot be changed. It follows the usual steps, but cannot lead to another run-off. Only the
          *     chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_create_run_off"];
         delete?: never;
@@ -3671,6 +4546,10 @@ export interface paths {
          * @description The response contains only counts of voters, never an area or an address. The figures for paper
          *     ballots are available once two tellers agree, and those for electronic ballots once the poll is
          *     counted. Canvassers have no access.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["counting_show_secrecy"];
         put?: never;
@@ -3691,6 +4570,10 @@ export interface paths {
         /**
          * List each unit's estimated share of a poll's costs, for staff.
          * @description For a draft poll, the shares are calculated from the latest version of the roll.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["polls_list_shares"];
         put?: never;
@@ -3708,7 +4591,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the table of shares as a printable page. */
+        /**
+         * Get the table of shares as a printable page.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         get: operations["polls_print_shares"];
         put?: never;
         post?: never;
@@ -3725,7 +4613,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Download the table of shares as `.xlsx`. */
+        /**
+         * Download the table of shares as `.xlsx`.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         get: operations["polls_export_shares"];
         put?: never;
         post?: never;
@@ -3747,6 +4640,10 @@ export interface paths {
          * @description Auditors cannot get the blank forms. Canvassers cannot get `boxes`, `poster` or `summary`
          *     (汇总表). Only the preparatory group and supervisors can get the others. `details` (明细表) and
          *     `members` (当选名单) have personal data, so the audit log records each access.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`. For some sheets, also `teller`, `canvasser`, `auditor`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["filing_print_sheet"];
         put?: never;
@@ -3767,6 +4664,10 @@ export interface paths {
         /**
          * Count delivered and undelivered slips by building and stairwell.
          * @description Canvassers get only their assigned buildings.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["slips_by_stair"];
         put?: never;
@@ -3775,6 +4676,10 @@ export interface paths {
          * @description The people who delivered the slip or recorded the delivery are no longer allowed to confirm this
          *     voter's identity. Tellers and the preparatory group may record deliveries, and so may canvassers
          *     for their own buildings.
+         *
+         *     **Roles:** `chair`, `member`, `teller`, `canvasser`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["slips_deliver"];
         delete?: never;
@@ -3795,6 +4700,10 @@ export interface paths {
          * @description The list shows which slips are still to be delivered, and serves as proof of delivery for the
          *     others. Canvassers get only their assigned buildings. The `open` filter excludes households that
          *     were `served` with a paper ballot or a public notice instead.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["slips_list"];
         put?: never;
@@ -3819,6 +4728,10 @@ export interface paths {
          * @description The slip then counts as not delivered. The record is kept, and the people named in it still must
          *     not confirm the voter's identity. Only the person who delivered the slip, the person who
          *     recorded the delivery, and the chair may do this.
+         *
+         *     **Roles:** `chair`, `member`, `teller`, `canvasser`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["slips_take_back"];
         delete?: never;
@@ -3840,6 +4753,10 @@ export interface paths {
          * Get slips for printing.
          * @description If the service generates the credentials, the request is logged as an access to credentials.
          *     Only the chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["slips_print"];
         delete?: never;
@@ -3862,6 +4779,10 @@ export interface paths {
          * @description Each A4 page has four slips with QR codes and stubs. With `"size": "whole"`, each page has one
          *     slip in a large font, with pictures. Only the chair may do this. If an authority generates the
          *     credentials, it prints the slips instead.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["slips_sheet"];
         delete?: never;
@@ -3880,6 +4801,10 @@ export interface paths {
         /**
          * List the tellers (监票人、计票人) and canvassers (三长) of a poll.
          * @description Canvassers may not use this endpoint.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["polls_serving"];
         put?: never;
@@ -3901,6 +4826,10 @@ export interface paths {
          * List what colleagues can confirm about a poll's staff.
          * @description Use this after the errors `accounts_linked`, `witness_password_reset`, `same_person`,
          *     `staff_namesake` and `needed_for_ruling`.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["polls_show_staff_questions"];
         put?: never;
@@ -3924,6 +4853,10 @@ export interface paths {
          * Confirm something about a colleague.
          * @description You must not be linked to their account or have an interest in the outcome. Confirming a `reset`
          *     or an `invitation` revokes the account's API tokens, and does not change its earlier acts.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_confirm_staff_question"];
         delete?: never;
@@ -3944,12 +4877,20 @@ export interface paths {
          * Appoint a teller or canvasser for a poll.
          * @description The person must be on the community's staff. Candidates of the poll and staff of the property
          *     company are refused. Only the chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["polls_name"];
         post?: never;
         /**
          * Dismiss a teller or canvasser of a poll.
          * @description Only the chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         delete: operations["polls_dismiss"];
         options?: never;
@@ -3964,7 +4905,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the steps that a poll has taken. */
+        /**
+         * List the steps that a poll has taken.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["polls_history"];
         put?: never;
         post?: never;
@@ -3981,7 +4927,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a poll's team. */
+        /**
+         * Get a poll's team.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         get: operations["polls_show_team"];
         put?: never;
         /**
@@ -3993,6 +4944,10 @@ export interface paths {
          *     in a paper-only poll, or `others` if you appoint them separately or will prepare the opening
          *     with `service_key`. Only the chair may do this, until the opening is prepared or, if the
          *     service holds the key, until voting opens.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_name_team"];
         delete?: never;
@@ -4013,6 +4968,10 @@ export interface paths {
         /**
          * Create your own trustee link.
          * @description Your previous link stops working. The response is 404 unless you are on the team and hold a key.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["trustees_create_own_link"];
         delete?: never;
@@ -4033,6 +4992,10 @@ export interface paths {
         /**
          * Create a new invitation for a colleague who has not joined yet.
          * @description The previous invitation stops working. Only the chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_renew_team_invitation"];
         delete?: never;
@@ -4056,6 +5019,10 @@ export interface paths {
          *     alternates is drawn under every rule set. The announcement is published at once and recorded in
          *     the log. A poll has only one such draw, unless a recount changes who is tied. Only the chair may
          *     do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_announce_lot"];
         delete?: never;
@@ -4076,6 +5043,10 @@ export interface paths {
         /**
          * Enter the seed of the draw between tied candidates.
          * @description The seed can be entered only once, and not before it can be known. Only the chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["polls_enter_seed"];
         delete?: never;
@@ -4091,12 +5062,21 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the trustees and the state of their key ceremony. */
+        /**
+         * Get the trustees and the state of their key ceremony.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["trustees_show"];
         put?: never;
         /**
          * Appoint the trustees and create a link for each.
          * @description Only the chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["trustees_name"];
         delete?: never;
@@ -4117,6 +5097,10 @@ export interface paths {
         /**
          * Create a new link for a trustee.
          * @description The previous link stops working. Only the chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["trustees_relink"];
         delete?: never;
@@ -4136,6 +5120,10 @@ export interface paths {
          * Get turnout and delivered slips by building and stairwell.
          * @description Canvassers get only their assigned buildings. Like the list endpoints, it returns `.xlsx` if the
          *     `Accept` header asks for it.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["voting_by_stair"];
         put?: never;
@@ -4157,6 +5145,10 @@ export interface paths {
          * Get the turnout by day.
          * @description Paper ballots are included; voided ballots are not. Canvassers get only their assigned
          *     buildings.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["voting_count_by_day"];
         put?: never;
@@ -4182,6 +5174,10 @@ export interface paths {
          *     second delivery is stored as a conflict. The person who delivered the slip is no longer allowed
          *     to confirm this voter's identity. Tellers and the preparatory group may record visits, and so
          *     may canvassers for their own buildings.
+         *
+         *     **Roles:** `chair`, `member`, `teller`, `canvasser`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["slips_record_visit"];
         delete?: never;
@@ -4201,6 +5197,10 @@ export interface paths {
          * Get the photo of a visit.
          * @description The preparatory group, supervisors, and canvassers (for their own buildings) may do this. It is
          *     recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["slips_show_visit_photo"];
         put?: never;
@@ -4225,6 +5225,10 @@ export interface paths {
          * @description This also withdraws the delivery that the visit recorded. If a conflicting visit reported the
          *     same slip, that visit's delivery counts instead. The request is idempotent. Only the person who
          *     made the visit and the chair may do this.
+         *
+         *     **Roles:** `chair`, `member`, `teller`, `canvasser`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["slips_withdraw_visit"];
         delete?: never;
@@ -4244,6 +5248,10 @@ export interface paths {
          * List the pending requests for paper ballots and new slips.
          * @description This list is for the staff who deliver slips. Canvassers see only the requests from their
          *     assigned buildings.
+         *
+         *     **Roles:** `chair`, `member`, `teller`, `canvasser`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["voting_list_requests"];
         put?: never;
@@ -4267,6 +5275,10 @@ export interface paths {
          * Mark a request as done.
          * @description This is not needed after replacing the slip or handing over the paper ballot, because these
          *     close the request automatically.
+         *
+         *     **Roles:** `chair`, `member`, `teller`, `canvasser`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["voting_finish_request"];
         delete?: never;
@@ -4287,6 +5299,10 @@ export interface paths {
         /**
          * Get the callback numbers that absent owners left with a request.
          * @description The access is recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `teller`, `canvasser`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["voting_show_callbacks"];
         delete?: never;
@@ -4302,13 +5318,22 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the number of voters, and who generates their credentials. */
+        /**
+         * Get the number of voters, and who generates their credentials.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["voters_show"];
         put?: never;
         /**
          * Freeze the announced roll as the poll's voter list.
          * @description This also sets who generates the credentials, and issues a slip to every voter. Only the chair
          *     may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["voters_freeze"];
         delete?: never;
@@ -4330,6 +5355,10 @@ export interface paths {
          * Export `voters.json` for the authority that generates the credentials.
          * @description The file contains addresses, masked names and serials. Each export is logged. Only the chair may
          *     do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["voters_export"];
         delete?: never;
@@ -4351,6 +5380,10 @@ export interface paths {
          * Import `points.json` from the credential authority.
          * @description The file contains a public credential for each voter and replaces an earlier import. Only the
          *     chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["voters_import"];
         delete?: never;
@@ -4372,6 +5405,10 @@ export interface paths {
          * Replace a voter's slip.
          * @description The previous serial becomes void. If it was sent by SMS, the owner is notified by SMS. The new
          *     slip has to be printed afterwards. Only the chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["slips_reissue"];
         delete?: never;
@@ -4393,6 +5430,10 @@ export interface paths {
          * Get the QR code of a voter's slip as PNG.
          * @description Only the chair may do this, and only if the service generates the credentials. It is logged as
          *     an access to credentials.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["slips_code"];
         delete?: never;
@@ -4416,6 +5457,10 @@ export interface paths {
          *     new slip cannot be printed. Only the chair may do this, and only if the service generates the
          *     credentials. Between 21:00 and 08:00, sending is delayed until the morning. If voting ends
          *     before then, the request is refused.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["slips_send"];
         delete?: never;
@@ -4437,6 +5482,10 @@ export interface paths {
          * Void a voter's slip without replacing it.
          * @description Use this if another person has the slip, or if the voter prefers a paper ballot. If the slip was
          *     sent by SMS, another SMS tells the owner that it is void. Only the chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["slips_void"];
         delete?: never;
@@ -4458,6 +5507,10 @@ export interface paths {
          * Void (作废) a ballot that somebody else cast in the voter's name.
          * @description The decision is recorded in the public log. The voter can vote again until voting ends. Only the
          *     chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["voting_take_out"];
         delete?: never;
@@ -4479,12 +5532,20 @@ export interface paths {
          * Begin a rehearsal (彩排).
          * @description Creates a separate community with the same flats, the same staff and fictional owners. Legal
          *     waiting periods do not apply in it, and it is deleted after a week. Only the chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["communities_rehearse"];
         /**
          * End a rehearsal.
          * @description Deletes the community in the URL with all its data. That community must be a rehearsal. Only its
          *     chair may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         delete: operations["communities_end_rehearsal"];
         options?: never;
@@ -4502,6 +5563,10 @@ export interface paths {
         /**
          * Get the retention periods of personal data and the upcoming erasures.
          * @description Only the preparatory group and supervisors may do this.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["communities_show_retention"];
         put?: never;
@@ -4526,12 +5591,20 @@ export interface paths {
          * @description The community's polls, named lists, petitions, roll versions, decided claims and issues are kept
          *     during the hold. Only the chair and supervisors may do this. A supervisor takes over a hold that
          *     exists; the chair cannot replace a supervisor's hold.
+         *
+         *     **Roles:** `chair`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["communities_place_hold"];
         /**
          * Remove the hold that blocks erasure.
          * @description Overdue erasures are announced again and carried out 30 days later. Only the chair and
          *     supervisors may do this, and only a supervisor lifts a supervisor's hold.
+         *
+         *     **Roles:** `chair`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         delete: operations["communities_lift_hold"];
         options?: never;
@@ -4546,7 +5619,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the buildings with their number of units. */
+        /**
+         * List the buildings with their number of units.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["units_buildings"];
         put?: never;
         post?: never;
@@ -4567,6 +5645,10 @@ export interface paths {
          * Get an overview of one flat and its owner.
          * @description Names are masked; `…/units/{unit}/look` returns the full names. Canvassers see only their
          *     buildings. Auditors have no access.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["units_card"];
         put?: never;
@@ -4594,6 +5676,10 @@ export interface paths {
          *
          *     Some rows need a decision first, such as those without an ID number. List the problems with
          *     `GET …/imports/{import}/causes`, and resolve each with `POST …/causes/decisions`.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["imports_begin_with_rows"];
         delete?: never;
@@ -4609,7 +5695,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List a community's roll imports. */
+        /**
+         * List a community's roll imports.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["imports_list"];
         put?: never;
         /**
@@ -4617,6 +5708,10 @@ export interface paths {
          * @description Accepts `.xlsx`, `.xls`, `.et`, `.docx`, HTML, and `.csv` in UTF-8, GB18030 or UTF-16, regardless
          *     of the file name. The roll does not change yet: resolve the flagged rows with `…/decisions`, then
          *     finish with `…/take`. Only the chair and members may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["imports_begin"];
         delete?: never;
@@ -4632,13 +5727,22 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get an import with a preview of its result. */
+        /**
+         * Get an import with a preview of its result.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["imports_see"];
         put?: never;
         post?: never;
         /**
          * Discard an import and delete its file.
          * @description Only the chair and members may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         delete: operations["imports_discard"];
         options?: never;
@@ -4659,6 +5763,10 @@ export interface paths {
          * Upload the completed workbook of rows to review.
          * @description The answers replace the file's cells and are checked like any other cell. Only the chair and
          *     members may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["imports_answer"];
         delete?: never;
@@ -4678,6 +5786,10 @@ export interface paths {
          * List the reasons why rows of an import need a decision.
          * @description The rows are grouped by cause. Each cause needs only one decision, no matter how many rows it
          *     affects.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["imports_causes"];
         put?: never;
@@ -4701,6 +5813,10 @@ export interface paths {
          * Answer a question about an import with a predefined answer.
          * @description The answer is stored as a batch of decisions, and undone like one. Only the chair and members
          *     may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["imports_answer_import_question"];
         delete?: never;
@@ -4722,6 +5838,10 @@ export interface paths {
          * Apply one decision to all rows that have the same problem.
          * @description If the decision does not solve a row's problem, that row stays unchanged. Only the chair and
          *     members may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["imports_decide_cause"];
         delete?: never;
@@ -4737,7 +5857,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get one question about an import, with its predefined answers. */
+        /**
+         * Get one question about an import, with its predefined answers.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["imports_show_import_question"];
         put?: never;
         post?: never;
@@ -4754,7 +5879,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List what an import would change in the roll. */
+        /**
+         * List what an import would change in the roll.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["imports_changes"];
         put?: never;
         post?: never;
@@ -4771,12 +5901,21 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the columns of an import with samples of their cells. */
+        /**
+         * List the columns of an import with samples of their cells.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["imports_columns"];
         /**
          * Set which field each column of an import maps to.
          * @description Replaces the previous mapping and is also used for the community's next file. Only the chair and
          *     members may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["imports_map"];
         post?: never;
@@ -4793,7 +5932,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the automatic corrections of an import. */
+        /**
+         * List the automatic corrections of an import.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["imports_corrections"];
         put?: never;
         post?: never;
@@ -4813,6 +5957,10 @@ export interface paths {
         /**
          * List the decisions about an import.
          * @description A batch of decisions is listed as one item. Pass its id as `of` to list the batch row by row.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["imports_decisions"];
         put?: never;
@@ -4820,6 +5968,10 @@ export interface paths {
          * Make a decision about a row of an import.
          * @description A later decision of the same kind replaces an earlier one. Only the chair and members may do
          *     this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["imports_take"];
         delete?: never;
@@ -4841,6 +5993,10 @@ export interface paths {
         /**
          * Undo a decision about one row, or a whole batch of decisions.
          * @description Only the chair and members may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         delete: operations["imports_undo"];
         options?: never;
@@ -4860,6 +6016,10 @@ export interface paths {
          * @description Give it to those who have the data, such as the developer or the property company. It has
          *     addresses and owners' names, but no ID or phone numbers. Only the chair and members may download
          *     it, and the download is recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["imports_questions"];
         put?: never;
@@ -4881,6 +6041,10 @@ export interface paths {
          * List the rows of an import that are not accepted.
          * @description Lists rows that need a decision, are blocked by other rows or were excluded, and lines that are
          *     not data rows.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["imports_list_rows"];
         put?: never;
@@ -4904,6 +6068,10 @@ export interface paths {
          * Get a row of an import with its unmasked data.
          * @description Use it to compare the row with documents. Only the chair and members may do this. The access is
          *     recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["imports_look"];
         delete?: never;
@@ -4929,6 +6097,10 @@ export interface paths {
          *
          *     If you get `rows_wait`, list the problems with `GET …/imports/{import}/causes`, and resolve each
          *     with `POST …/causes/decisions`. Then try again with the `ETag` of the last decision.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["imports_accept"];
         delete?: never;
@@ -4950,6 +6122,10 @@ export interface paths {
          * Record whether owners with the same name are one person.
          * @description A merge corrects the roll and is kept by later imports. It does not affect polls that are
          *     already announced. Only the chair and members may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["rolls_answer_namesakes"];
         delete?: never;
@@ -4971,6 +6147,10 @@ export interface paths {
          * List owners who have the same name and may be one person.
          * @description There is one question for each name. Until it is answered, the owners count as different people
          *     and polls have the warning `namesakes_unanswered`. The access is recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["rolls_list_namesakes"];
         delete?: never;
@@ -4986,7 +6166,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the stairwells of the newest version of the roll, with their voters and area. */
+        /**
+         * List the stairwells of the newest version of the roll, with their voters and area.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["units_roll_stairs"];
         put?: never;
         post?: never;
@@ -5006,6 +6191,10 @@ export interface paths {
         /**
          * List the units of the newest version of the roll.
          * @description Canvassers get only their assigned buildings.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["units_list"];
         put?: never;
@@ -5032,6 +6221,10 @@ export interface paths {
          *     polls get the correction when they are announced. If a phone number changes, the service logs
          *     the change, notifies the old number and revokes that owner's passes. Only the chair and members
          *     may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["units_correct"];
         delete?: never;
@@ -5052,6 +6245,10 @@ export interface paths {
         /**
          * Get a unit's right holders and their contact data.
          * @description The request and its purpose are recorded in the audit log. Canvassers see only names.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `canvasser`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["units_look"];
         delete?: never;
@@ -5072,6 +6269,10 @@ export interface paths {
         /**
          * Preview how correcting a unit would affect owners.
          * @description It changes nothing. Only the chair and members may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["units_effects"];
         delete?: never;
@@ -5087,7 +6288,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the versions of the roll. */
+        /**
+         * List the versions of the roll.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["rolls_list"];
         put?: never;
         post?: never;
@@ -5104,7 +6310,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get a roll version, including the number of findings that need review. */
+        /**
+         * Get a roll version, including the number of findings that need review.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["rolls_show"];
         put?: never;
         post?: never;
@@ -5121,7 +6332,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the differences between a version and an older one. */
+        /**
+         * List the differences between a version and an older one.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["rolls_changes"];
         put?: never;
         post?: never;
@@ -5142,6 +6358,10 @@ export interface paths {
          * List pairs of voters who share some right holders, but not all.
          * @description The two voters are not merged, but somebody has to check each pair. If more than ten voters
          *     share one right holder, each of them is paired only with the next one.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["rolls_list_overlaps"];
         put?: never;
@@ -5164,6 +6384,10 @@ export interface paths {
         /**
          * Record why two overlapping voters are not merged.
          * @description Only the chair and members may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["rolls_decide_overlap"];
         delete?: never;
@@ -5182,6 +6406,10 @@ export interface paths {
         /**
          * Preview how restoring an older version of the roll would affect owners.
          * @description Only the chair and members may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["rolls_effects"];
         put?: never;
@@ -5205,6 +6433,10 @@ export interface paths {
          * Restore an older version of the roll.
          * @description The content is copied into a new version, so no version is lost. Polls whose meeting was
          *     announced keep their roll. Only the chair and members may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["rolls_restore"];
         delete?: never;
@@ -5220,7 +6452,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the voters of a roll version, masked as on the public roll. */
+        /**
+         * List the voters of a roll version, masked as on the public roll.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["rolls_voters"];
         put?: never;
         post?: never;
@@ -5241,6 +6478,10 @@ export interface paths {
          * List the saved word replacements for imports.
          * @description If all rows with the same problem contain the same word, the decision about these rows is saved
          *     as a replacement. It is then also applied to the community's other files.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["imports_list_words"];
         put?: never;
@@ -5265,6 +6506,10 @@ export interface paths {
          * Delete a saved word replacement.
          * @description Unfinished and future imports then need a new decision about the word. Only the chair and
          *     members may do this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         delete: operations["imports_forget_word"];
         options?: never;
@@ -5279,13 +6524,22 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the rules that the community has adopted. */
+        /**
+         * Get the rules that the community has adopted.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["polls_show_estate_rules"];
         /**
          * Save the rules that the community has adopted.
          * @description The rules apply to new polls only, and have the same limits as a single poll's overrides. The
          *     `calendar` rule and any values that match the regional rule set are not saved. Only the chair
          *     may do this.
+         *
+         *     **Roles:** `chair`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["polls_save_estate_rules"];
         post?: never;
@@ -5305,6 +6559,10 @@ export interface paths {
         /**
          * List the staff.
          * @description Canvassers may not use this endpoint.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["staff_list"];
         put?: never;
@@ -5327,6 +6585,10 @@ export interface paths {
         /**
          * Get a staff member's phone number.
          * @description The request and its purpose are recorded in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["staff_contact"];
         delete?: never;
@@ -5348,6 +6610,10 @@ export interface paths {
          * Create a password reset link for a staff member.
          * @description The caller must be allowed to grant every role that the account has. If the service uses SMS
          *     template set 4, the account holder is notified by SMS.
+         *
+         *     **Roles:** `chair`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["staff_reset"];
         delete?: never;
@@ -5369,6 +6635,10 @@ export interface paths {
         /**
          * Remove a role.
          * @description This takes effect immediately. The caller must be allowed to grant the role.
+         *
+         *     **Roles:** `chair`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         delete: operations["staff_remove"];
         options?: never;
@@ -5387,6 +6657,10 @@ export interface paths {
         /**
          * Assign buildings to a canvasser.
          * @description Replaces the buildings assigned earlier. Only the chair may do this.
+         *
+         *     **Roles:** `chair`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["staff_assign"];
         post?: never;
@@ -5403,7 +6677,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List take-downs, as a supervisor. */
+        /**
+         * List take-downs, as a supervisor.
+         * @description **Roles:** `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["notices_list_take_downs"];
         put?: never;
         /**
@@ -5415,6 +6694,10 @@ export interface paths {
          *     The chair, members, supervisors and the operator may do this. A petition's text, a list's title
          *     and a notice about the committee's members need a supervisor or operator who is not on the
          *     committee.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["notices_take_text_down"];
         delete?: never;
@@ -5434,6 +6717,10 @@ export interface paths {
          * Read a text that was taken down, as a supervisor.
          * @description The access is recorded with the copy, and in the audit log unless the text is a petition's. Once
          *     the copy is erased, the status is `410`.
+         *
+         *     **Roles:** `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["notices_read_taken_down_text"];
         put?: never;
@@ -5454,6 +6741,10 @@ export interface paths {
         /**
          * Download an attachment that was taken down, as a supervisor.
          * @description The access is recorded in the audit log.
+         *
+         *     **Roles:** `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["notices_download_taken_down_file"];
         put?: never;
@@ -5475,6 +6766,10 @@ export interface paths {
          * Read the text that undoing a take-down would restore.
          * @description The same restrictions apply as for undoing the take-down. If it is already undone, the status is
          *     `409`. The access is recorded with the copy and, except for petitions, in the audit log.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["notices_read_text_to_put_back"];
         put?: never;
@@ -5503,6 +6798,10 @@ export interface paths {
          *
          *     If a text has several take-downs, undo the newest first, or the status is `409`. Once the copy
          *     is erased, the status is `410`.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["notices_undo_take_down"];
         delete?: never;
@@ -5522,6 +6821,10 @@ export interface paths {
          * List a community's tasks, most urgent first.
          * @description Each task appears once, has at most one deadline, and can be done now. Chairs, members and
          *     supervisors also get each other's tasks. Other roles and operators get only their own.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `teller`, `canvasser`, `auditor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["communities_list_tasks"];
         put?: never;
@@ -5542,6 +6845,10 @@ export interface paths {
         /**
          * List the committee changes that are awaiting approval.
          * @description A request to change a term returns 202 if the change needs approval.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["terms_list_term_proposals"];
         put?: never;
@@ -5564,6 +6871,10 @@ export interface paths {
         /**
          * Confirm a committee change.
          * @description It takes effect and is posted on the community's board. Nobody can confirm their own proposal.
+         *
+         *     **Roles:** `chair`, `supervisor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["terms_confirm_term_proposal"];
         delete?: never;
@@ -5581,7 +6892,12 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Reject a committee change, or withdraw your own. */
+        /**
+         * Reject a committee change, or withdraw your own.
+         * @description **Roles:** `chair`, `supervisor`, `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         post: operations["terms_reject_term_proposal"];
         delete?: never;
         options?: never;
@@ -5596,7 +6912,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the terms of the community's committees. */
+        /**
+         * List the terms of the community's committees.
+         * @description **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["terms_list_terms"];
         put?: never;
         /**
@@ -5605,6 +6926,10 @@ export interface paths {
          *     election on this service creates its term automatically when the result becomes final. Only the
          *     chair and the supervisor may change terms. If the community already has a committee, the new one
          *     may need a second approver (see `…/term-proposals`).
+         *
+         *     **Roles:** `chair`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["terms_create_term"];
         delete?: never;
@@ -5625,6 +6950,10 @@ export interface paths {
          * Set a term's dates, committee director and deputy directors.
          * @description A change is posted on the community's board. If the committee director has an account, it gets the
          *     `chair` role.
+         *
+         *     **Roles:** `chair`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["terms_update_term"];
         post?: never;
@@ -5647,6 +6976,10 @@ export interface paths {
          * Record that a member has left, or that an alternate has filled a vacancy.
          * @description The change is posted on the community's board. A member who leaves loses the role of chair or
          *     member immediately.
+         *
+         *     **Roles:** `chair`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["terms_record_event"];
         delete?: never;
@@ -5669,6 +7002,10 @@ export interface paths {
          * Undo an event that was recorded by mistake.
          * @description A correction is posted on the community's board. An event that resulted from a poll cannot be
          *     undone.
+         *
+         *     **Roles:** `chair`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         delete: operations["terms_withdraw_event"];
         options?: never;
@@ -5689,6 +7026,10 @@ export interface paths {
          * Hand over (交接) to the new committee or the caretaker.
          * @description Removes the roles `chair` and `member` from everybody who is not on the committee. If the term
          *     has ended, only the caretaker keeps a role. The request is refused unless a chair would remain.
+         *
+         *     **Roles:** `chair`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["terms_hand_over"];
         delete?: never;
@@ -5708,6 +7049,10 @@ export interface paths {
          * Get the hand-over sheet (交接单) as a printable page.
          * @description It names both sides and lists what changes hands. It can be printed before and after the
          *     hand-over.
+         *
+         *     **Roles:** `chair`, `member`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["terms_print_hand_over"];
         put?: never;
@@ -5733,6 +7078,10 @@ export interface paths {
          *     links stay valid after the outgoing committee has handed its roles over to the new committee or
          *     the caretaker. A caretaker becomes chair, and can be invited only while
          *     `outlook.needs_caretaker` is true.
+         *
+         *     **Roles:** `chair`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["terms_invite_member"];
         delete?: never;
@@ -5750,7 +7099,12 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Add the winner of a by-election that was held outside this service. */
+        /**
+         * Add the winner of a by-election that was held outside this service.
+         * @description **Roles:** `chair`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         post: operations["terms_add_member"];
         delete?: never;
         options?: never;
@@ -5769,6 +7123,10 @@ export interface paths {
         /**
          * Correct a member's name or flat, or link the member to an account.
          * @description This also clears the member's `in_doubt` flag.
+         *
+         *     **Roles:** `chair`, `supervisor`, `office_staff`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["terms_update_member"];
         post?: never;
@@ -5791,6 +7149,10 @@ export interface paths {
          * Create the draft of a recall (罢免), a by-election (补选) or the election of the next committee (换届).
          * @description The draft copies the settings of the community's latest poll. Only the chair and members may do
          *     this.
+         *
+         *     **Roles:** `chair`, `member`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["terms_begin_poll"];
         delete?: never;
@@ -5852,7 +7214,12 @@ export interface paths {
         };
         get?: never;
         put?: never;
-        /** Give the caller's account the role that a link grants. */
+        /**
+         * Give the caller's account the role that a link grants.
+         * @description **Roles:** any staff account.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         post: operations["invitations_join_in"];
         delete?: never;
         options?: never;
@@ -5912,7 +7279,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the caller's account and roles. */
+        /**
+         * Get the caller's account and roles.
+         * @description **Roles:** any staff account.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["me_show"];
         put?: never;
         post?: never;
@@ -5936,6 +7308,10 @@ export interface paths {
          * @description The app must use RFC 6238 with SHA-1, six digits and 30-second steps. From now on, signing in
          *     from a new browser requires its code, even after a password reset. All other sessions end, but
          *     API tokens stay valid.
+         *
+         *     **Roles:** any staff account.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["me_add_authenticator"];
         delete?: never;
@@ -5957,6 +7333,10 @@ export interface paths {
          * Remove the caller's authenticator app.
          * @description If both the app and the recovery codes are lost, the operator can run
          *     `yepiao admin remove-authenticator` instead.
+         *
+         *     **Roles:** any staff account.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["me_remove_authenticator"];
         delete?: never;
@@ -5979,6 +7359,10 @@ export interface paths {
          * @description If two-factor authentication is enabled, a code is required to change the phone number or create
          *     a token. Operators also need a code to change that setting. Each phone number is limited to one
          *     code a minute and ten a day.
+         *
+         *     **Roles:** any staff account.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["me_send_own_code"];
         delete?: never;
@@ -5997,6 +7381,10 @@ export interface paths {
         /**
          * List the hand-overs that ended the caller's roles.
          * @description There is at most one for each community in which the caller no longer has a role.
+         *
+         *     **Roles:** any staff account.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["terms_list_own_hand_overs"];
         put?: never;
@@ -6021,6 +7409,10 @@ export interface paths {
          * End the caller's other sessions.
          * @description The account's other browsers are no longer trusted, so they need a code again. API tokens stay
          *     valid.
+         *
+         *     **Roles:** any staff account.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         delete: operations["me_end_other_sessions"];
         options?: never;
@@ -6040,6 +7432,10 @@ export interface paths {
          * Change the caller's password.
          * @description Ends all other sessions of the account and stops trusting its other browsers. API tokens stay
          *     valid.
+         *
+         *     **Roles:** any staff account.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["me_change_password"];
         post?: never;
@@ -6056,11 +7452,20 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the caller's name and phone number. */
+        /**
+         * Get the caller's name and phone number.
+         * @description **Roles:** any staff account.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         get: operations["me_show_profile"];
         /**
          * Change the caller's name and phone number.
          * @description The audit log of each community in which the caller has a role records the change.
+         *
+         *     **Roles:** any staff account.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["me_update_profile"];
         post?: never;
@@ -6077,7 +7482,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get the security status of the caller's account. */
+        /**
+         * Get the security status of the caller's account.
+         * @description **Roles:** any staff account.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         get: operations["me_show_security"];
         put?: never;
         post?: never;
@@ -6097,6 +7507,10 @@ export interface paths {
         /**
          * List the sign-ins, failures and lock-outs of the caller's account.
          * @description They are kept for six months.
+         *
+         *     **Roles:** any staff account.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["me_list_own_sign_ins"];
         put?: never;
@@ -6114,14 +7528,26 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List the valid tokens of the caller's account. */
+        /**
+         * List the valid tokens of the caller's account.
+         * @description **Roles:** any staff account.
+         *
+         *     **Read-only tokens:** not accepted.
+         */
         get: operations["me_list_own_tokens"];
         put?: never;
         /**
          * Create an API token.
-         * @description A client signs in with the token instead of the password. It needs no code and has the same
-         *     permissions as the caller's account. A token is valid until it is revoked, or until the password
-         *     is set through a reset link.
+         * @description Use the token (API key) as a bearer token. It needs no code and has your account's current
+         *     roles. Unless it is read-only, it also works as the password in `POST /api/v1/sessions`. It is
+         *     valid until it expires or is revoked, or until the password is set through a reset link.
+         *
+         *     The token is shown once. If the response is lost, repeat the request with the same password and
+         *     `Idempotency-Key`.
+         *
+         *     **Roles:** any staff account.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["me_create_token"];
         delete?: never;
@@ -6163,12 +7589,20 @@ export interface paths {
          * List offices.
          * @description Returns the offices that the caller works for, and the subdistrict offices in the caller's
          *     districts. Operators get all offices.
+         *
+         *     **Roles:** any staff account.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["offices_list_offices"];
         put?: never;
         /**
          * Create a subdistrict office or a district.
          * @description Only operators may do this.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["offices_create_office"];
         delete?: never;
@@ -6184,11 +7618,20 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Get an office. */
+        /**
+         * Get an office.
+         * @description **Roles:** `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["offices_show_office"];
         /**
          * Change an office's name, district or address.
          * @description Only operators may do this.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["offices_update_office"];
         post?: never;
@@ -6210,6 +7653,10 @@ export interface paths {
         /**
          * Create a community that belongs to a subdistrict office.
          * @description Operators, the office's staff and those of its district may do this.
+         *
+         *     **Roles:** `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["communities_create_in_office"];
         delete?: never;
@@ -6228,6 +7675,10 @@ export interface paths {
         /**
          * List an office's invitations, without their links.
          * @description Only operators may do this.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["offices_list_office_invitations"];
         put?: never;
@@ -6235,6 +7686,10 @@ export interface paths {
          * Invite somebody to join an office's staff.
          * @description They become a supervisor of all the office's communities, including those added later. Only
          *     operators may do this.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["offices_create_office_invitation"];
         delete?: never;
@@ -6256,6 +7711,10 @@ export interface paths {
         /**
          * Withdraw an office's unused invitation.
          * @description Only operators may do this.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         delete: operations["offices_withdraw_office_invitation"];
         options?: never;
@@ -6275,6 +7734,10 @@ export interface paths {
          * @description Only staff of the office or of its district may do this. `q` searches the community's name and
          *     address. The time for a default page does not depend on the number of communities. Filtering by
          *     state, sorting in another order or requesting a count loads all communities, and is slower.
+         *
+         *     **Roles:** `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["offices_list_overview"];
         put?: never;
@@ -6292,7 +7755,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** List an office's staff. */
+        /**
+         * List an office's staff.
+         * @description **Roles:** `office_staff`, `operator`.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["offices_list_office_staff"];
         put?: never;
         post?: never;
@@ -6315,6 +7783,10 @@ export interface paths {
         /**
          * Remove an account from an office's staff.
          * @description This takes effect immediately in all its communities. Only operators may do this.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         delete: operations["offices_remove_office_staff"];
         options?: never;
@@ -6334,6 +7806,10 @@ export interface paths {
         /**
          * Create a password reset link for an office staff member.
          * @description Only operators may do this.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["offices_create_office_reset_link"];
         delete?: never;
@@ -6352,6 +7828,10 @@ export interface paths {
         /**
          * Get statistics of an office's communities.
          * @description Only staff of the office or of its district may do this.
+         *
+         *     **Roles:** `office_staff`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["offices_show_summary"];
         put?: never;
@@ -9163,6 +10643,10 @@ export interface paths {
          * Download the template for a roll.
          * @description Returns an `.xlsx` workbook with the columns, their accepted values, and a page that explains
          *     them.
+         *
+         *     **Roles:** any staff account.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["imports_template"];
         put?: never;
@@ -9186,8 +10670,8 @@ export interface paths {
          * Sign in.
          * @description If two-factor authentication is enabled, signing in from a new browser with the correct password
          *     returns 403 `sign_in_code_required`, or `phone_required` if the account has no phone number. In
-         *     that case, request a code and repeat the request with it. API clients send their token as the
-         *     password and do not need a code.
+         *     that case, request a code and repeat the request with it. An API token needs no code, whether
+         *     you send it as the password or use it directly as a bearer token.
          *
          *     An account with an authenticator app gets 403 `authenticator_code_required` instead, whether or
          *     not SMS codes are enabled.
@@ -9236,7 +10720,12 @@ export interface paths {
         post?: never;
         /**
          * Sign out.
-         * @description The session's tokens become invalid.
+         * @description The session's tokens become invalid. If the bearer token is an API token, there is no session
+         *     and the response is 404. Revoke the token instead.
+         *
+         *     **Roles:** any staff account.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         delete: operations["sessions_close"];
         options?: never;
@@ -9275,6 +10764,10 @@ export interface paths {
          * Check certificate, disks, clock, backups, messages and database.
          * @description This can take a few seconds, because the service connects to its public address and to the SMS
          *     provider. Only operators may do this.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["system_show_checks"];
         put?: never;
@@ -9292,7 +10785,12 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Check whether the time needs to be confirmed. */
+        /**
+         * Check whether the time needs to be confirmed.
+         * @description **Roles:** any staff account.
+         *
+         *     **Read-only tokens:** accepted.
+         */
         get: operations["system_show_clock"];
         put?: never;
         post?: never;
@@ -9315,6 +10813,10 @@ export interface paths {
          * Confirm that the service's clock is right.
          * @description Polls whose end has passed then close, which cannot be undone. Operators may do this. On a
          *     service without a public address, other staff may confirm a gap of up to eight days.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["system_confirm_clock"];
         delete?: never;
@@ -9333,6 +10835,10 @@ export interface paths {
         /**
          * Get the manually entered holidays and the next year that has none.
          * @description Only operators may do this.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["system_show_holidays"];
         put?: never;
@@ -9340,6 +10846,10 @@ export interface paths {
          * Enter or correct the holidays of a year.
          * @description They apply immediately on all instances, to every poll whose roll is not published yet. A poll
          *     whose roll is published keeps its rules and its deadlines. Only operators may do this.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["system_enter_holidays"];
         delete?: never;
@@ -9361,6 +10871,10 @@ export interface paths {
          * Set a limit on SMS or files.
          * @description The limit applies immediately on all instances, and overrides the option of the same name. Only
          *     operators may do this.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["system_set_limit"];
         delete?: never;
@@ -9379,12 +10893,20 @@ export interface paths {
         /**
          * Get the status of two-factor authentication.
          * @description Only operators may do this.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["system_show_second_factor"];
         /**
          * Enable or disable two-factor authentication.
          * @description This requires a code sent to the operator's own phone, so that they cannot lock themselves out.
          *     Existing sessions stay valid. Only operators may do this.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         put: operations["system_switch_second_factor"];
         post?: never;
@@ -9404,6 +10926,10 @@ export interface paths {
         /**
          * List the sign-ins, failures and lock-outs of all accounts.
          * @description Use `q` to filter by exact login name. Only operators may do this.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["system_list_sign_ins"];
         put?: never;
@@ -9427,6 +10953,10 @@ export interface paths {
          * Send a test message to a phone.
          * @description The message is sent immediately, with the template for voting codes. After five messages, one
          *     more is allowed every twelve minutes. Only operators may do this.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         post: operations["system_send_test_message"];
         delete?: never;
@@ -9444,7 +10974,9 @@ export interface paths {
         };
         /**
          * List the valid tokens of all accounts.
-         * @description Only operators may do this.
+         * @description **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         get: operations["system_list_tokens"];
         put?: never;
@@ -9465,6 +10997,10 @@ export interface paths {
         /**
          * Get the service's SMS and disk usage and limits.
          * @description Only operators may do this.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["system_show_usage"];
         put?: never;
@@ -9488,6 +11024,10 @@ export interface paths {
          *     excluded, but the spreadsheet has a row with the service's total. With the default options, the
          *     response time does not depend on the number of communities. Sorting in another order or
          *     requesting a count loads all communities.
+         *
+         *     **Roles:** `operator`.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["system_list_estate_usage"];
         put?: never;
@@ -9512,6 +11052,10 @@ export interface paths {
          * Revoke a token.
          * @description Sessions that were started with the token end immediately. Users may revoke their own tokens,
          *     and operators may revoke any token.
+         *
+         *     **Roles:** any staff account.
+         *
+         *     **Read-only tokens:** not accepted.
          */
         delete: operations["me_revoke_token"];
         options?: never;
@@ -9530,6 +11074,10 @@ export interface paths {
          * List the caller's pending tasks in all communities and polls.
          * @description This returns only counts. Use `GET /api/v1/communities/{community}/tasks` to get one community's
          *     tasks in order, with descriptions and dates.
+         *
+         *     **Roles:** any staff account.
+         *
+         *     **Read-only tokens:** accepted.
          */
         get: operations["me_list_work"];
         put?: never;
@@ -10429,6 +11977,7 @@ export interface components {
              * @description When the code will be sent.
              */
             sends_at: string;
+            sms_unavailable?: components["schemas"]["SmsUnavailable"];
             /**
              * Format: int64
              * @description Seconds until the code is sent. This is more than 0 if the phone has just received another
@@ -10771,6 +12320,7 @@ export interface components {
         ClaimantChallenge: {
             /** @description Identifies this request. Send it back together with the code. */
             challenge: string;
+            sms_unavailable?: components["schemas"]["SmsUnavailable"];
         };
         /** @description A pass for one phone number, and the claims that were filed with that number. */
         ClaimantPass: {
@@ -10829,6 +12379,7 @@ export interface components {
             challenge: string;
             /** Format: date-time */
             expires_at: string;
+            sms_unavailable?: components["schemas"]["SmsUnavailable"];
         };
         /** @description A signature that the initiator has collected. */
         CollectedSignature: {
@@ -11187,7 +12738,7 @@ export interface components {
         /** @description A new token. It cannot be shown again. */
         CreatedProgramToken: {
             id: string;
-            /** @description The token. Send it as the `password` of `POST /api/v1/sessions`, with the account's login. */
+            /** @description The token. Send it in the header `Authorization: Bearer TOKEN`. */
             token: string;
         };
         /** @description How long a community's personal data is kept, and what will be erased next. */
@@ -14599,6 +16150,11 @@ export interface components {
              *     enabled, the code from `POST /api/v1/me/codes`.
              */
             code?: string | null;
+            /**
+             * Format: date-time
+             * @description When the token expires, along with any session that it opened. By default, it never does.
+             */
+            expires_at?: string | null;
             /** @description The name of the API client that will use the token. */
             name: string;
             /**
@@ -14606,6 +16162,11 @@ export interface components {
              * @description The account's password.
              */
             password: string;
+            /**
+             * @description Whether to limit the token to the operations that accept read-only tokens. The default is
+             *     false.
+             */
+            read_only?: boolean | null;
         };
         NewRecall: {
             /** @description The member's defence, and other documents. */
@@ -15937,6 +17498,7 @@ export interface components {
              *     Present only if the `yepiao_owner` cookie remembers this owner.
              */
             limited_until?: string;
+            sms_unavailable?: components["schemas"]["SmsUnavailable"];
         };
         /** @description A right holder of a corrected unit. */
         OwnerCorrection: {
@@ -16592,6 +18154,7 @@ export interface components {
         PetitionChallenge: {
             /** @description Send this value back together with the SMS code. */
             challenge: string;
+            sms_unavailable?: components["schemas"]["SmsUnavailable"];
         };
         /** @description A recount against the newest roll, for a petition that began without a roll. */
         PetitionCheck: {
@@ -17200,6 +18763,11 @@ export interface components {
             detail?: string;
             /** @description The invalid fields. */
             errors?: components["schemas"]["FieldProblem"][];
+            /**
+             * @description The call or field that resolves the error. It is meant for programmers, so do not show it to
+             *     your users.
+             */
+            hint?: string;
             /** @description The request id. The operator needs it to find the request in the log. */
             instance: string;
             /**
@@ -17685,6 +19253,7 @@ export interface components {
             challenge: string;
             /** Format: date-time */
             expires_at: string;
+            sms_unavailable?: components["schemas"]["SmsUnavailable"];
         };
         /** @description A token that lets an owner download one poll's record. */
         RecordPass: {
@@ -18465,6 +20034,8 @@ export interface components {
              *     secret.
              */
             demo: boolean;
+            /** @description Whether the service runs as `yepiao desktop`, whose operator uses a menu instead of commands. */
+            desktop?: boolean;
             /** @description Whether owners' phones can reach the service. If not, printouts carry no links. */
             has_public_address: boolean;
             /**
@@ -18676,7 +20247,7 @@ export interface components {
             login: string;
             /**
              * Format: password
-             * @description The password, or an API token from `POST /api/v1/me/tokens`.
+             * @description The password, or an API token from `POST /api/v1/me/tokens` that is not read-only.
              */
             password: string;
             /**
@@ -18878,6 +20449,13 @@ export interface components {
             /** @description Whether voting codes are affected. */
             voting_codes_out: boolean;
         };
+        /**
+         * @description Present only if the service cannot send such codes to anyone. With `no_provider`, it has no SMS,
+         *     so use a method that needs no code. With `outage`, the code is sent if the problem is fixed
+         *     within ten minutes.
+         * @enum {string}
+         */
+        SmsUnavailable: "no_provider" | "outage";
         /** @description Confirms that a verification code was sent by SMS. */
         StaffCodeSent: {
             /** Format: date-time */
@@ -19144,8 +20722,14 @@ export interface components {
              * @enum {string}
              */
             level: "good" | "note" | "bad";
+            /** @description The result. Scripts can rely on the English text. */
             state: components["schemas"]["Words"];
+            /** @description What was checked. Scripts can rely on the English text. */
             subject: components["schemas"]["Words"];
+            /** @description The result in sentences for people. Its wording may change. */
+            summary?: components["schemas"]["Words"];
+            /** @description The subject as a heading for people. Its wording may change. */
+            title?: components["schemas"]["Words"];
             /**
              * @description The topic of the check. More topics may be added later.
              * @enum {string}
@@ -19154,6 +20738,8 @@ export interface components {
         };
         /** @description The result of the checks that `yepiao doctor --online` makes. */
         SystemReport: {
+            /** @description How to change settings and run commands on this installation. */
+            administration?: components["schemas"]["Words"];
             /** Format: date-time */
             checked_at: string;
             findings: components["schemas"]["SystemFinding"][];
@@ -20224,7 +21810,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description Your account may not do this, usually because of its role (`forbidden`). */
+        /** @description You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`). */
         Forbidden: {
             headers: {
                 /** @description The request's ID in the service's log */
@@ -20326,7 +21912,7 @@ export interface components {
                 "application/problem+json": components["schemas"]["Problem"];
             };
         };
-        /** @description The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`. */
+        /** @description The credential is missing, wrong or expired. For staff, the code is `not_signed_in`, `session_ended`, `token_expired` or `token_revoked`. */
         Unauthorized: {
             headers: {
                 /** @description The request's ID in the service's log */
@@ -21432,7 +23018,7 @@ export interface operations {
             /**
              * @description - [`claim_decided`](/problems/claim_decided): This registration has already been reviewed or withdrawn. If something is still wrong, register again
              *     - [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses
-             *     - [`title_document_missing`](/problems/title_document_missing): This flat's owner is unknown, so a title document is required. Ask for a photo, or see the original and enter its number
+             *     - [`title_document_missing`](/problems/title_document_missing): This flat's owner is unknown, so a title document is required. Ask for a photo, or see the original and enter its number. Set `certificate`, or have the claimant upload the document with `POST …/claims/{number}/files`.
              */
             409: {
                 headers: {
@@ -21977,7 +23563,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             /**
-             * @description - Your account may not do this, usually because of its role (`forbidden`).
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
              *     - [`not_superior`](/problems/not_superior): You cannot grant or remove this role. Ask the chair or the operator
              *     - [`no_caretaker_needed`](/problems/no_caretaker_needed): Only the supervisor can appoint a caretaker, and only if the term has ended, the next committee is being elected, too few members are left, there is no chair, or the chair's recall is being voted on
              *     - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
@@ -24193,7 +25779,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             /**
-             * @description - Your account may not do this, usually because of its role (`forbidden`).
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
              *     - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
              */
             403: {
@@ -24528,7 +26114,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             /**
-             * @description - Your account may not do this, usually because of its role (`forbidden`).
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
              *     - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
              */
             403: {
@@ -24544,26 +26130,26 @@ export interface operations {
             404: components["responses"]["NotFound"];
             /**
              * @description - [`too_late`](/problems/too_late), for example: It is too late for this step.
-             *     - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3).
-             *     - [`newer_roll`](/problems/newer_roll): A new roll has been imported since this one was published
-             *     - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first
-             *     - [`not_nominated`](/problems/not_nominated), for example: To elect a committee, first open nominations and publish the candidates.
-             *     - [`candidates_changed`](/problems/candidates_changed): The candidates have changed since they were published: finish the reviews and publish them again
-             *     - [`nothing_asked`](/problems/nothing_asked): There is nothing to vote on yet. Add a question first
-             *     - [`not_small`](/problems/not_small): The rules require a larger committee for this many households. Add more seats
-             *     - [`too_few_offers`](/problems/too_few_offers): This question needs at least two options. Add another, or make it a yes-or-no question
+             *     - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3). List them with `GET …/{community}/polls/{poll}/objections`, and answer each with `PUT …/objections/{objection}/answer`.
+             *     - [`newer_roll`](/problems/newer_roll): A new roll has been imported since this one was published. Set `keep_roll` to the published version's ID, or publish the new roll with `POST …/publish-roll`. If nominations have opened, publishing needs `POST …/go-back` first.
+             *     - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first. List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to `POST …/overlaps/{pair}`.
+             *     - [`not_nominated`](/problems/not_nominated), for example: To elect a committee, first open nominations and publish the candidates. Call `POST …/open-nomination` and, after the reviews, `POST …/publish-candidates`.
+             *     - [`candidates_changed`](/problems/candidates_changed): The candidates have changed since they were published: finish the reviews and publish them again. Call `POST …/publish-candidates` again.
+             *     - [`nothing_asked`](/problems/nothing_asked): There is nothing to vote on yet. Add a question first. Change the `items` with `PUT …/polls/{poll}`.
+             *     - [`not_small`](/problems/not_small): The rules require a larger committee for this many households. Add more seats. Change the `items` with `PUT …/polls/{poll}`.
+             *     - [`too_few_offers`](/problems/too_few_offers): This question needs at least two options. Add another, or make it a yes-or-no question. Change the `items` with `PUT …/polls/{poll}`.
              *     - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again
-             *     - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first
-             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+             *     - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first. Look for `doubt` in `GET …/nominations`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
+             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
-             *     - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted.
-             *     - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early.
+             *     - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in `override_reasons`.
+             *     - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To shorten the periods, give a reason for each in `override_reasons`. The reasons are published.
              *     - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue.
-             *     - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules
-             *     - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first
-             *     - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote
+             *     - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules. Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to match the rules.
+             *     - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first. List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to `POST …/overlaps/{pair}`.
+             *     - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote. Change the `extent` with `PUT …/polls/{poll}`.
              *     - [`poll_too_large`](/problems/poll_too_large): There are too many voters. The limit is 50,000, or lower if there are many questions. Remove some questions, or split this into several votes
-             *     - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have blanks in brackets. Fill them in under “Change the questions”
+             *     - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have blanks in brackets. Fill them in under “Change the questions”. Change the `items` with `PUT …/polls/{poll}`.
              */
             409: {
                 headers: {
@@ -24581,7 +26167,7 @@ export interface operations {
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
              *     - [`ends_before_beginning`](/problems/ends_before_beginning), for example: Voting must end after it begins.
-             *     - [`vote_window`](/problems/vote_window), for example: Voting must last 5 to 60 days, unless you publish a reason.
+             *     - [`vote_window`](/problems/vote_window), for example: Voting must last 5 to 60 days, unless you publish a reason. Announce different `opens` and `closes` times, or give a public reason in `override_reasons.vote_window`.
              *     - [`reason_missing`](/problems/reason_missing), for example: A reason is needed.
              *     - [`reason_text`](/problems/reason_text), for example: The reason is empty.
              */
@@ -24617,6 +26203,12 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "pairing": "5251",
+                 *       "serial": "ZYGT-NKW3"
+                 *     }
+                 */
                 "application/json": components["schemas"]["Attestation"];
             };
         };
@@ -24630,11 +26222,75 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
+            /**
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+             *     - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
+             *     - [`other_building`](/problems/other_building): This building is not assigned to you. Pass this to the person who covers it, or ask the chair to assign it to you. The chair assigns buildings with `PUT …/roles/{role}/buildings`.
+             *     - [`same_hand`](/problems/same_hand): You cannot check this voter's identity because you printed slips, or issued or delivered theirs. Ask a colleague
+             *     - [`witness_password_reset`](/problems/witness_password_reset): You cannot check this owner's identity, because your account is connected by a password reset to someone who handled their slip. Ask a colleague. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
+             *     - [`slip_unknown`](/problems/slip_unknown): This number is wrong. Check the number on your slip
+             */
+            403: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             404: components["responses"]["NotFound"];
+            /**
+             * @description - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
+             *     - [`staff_namesake`](/problems/staff_namesake): A nominee has your name, and nominees cannot work on their own election. If it is somebody else, ask a colleague to review that nomination and confirm this under Colleague confirmations. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
+             *     - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member. Use one of the `levels` that `POST …/cast-sessions` returns.
+             *     - [`nobody_waits`](/problems/nobody_waits): Nobody is waiting for an ID check with this slip. Ask the voter to scan it first. The voter starts a new session with `POST …/cast-sessions`.
+             *     - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+             *     - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+             *     - [`owner_change_pending`](/problems/owner_change_pending): The change of owners has been entered. A second staff member must approve it under “Changes of owner” before the new owner can vote. A second member of staff calls `POST …/owner-changes/look` and `POST …/owner-changes/review`.
+             */
+            409: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /**
+             * @description - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
+             *     - [`slip_void`](/problems/slip_void): This slip was replaced. Use the new one, or ask a staff member if you have not received it
+             */
+            410: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             413: components["responses"]["ContentTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableContent"];
+            /**
+             * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
+             *     - [`code_wrong`](/problems/code_wrong): That code is wrong. Check it and try again
+             */
+            422: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -24656,6 +26312,12 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "pairing": "5251",
+                 *       "serial": "ZYGT-NKW3"
+                 *     }
+                 */
                 "application/json": components["schemas"]["Attestation"];
             };
         };
@@ -24666,16 +26328,93 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "is_developer": false,
+                     *       "names": [
+                     *         "丁文华"
+                     *       ],
+                     *       "unit": {
+                     *         "building": "1",
+                     *         "room": "101",
+                     *         "stair": ""
+                     *       }
+                     *     }
+                     */
                     "application/json": components["schemas"]["ExpectedVoter"];
                 };
             };
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
-            403: components["responses"]["Forbidden"];
+            /**
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+             *     - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
+             *     - [`other_building`](/problems/other_building): This building is not assigned to you. Pass this to the person who covers it, or ask the chair to assign it to you. The chair assigns buildings with `PUT …/roles/{role}/buildings`.
+             *     - [`same_hand`](/problems/same_hand): You cannot check this voter's identity because you printed slips, or issued or delivered theirs. Ask a colleague
+             *     - [`witness_password_reset`](/problems/witness_password_reset): You cannot check this owner's identity, because your account is connected by a password reset to someone who handled their slip. Ask a colleague. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
+             *     - [`slip_unknown`](/problems/slip_unknown): This number is wrong. Check the number on your slip
+             */
+            403: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             404: components["responses"]["NotFound"];
+            /**
+             * @description - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
+             *     - [`staff_namesake`](/problems/staff_namesake): A nominee has your name, and nominees cannot work on their own election. If it is somebody else, ask a colleague to review that nomination and confirm this under Colleague confirmations. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
+             *     - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member. Use one of the `levels` that `POST …/cast-sessions` returns.
+             *     - [`nobody_waits`](/problems/nobody_waits): Nobody is waiting for an ID check with this slip. Ask the voter to scan it first. The voter starts a new session with `POST …/cast-sessions`.
+             *     - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+             *     - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+             *     - [`owner_change_pending`](/problems/owner_change_pending): The change of owners has been entered. A second staff member must approve it under “Changes of owner” before the new owner can vote. A second member of staff calls `POST …/owner-changes/look` and `POST …/owner-changes/review`.
+             */
+            409: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /**
+             * @description - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
+             *     - [`slip_void`](/problems/slip_void): This slip was replaced. Use the new one, or ask a staff member if you have not received it
+             */
+            410: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             413: components["responses"]["ContentTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableContent"];
+            /**
+             * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
+             *     - [`code_wrong`](/problems/code_wrong): That code is wrong. Check it and try again
+             */
+            422: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -26652,22 +28391,22 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates
+             * @description - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`. Reviews begin after `POST …/open-nomination`.
              *     - [`nomination_withdrawn`](/problems/nomination_withdrawn): This nomination was withdrawn. If you still want to stand, submit a new one
-             *     - [`no_consent`](/problems/no_consent): The nominee must first accept the nomination or sign the paper form
-             *     - [`not_identified`](/problems/not_identified): The nominee's identity has not been checked. They need to enter an SMS code or show their ID to two staff members
+             *     - [`no_consent`](/problems/no_consent): The nominee must first accept the nomination or sign the paper form. The nominee calls `POST …/nominations/{number}/consent`, or staff send the signed `form` to `POST …/nominations/{nomination}/identify`.
+             *     - [`not_identified`](/problems/not_identified): The nominee's identity has not been checked. They need to enter an SMS code or show their ID to two staff members. After seeing the nominee's ID, each reviewer sets `saw_document` to true in `POST …/nominations/{nomination}/reviews`.
              *     - [`not_in_group`](/problems/not_in_group): Only the chair and members can review nominations
              *     - [`nominated_already`](/problems/nominated_already): This person has already been nominated and must withdraw before applying again. If that nomination is forged, tell the reviewers
-             *     - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first.
-             *     - [`accounts_linked`](/problems/accounts_linked): Two accounts count as one person after a password reset. Ask another colleague to do this step, or to open Today and confirm the reset under Colleague confirmations. A confirmation does not apply to earlier acts
-             *     - [`staff_namesake`](/problems/staff_namesake): A nominee has your name, and nominees cannot work on their own election. If it is somebody else, ask a colleague to review that nomination and confirm this under Colleague confirmations
+             *     - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first. Remove the role with `DELETE …/{community}/staff/{account}/roles/{role}`.
+             *     - [`accounts_linked`](/problems/accounts_linked): Two accounts count as one person after a password reset. Ask another colleague to do this step, or to open Today and confirm the reset under Colleague confirmations. A confirmation does not apply to earlier acts. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
+             *     - [`staff_namesake`](/problems/staff_namesake): A nominee has your name, and nominees cannot work on their own election. If it is somebody else, ask a colleague to review that nomination and confirm this under Colleague confirmations. Another colleague reads `GET …/staff-questions` and calls `POST …/staff-questions/confirm`.
              *     - [`reviewed_twice`](/problems/reviewed_twice): You have already reviewed this nomination. A second member must review it too
              *     - [`reviewer_partial`](/problems/reviewer_partial): You cannot review this nomination if you are a candidate or recommended the nominee. Ask another member
-             *     - [`review_decided`](/problems/review_decided): This review is already complete
+             *     - [`review_decided`](/problems/review_decided): This review is already complete. To review it again, call `POST …/nominations/{nomination}/reopen`.
              *     - [`reasons`](/problems/reasons): Give at least one reason for the rejection, with no duplicates
              *     - [`note`](/problems/note): Add a note explaining what you found
              *     - [`sitting_member`](/problems/sitting_member): A sitting member cannot stand in a by-election. Reject the nomination and give the reason. If this is a different person with the same name, first enter the sitting member's flat under “Committee”
-             *     - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first
+             *     - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first. Look for `doubt` in `GET …/nominations`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
              */
             409: {
                 headers: {
@@ -26911,7 +28650,7 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             /**
              * @description - The resource does not exist, or you may not know about it (`not_found`).
-             *     - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count
+             *     - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count. The `stage` in `GET …/polls/{poll}/count` shows what the count is waiting for.
              */
             404: {
                 headers: {
@@ -26924,7 +28663,7 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`notice_too_early`](/problems/notice_too_early): It is too early to write this notice. Complete the next step under “Progress” first
+             * @description - [`notice_too_early`](/problems/notice_too_early): It is too early to write this notice. Complete the next step under “Progress” first. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`not_published`](/problems/not_published): You can only object once this has been published
              */
             409: {
@@ -27143,7 +28882,7 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
-            /** @description - [`notice_frozen`](/problems/notice_frozen): This notice is final and cannot be edited. To fix a mistake, issue a correction */
+            /** @description - [`notice_frozen`](/problems/notice_frozen): This notice is final and cannot be edited. To fix a mistake, issue a correction. Call `POST …/notices`, and name this notice in `corrects`. */
             409: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -27305,9 +29044,9 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`notice_frozen`](/problems/notice_frozen): This notice is final and cannot be edited. To fix a mistake, issue a correction
+             * @description - [`notice_frozen`](/problems/notice_frozen): This notice is final and cannot be edited. To fix a mistake, issue a correction. Call `POST …/notices`, and name this notice in `corrects`.
              *     - [`notice_twice`](/problems/notice_twice): An identical notice has already been finalised
-             *     - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have blanks in brackets. Fill them in under “Change the questions”
+             *     - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have blanks in brackets. Fill them in under “Change the questions”. Change the `items` with `PUT …/polls/{poll}`.
              */
             409: {
                 headers: {
@@ -27441,8 +29180,8 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             /**
-             * @description - Your account may not do this, usually because of its role (`forbidden`).
-             *     - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
+             *     - [`not_serving`](/problems/not_serving): You are not assigned to this poll. Ask the chair to add you under “Staff and settings → Tellers and canvassers”, then reload this page. The chair appoints you with `POST …/team` or `PUT …/polls/{poll}/staff/{account}/roles/{role}`.
              */
             403: {
                 headers: {
@@ -27456,7 +29195,7 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`notice_not_frozen`](/problems/notice_not_frozen): Finalise the notice before you post it
+             * @description - [`notice_not_frozen`](/problems/notice_not_frozen): Finalise the notice before you post it. Call `POST …/notices/{notice}/freeze` first.
              *     - [`files_full`](/problems/files_full): You cannot add any more files. Remove one first
              */
             409: {
@@ -27501,7 +29240,7 @@ export interface operations {
             };
             429: components["responses"]["TooManyRequests"];
             /**
-             * @description - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member
+             * @description - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member. The operator can raise the limit with `POST …/system/limits`.
              *     - [`disk_full`](/problems/disk_full): This file or signature was not saved because the server's remaining disk space is reserved for voting. Ask the operator to free up space, then try again
              */
             507: {
@@ -27842,6 +29581,14 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "override_reasons": {
+                 *         "notice": "试用，结果不作数。",
+                 *         "vote_window": "试用，结果不作数。"
+                 *       }
+                 *     }
+                 */
                 "application/json": components["schemas"]["Advance"];
             };
         };
@@ -27853,6 +29600,182 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "candidates": {
+                     *         "digest": "3d6d776945ec145e53c4ff13043fa24f376ce5a23530e98a1b4c5479420e8c0f",
+                     *         "published_at": "2027-01-02T05:42:21.083Z"
+                     *       },
+                     *       "community": "01a2d4eb-92f9-769b-a027-c187953c8ae4",
+                     *       "convener": "preparatory_group",
+                     *       "created_at": "2027-01-02T05:42:18.609Z",
+                     *       "id": "wvainBXFoqdMXDy1LMqqkF",
+                     *       "items": [
+                     *         {
+                     *           "alternates": 0,
+                     *           "candidates": [
+                     *             {
+                     *               "age_band": "60-69",
+                     *               "building": "1栋",
+                     *               "name": "丁文华",
+                     *               "plans": "每季度公布账目。",
+                     *               "resume": "退休会计。"
+                     *             },
+                     *             {
+                     *               "age_band": "60-69",
+                     *               "building": "1栋",
+                     *               "name": "王秀兰",
+                     *               "plans": "每季度公布账目。",
+                     *               "resume": "退休会计。"
+                     *             },
+                     *             {
+                     *               "age_band": "60-69",
+                     *               "building": "1栋",
+                     *               "name": "叶建国",
+                     *               "plans": "每季度公布账目。",
+                     *               "resume": "退休会计。"
+                     *             },
+                     *             {
+                     *               "age_band": "60-69",
+                     *               "building": "1栋",
+                     *               "name": "刘桂英",
+                     *               "plans": "每季度公布账目。",
+                     *               "resume": "退休会计。"
+                     *             },
+                     *             {
+                     *               "age_band": "60-69",
+                     *               "building": "1栋",
+                     *               "name": "李志强",
+                     *               "plans": "每季度公布账目。",
+                     *               "resume": "退休会计。"
+                     *             },
+                     *             {
+                     *               "age_band": "60-69",
+                     *               "building": "1栋",
+                     *               "name": "陈玉梅",
+                     *               "plans": "每季度公布账目。",
+                     *               "resume": "退休会计。"
+                     *             }
+                     *           ],
+                     *           "scope": "whole",
+                     *           "seats": 5,
+                     *           "text": "",
+                     *           "title": "选举业主委员会委员",
+                     *           "type": "committee",
+                     *           "vote": "up_to_seats"
+                     *         }
+                     *       ],
+                     *       "late": [],
+                     *       "meeting": {
+                     *         "announced_at": "2027-01-02T05:42:21.346Z",
+                     *         "closes": "2027-01-02T05:43:31.303Z",
+                     *         "opens": "2027-01-02T05:42:31.303Z",
+                     *         "package": "02453498021aef955ad7a99bed9653107f951ab530b1f69e3603e21f0763358f"
+                     *       },
+                     *       "overrides": [
+                     *         {
+                     *           "at": "2027-01-02T05:42:19.475Z",
+                     *           "due": "2027-01-11T16:00:00Z",
+                     *           "period": "roll",
+                     *           "reason": "试用，结果不作数。"
+                     *         },
+                     *         {
+                     *           "at": "2027-01-02T05:42:21.346Z",
+                     *           "due": "2027-01-11T16:00:00Z",
+                     *           "period": "candidates",
+                     *           "reason": "试用，结果不作数。"
+                     *         },
+                     *         {
+                     *           "at": "2027-01-02T05:42:21.346Z",
+                     *           "due": "2027-01-18T16:00:00Z",
+                     *           "period": "notice",
+                     *           "reason": "试用，结果不作数。"
+                     *         },
+                     *         {
+                     *           "at": "2027-01-02T05:42:21.346Z",
+                     *           "due": "2027-01-07T05:42:31.303Z",
+                     *           "period": "vote_window",
+                     *           "reason": "试用，结果不作数。"
+                     *         },
+                     *         {
+                     *           "at": "2027-01-02T05:42:23.88Z",
+                     *           "period": "notice",
+                     *           "reason": "试用，结果不作数。"
+                     *         }
+                     *       ],
+                     *       "periods": [
+                     *         {
+                     *           "began": "2027-01-02T05:42:19.427Z",
+                     *           "ends": "2027-01-11T16:00:00Z",
+                     *           "lacks_photos": false,
+                     *           "last_day": "2027-01-11",
+                     *           "name": {
+                     *             "en": "the roll display period",
+                     *             "zh": "名册公示期"
+                     *           },
+                     *           "period": "roll",
+                     *           "waits_for_notice": false
+                     *         },
+                     *         {
+                     *           "began": "2027-01-02T05:42:21.083Z",
+                     *           "ends": "2027-01-11T16:00:00Z",
+                     *           "lacks_photos": false,
+                     *           "last_day": "2027-01-11",
+                     *           "name": {
+                     *             "en": "the candidate display period",
+                     *             "zh": "候选人公示期"
+                     *           },
+                     *           "period": "candidates",
+                     *           "waits_for_notice": false
+                     *         },
+                     *         {
+                     *           "began": "2027-01-02T05:42:21.346Z",
+                     *           "ends": "2027-01-18T16:00:00Z",
+                     *           "lacks_photos": true,
+                     *           "last_day": "2027-01-18",
+                     *           "name": {
+                     *             "en": "the meeting notice period",
+                     *             "zh": "会议公告期"
+                     *           },
+                     *           "period": "notice",
+                     *           "waits_for_notice": false
+                     *         },
+                     *         {
+                     *           "began": "2027-01-02T05:42:31.303Z",
+                     *           "ends": "2027-01-02T05:43:31.303Z",
+                     *           "lacks_photos": false,
+                     *           "last_day": "2027-01-02",
+                     *           "name": {
+                     *             "en": "the voting period",
+                     *             "zh": "投票期"
+                     *           },
+                     *           "period": "vote_window",
+                     *           "waits_for_notice": false
+                     *         }
+                     *       ],
+                     *       "roll": {
+                     *         "digest": "05ffb94a673db24f49499bf8a13fa22872ff9a3dac169db872534eb9df82146a",
+                     *         "masked_digest": "b94976305744b677322148ccd6149a14933b26f2d6c5ef4eccd160e17e7b87d8",
+                     *         "published_at": "2027-01-02T05:42:19.427Z"
+                     *       },
+                     *       "round": 1,
+                     *       "rules": {
+                     *         "digest": "38fa24fe934239d63b3139bd166de70a8c0cecf800f5b509a3428125cd374582",
+                     *         "id": "national",
+                     *         "name": "全国"
+                     *       },
+                     *       "state": "announced",
+                     *       "state_name": {
+                     *         "en": "announced",
+                     *         "zh": "会议公告"
+                     *       },
+                     *       "struck": [],
+                     *       "text": "",
+                     *       "title": "试选",
+                     *       "version": 6,
+                     *       "warnings": []
+                     *     }
+                     */
                     "application/json": components["schemas"]["Poll"];
                 };
             };
@@ -27860,10 +29783,44 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            /**
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             *     - [`no_opening`](/problems/no_opening), for example: The preparations are not locked yet. Finish the remaining steps under “Prepare for voting”. Call `POST …/polls/{poll}/opening` first.
+             *     - [`too_early`](/problems/too_early), for example: It is too early for this step. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             *     - [`too_late`](/problems/too_late), for example: It is too late for this step.
+             *     - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in `override_reasons`.
+             *     - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To shorten the periods, give a reason for each in `override_reasons`. The reasons are published.
+             *     - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue.
+             */
+            409: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             412: components["responses"]["PreconditionFailed"];
             413: components["responses"]["ContentTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableContent"];
+            /**
+             * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
+             *     - [`vote_window`](/problems/vote_window), for example: Voting must last 5 to 60 days, unless you publish a reason. Announce different `opens` and `closes` times, or give a public reason in `override_reasons.vote_window`.
+             *     - [`reason_missing`](/problems/reason_missing), for example: A reason is needed.
+             *     - [`reason_text`](/problems/reason_text), for example: The reason is empty.
+             */
+            422: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             428: components["responses"]["PreconditionRequired"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
@@ -27963,7 +29920,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             /**
-             * @description - Your account may not do this, usually because of its role (`forbidden`).
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
              *     - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
              */
             403: {
@@ -27978,13 +29935,13 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations
-             *     - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3).
-             *     - [`roll_not_frozen`](/problems/roll_not_frozen), for example: Publish the roll first.
-             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+             * @description - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations. Change the `items` with `PUT …/polls/{poll}`.
+             *     - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3). List them with `GET …/{community}/polls/{poll}/objections`, and answer each with `PUT …/objections/{objection}/answer`.
+             *     - [`roll_not_frozen`](/problems/roll_not_frozen), for example: Publish the roll first. Call `POST …/publish-roll`.
+             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
-             *     - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted.
-             *     - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early.
+             *     - [`notice_not_posted`](/problems/notice_not_posted), for example: The meeting notice has not been recorded as posted. Call `POST …/notices`, `POST …/notices/{notice}/freeze` and, for each place, `POST …/notices/{notice}/postings`. Alternatively, give a public reason in `override_reasons`.
+             *     - [`period_runs`](/problems/period_runs), for example: Wait until the roll display period is over (its last day is 15 April 2026), or publish a reason for continuing early. To shorten the periods, give a reason for each in `override_reasons`. The reasons are published.
              *     - [`calendar`](/problems/calendar), for example: The public holidays for 2031 are missing from the rules, so the period cannot be calculated. The State Council announces them in November 2030, and the operator then enters them under “System”. The rules cannot change once the roll is published, so the chair must publish a reason to continue.
              */
             409: {
@@ -28099,11 +30056,11 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
-             *     - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again
-             *     - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first
-             *     - [`trustees_missing`](/problems/trustees_missing): The chair needs to appoint the trustees first
-             *     - [`points_missing`](/problems/points_missing): Some voters have no credentials yet. Import all the files from the credential authority first
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             *     - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again. To start again, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
+             *     - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first. Call `POST …/polls/{poll}/voters` first.
+             *     - [`trustees_missing`](/problems/trustees_missing): The chair needs to appoint the trustees first. Every trustee, appointed with `POST …/team` or `POST …/trustees`, must send each round's message to `POST …/trustee/messages`.
+             *     - [`points_missing`](/problems/points_missing): Some voters have no credentials yet. Import all the files from the credential authority first. Upload the credential authority's file to `POST …/voters/points`.
              *     - [`no_web_origin`](/problems/no_web_origin): The service has no public https address. The operator must set one
              */
             409: {
@@ -28120,7 +30077,7 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-             *     - [`extension_not_allowed`](/problems/extension_not_allowed): The rules do not allow this extension of the voting period
+             *     - [`extension_not_allowed`](/problems/extension_not_allowed): The rules do not allow this extension of the voting period. Voting can be extended only if `POST …/polls/{poll}/opening` sets an `extend_until` that the rules allow.
              */
             422: {
                 headers: {
@@ -29486,7 +31443,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             /**
-             * @description - Your account may not do this, usually because of its role (`forbidden`).
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
              *     - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
              */
             403: {
@@ -29501,17 +31458,17 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations
-             *     - [`nominations_undecided`](/problems/nominations_undecided), for example: Review the remaining nominations first (3).
-             *     - [`no_candidates`](/problems/no_candidates), for example: There are no candidates yet. At least one nomination must be approved first.
+             * @description - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations. Change the `items` with `PUT …/polls/{poll}`.
+             *     - [`nominations_undecided`](/problems/nominations_undecided), for example: Review the remaining nominations first (3). See `GET …/nominations` and `GET …/nominations/forms`. Two people review each with `POST …/nominations/{nomination}/reviews`.
+             *     - [`no_candidates`](/problems/no_candidates), for example: There are no candidates yet. At least one nomination must be approved first. See `GET …/nominations` and `GET …/nominations/forms`. Two people review each with `POST …/nominations/{nomination}/reviews`.
              *     - [`same_as_published`](/problems/same_as_published), for example: Nothing has changed since this was published.
-             *     - [`draw_missing`](/problems/draw_missing): Lots have not been drawn for the current candidates. Announce a draw and enter its random number first
-             *     - [`order_in_doubt`](/problems/order_in_doubt): Some names cannot be sorted by stroke count. Set the order yourself and give a reason, or draw lots
+             *     - [`draw_missing`](/problems/draw_missing): Lots have not been drawn for the current candidates. Announce a draw and enter its random number first. Call `POST …/candidates/lots`, then `POST …/candidates/lots/seed`.
+             *     - [`order_in_doubt`](/problems/order_in_doubt): Some names cannot be sorted by stroke count. Set the order yourself and give a reason, or draw lots. List all nomination numbers in `order`, and give a `reason`.
              *     - [`package_unsound`](/problems/package_unsound): Some text in the questions or candidate details cannot be printed on a ballot. Check it, then announce the meeting again
              *     - [`sitting_member`](/problems/sitting_member): A sitting member cannot stand in a by-election. Reject the nomination and give the reason. If this is a different person with the same name, first enter the sitting member's flat under “Committee”
-             *     - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first.
-             *     - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first
-             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+             *     - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first. Remove the role with `DELETE …/{community}/staff/{account}/roles/{role}`.
+             *     - [`nominee_in_doubt`](/problems/nominee_in_doubt): A nominee does not match the latest roll. Resolve this under “Nominations” first. Look for `doubt` in `GET …/nominations`, then call `POST …/nominations/{nomination}/match` or `POST …/nominations/{nomination}/remove`.
+             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
              */
             409: {
@@ -29529,7 +31486,7 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-             *     - [`order_wrong`](/problems/order_wrong): List every candidate once. You can only reorder names that cannot be sorted by stroke count
+             *     - [`order_wrong`](/problems/order_wrong): List every candidate once. You can only reorder names that cannot be sorted by stroke count. List all nomination numbers in `order`, and give a `reason`.
              */
             422: {
                 headers: {
@@ -29774,8 +31731,8 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
-             *     - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3).
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             *     - [`objections_unanswered`](/problems/objections_unanswered), for example: Answer the remaining objections first (3). List them with `GET …/{community}/polls/{poll}/objections`, and answer each with `PUT …/objections/{objection}/answer`.
              */
             409: {
                 headers: {
@@ -29938,7 +31895,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             /**
-             * @description - Your account may not do this, usually because of its role (`forbidden`).
+             * @description - You may not do this, usually because of your role (`forbidden`) or because your API token is read-only (`token_read_only`).
              *     - [`own_recall`](/problems/own_recall): You cannot do this while your own recall is being voted on. Leave it to the other members or the supervisor, who can attach a statement in your defence
              */
             403: {
@@ -29955,13 +31912,13 @@ export interface operations {
             /**
              * @description - [`rows_waiting`](/problems/rows_waiting), for example: Resolve the roll rows that still need review (3).
              *     - [`same_as_published`](/problems/same_as_published), for example: Nothing has changed since this was published.
-             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`term_ended`](/problems/term_ended): The committee's term has ended, so it cannot call meetings or make decisions. The renewal group, residents' committee or subdistrict office calls the next election. For other matters, the supervisor must invite a caretaker. If a new committee has already been elected, the supervisor or caretaker can enter it. If there is no supervisor, ask the operator to invite one
-             *     - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules
-             *     - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first
-             *     - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote
+             *     - [`roll_counts_otherwise`](/problems/roll_counts_otherwise): The roll and this poll's rules count parking spaces differently. Import the roll again using those rules. Import the roll again, and set `parking_as_area` in `POST …/imports/{import}/take` to match the rules.
+             *     - [`overlaps_undecided`](/problems/overlaps_undecided): Some flats have overlapping ownership. Review each on the roll and record a reason first. List them with `GET …/versions/{version}/overlaps`, and send a `reason` for each to `POST …/overlaps/{pair}`.
+             *     - [`extent_empty`](/problems/extent_empty): A building or stairwell chosen for this poll is no longer on the roll. Edit the questions and choose again who can vote. Change the `extent` with `PUT …/polls/{poll}`.
              *     - [`poll_too_large`](/problems/poll_too_large): There are too many voters. The limit is 50,000, or lower if there are many questions. Remove some questions, or split this into several votes
-             *     - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have blanks in brackets. Fill them in under “Change the questions”
+             *     - [`gaps_unfilled`](/problems/gaps_unfilled): The questions still have blanks in brackets. Fill them in under “Change the questions”. Change the `items` with `PUT …/polls/{poll}`.
              */
             409: {
                 headers: {
@@ -30944,10 +32901,10 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
-             *     - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first
-             *     - [`no_slips`](/problems/no_slips): These slips are void or were sent by SMS. Issue replacements if you need to print them
-             *     - [`slip_sent`](/problems/slip_sent): This voter's slip was sent by SMS. Issue a replacement if you need to print it
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             *     - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first. Call `POST …/polls/{poll}/voters` first.
+             *     - [`no_slips`](/problems/no_slips): These slips are void or were sent by SMS. Issue replacements if you need to print them. Issue a replacement with `POST …/voters/{number}/slip`.
+             *     - [`slip_sent`](/problems/slip_sent): This voter's slip was sent by SMS. Issue a replacement if you need to print it. Issue a replacement with `POST …/voters/{number}/slip`.
              */
             409: {
                 headers: {
@@ -31308,6 +33265,22 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "chair_side": "office",
+                 *       "colleagues": [
+                 *         {
+                 *           "name": "吴芳",
+                 *           "side": "owners"
+                 *         },
+                 *         {
+                 *           "name": "郑刚",
+                 *           "side": "owners"
+                 *         }
+                 *       ],
+                 *       "key_holders": "team"
+                 *     }
+                 */
                 "application/json": components["schemas"]["NewTeam"];
             };
         };
@@ -31318,6 +33291,22 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "invitations": [
+                     *         {
+                     *           "expires_at": "2027-01-09T05:42:18.665Z",
+                     *           "link": "http://127.0.0.1:42081/invite#7GL9M19hiJIgZ45bJumWMvgx0zvI0-RqjdVAxduM0k0",
+                     *           "place": 2
+                     *         },
+                     *         {
+                     *           "expires_at": "2027-01-09T05:42:18.665Z",
+                     *           "link": "http://127.0.0.1:42081/invite#m0Fr-mGuF3rJILyzx8yIj6V485IIQRzfUuLx2mMpB44",
+                     *           "place": 3
+                     *         }
+                     *       ]
+                     *     }
+                     */
                     "application/json": components["schemas"]["TeamInvitations"];
                 };
             };
@@ -31325,9 +33314,40 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            /**
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             *     - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again. To start again, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
+             *     - [`trustees_began`](/problems/trustees_began): Some trustees have already started. Confirm that you want them to start again. To discard their keys, set `anew` to true.
+             *     - [`team_member_twice`](/problems/team_member_twice): This account is already on the team. Each of the three team members needs their own account
+             */
+            409: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             413: components["responses"]["ContentTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableContent"];
+            /**
+             * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
+             *     - [`name_twice`](/problems/name_twice): The same name appears twice. Add an organisation or building to tell them apart
+             *     - [`conflict_of_interest`](/problems/conflict_of_interest): Employees of the property company or a bidder cannot be tellers or canvassers. Choose someone else
+             *     - [`candidate_serves`](/problems/candidate_serves): A candidate cannot be a teller or canvasser in the same poll. Choose someone else
+             */
+            422: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -31355,6 +33375,13 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "link": "http://127.0.0.1:42081/trustee#qWUUldGp1baiWGRFK-mei6Rz-pxJSdSFqVSneqiLxe4",
+                     *       "name": "周明",
+                     *       "place": 1
+                     *     }
+                     */
                     "application/json": components["schemas"]["TrusteeLink"];
                 };
             };
@@ -31582,9 +33609,9 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
-             *     - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again
-             *     - [`trustees_began`](/problems/trustees_began): Some trustees have already started. Confirm that you want them to start again
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             *     - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again. To start again, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
+             *     - [`trustees_began`](/problems/trustees_began): Some trustees have already started. Confirm that you want them to start again. To discard their keys, set `anew` to true.
              */
             409: {
                 headers: {
@@ -32064,7 +34091,7 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`voters_frozen`](/problems/voters_frozen): The voter list is already locked
              */
             409: {
@@ -32235,10 +34262,10 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
-             *     - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first
-             *     - [`no_slips`](/problems/no_slips): These slips are void or were sent by SMS. Issue replacements if you need to print them
-             *     - [`slip_sent`](/problems/slip_sent): This voter's slip was sent by SMS. Issue a replacement if you need to print it
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             *     - [`voters_not_frozen`](/problems/voters_not_frozen): The chair needs to lock the voter list first. Call `POST …/polls/{poll}/voters` first.
+             *     - [`no_slips`](/problems/no_slips): These slips are void or were sent by SMS. Issue replacements if you need to print them. Issue a replacement with `POST …/voters/{number}/slip`.
+             *     - [`slip_sent`](/problems/slip_sent): This voter's slip was sent by SMS. Issue a replacement if you need to print it. Issue a replacement with `POST …/voters/{number}/slip`.
              *     - [`made_by_authority`](/problems/made_by_authority): The credential authority prints the slips for this poll
              *     - [`no_web_origin`](/problems/no_web_origin): The service has no public https address. The operator must set one
              */
@@ -32662,7 +34689,7 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
-            /** @description - [`too_many_imports`](/problems/too_many_imports): There are too many unfinished imports. Finish or discard some first */
+            /** @description - [`too_many_imports`](/problems/too_many_imports): There are too many unfinished imports. Finish or discard some first. List them with `GET …/roll/imports`, and discard one with `DELETE …/imports/{import}`. */
             409: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -32691,7 +34718,7 @@ export interface operations {
             422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             /**
-             * @description - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member
+             * @description - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member. The operator can raise the limit with `POST …/system/limits`.
              *     - [`disk_full`](/problems/disk_full): This file or signature was not saved because the server's remaining disk space is reserved for voting. Ask the operator to free up space, then try again
              */
             507: {
@@ -32820,7 +34847,7 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
-            /** @description - [`too_many_imports`](/problems/too_many_imports): There are too many unfinished imports. Finish or discard some first */
+            /** @description - [`too_many_imports`](/problems/too_many_imports): There are too many unfinished imports. Finish or discard some first. List them with `GET …/roll/imports`, and discard one with `DELETE …/imports/{import}`. */
             409: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -32868,7 +34895,7 @@ export interface operations {
             };
             429: components["responses"]["TooManyRequests"];
             /**
-             * @description - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member
+             * @description - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member. The operator can raise the limit with `POST …/system/limits`.
              *     - [`disk_full`](/problems/disk_full): This file or signature was not saved because the server's remaining disk space is reserved for voting. Ask the operator to free up space, then try again
              */
             507: {
@@ -33021,6 +35048,44 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "causes": [
+                     *         {
+                     *           "code": "id_missing",
+                     *           "column": "id_number",
+                     *           "example": {
+                     *             "decisions": [],
+                     *             "line": 2,
+                     *             "names": [
+                     *               "丁**"
+                     *             ],
+                     *             "reasons": [
+                     *               {
+                     *                 "code": "id_missing",
+                     *                 "column": "id_number",
+                     *                 "found": "",
+                     *                 "may_be_confirmed": true,
+                     *                 "others": []
+                     *               }
+                     *             ],
+                     *             "table": 0,
+                     *             "unit": {
+                     *               "building": "1",
+                     *               "room": "101",
+                     *               "stair": ""
+                     *             }
+                     *           },
+                     *           "id": "2a0dedd7c61e135c",
+                     *           "may_be_confirmed": true,
+                     *           "rows": 6
+                     *         }
+                     *       ],
+                     *       "held": 0,
+                     *       "taken": 0,
+                     *       "waiting": 6
+                     *     }
+                     */
                     "application/json": components["schemas"]["ImportCauses"];
                 };
             };
@@ -33028,6 +35093,17 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            /** @description - [`import_ended`](/problems/import_ended): This import has already been completed or discarded. Upload the file again */
+            409: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
@@ -33098,6 +35174,17 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "actions": [
+                 *         {
+                 *           "action": "confirm",
+                 *           "code": "id_missing"
+                 *         }
+                 *       ],
+                 *       "cause": "2a0dedd7c61e135c"
+                 *     }
+                 */
                 "application/json": components["schemas"]["NewCauseDecision"];
             };
         };
@@ -33109,6 +35196,13 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "id": "01a2d4eb-942b-7602-a1a3-ec119b796c07",
+                     *       "rows": 6,
+                     *       "waiting": 0
+                     *     }
+                     */
                     "application/json": components["schemas"]["RowsDecided"];
                 };
             };
@@ -33116,10 +35210,36 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            /** @description - [`import_ended`](/problems/import_ended): This import has already been completed or discarded. Upload the file again */
+            409: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             412: components["responses"]["PreconditionFailed"];
             413: components["responses"]["ContentTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableContent"];
+            /**
+             * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
+             *     - [`decides_nothing`](/problems/decides_nothing): This row does not exist or cannot be resolved that way. Reload the rows that need review. List the problems with `GET …/imports/{import}/causes`, and resolve each with `POST …/imports/{import}/causes/decisions`.
+             *     - [`too_many_decisions`](/problems/too_many_decisions): An import can hold 200,000 decisions. Correct the file and upload it again
+             *     - [`decisions_too_long`](/problems/decisions_too_long): The corrections and reasons for all rows exceed 48 MiB. Shorten them, or correct the file and upload it again
+             */
+            422: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             428: components["responses"]["PreconditionRequired"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
@@ -33314,6 +35434,11 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "items": []
+                     *     }
+                     */
                     "application/json": {
                         /** @description The items, in a fixed order. */
                         items: (components["schemas"]["At"] & {
@@ -33337,6 +35462,17 @@ export interface operations {
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
+            /** @description - [`import_ended`](/problems/import_ended): This import has already been completed or discarded. Upload the file again */
+            409: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             422: components["responses"]["UnprocessableContent"];
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
@@ -33704,12 +35840,12 @@ export interface operations {
             403: components["responses"]["Forbidden"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`rows_wait`](/problems/rows_wait): Some rows still need review. Resolve them first
+             * @description - [`rows_wait`](/problems/rows_wait): Some rows still need review. Resolve them first. List the problems with `GET …/imports/{import}/causes`, and resolve each with `POST …/imports/{import}/causes/decisions`.
              *     - [`import_ended`](/problems/import_ended): This import has already been completed or discarded. Upload the file again
              *     - [`roll_empty`](/problems/roll_empty): None of the rows can be imported. Fix the problems shown, then upload the file again
-             *     - [`roll_moved`](/problems/roll_moved): The roll has changed since this file was uploaded, perhaps through an owner registration. Importing the file would undo those changes, so check the latest version first
+             *     - [`roll_moved`](/problems/roll_moved): The roll has changed since this file was uploaded, perhaps through an owner registration. Importing the file would undo those changes, so check the latest version first. To overwrite those changes, set `over` to the newest ID in `GET …/roll/versions`.
              *     - [`roll_contradicts`](/problems/roll_contradicts): This change would give one ID number two names, or give one unit two areas or uses
-             *     - [`units_vanish`](/problems/units_vanish): Some units on the roll are missing from this file and would be removed. Review them first
+             *     - [`units_vanish`](/problems/units_vanish): Some units on the roll are missing from this file and would be removed. Review them first. See `GET …/imports/{import}/changes`. Set `keep_others` to keep these units, or `most_removed` to remove them.
              */
             409: {
                 headers: {
@@ -35710,7 +37846,7 @@ export interface operations {
                 };
             };
             400: components["responses"]["BadRequest"];
-            /** @description - [`login_taken`](/problems/login_taken): This login is already taken. Choose another */
+            /** @description - [`login_taken`](/problems/login_taken): This login is already taken. Choose another. Choose another `login`. If the account is yours, sign in and call `POST …/invitations/join`. */
             409: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -35736,7 +37872,7 @@ export interface operations {
             415: components["responses"]["UnsupportedMediaType"];
             /**
              * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
-             *     - [`invitation_of_other_kind`](/problems/invitation_of_other_kind): This link cannot be used that way. If you were invited as a new staff member, create an account. For any other link, use your existing account
+             *     - [`invitation_of_other_kind`](/problems/invitation_of_other_kind): This link cannot be used that way. If you were invited as a new staff member, create an account. For any other link, use your existing account. Use `POST …/invitations/accept` to create an account, `POST …/invitations/join` to add a role to yours, or `POST …/invitations/reset` to reset a password.
              *     - [`conflict_of_interest`](/problems/conflict_of_interest): Employees of the property company or a bidder cannot be tellers or canvassers. Choose someone else
              */
             422: {
@@ -35765,6 +37901,11 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "secret": "bC_NJ78N_TpwMrUm6bCCUWa-kQeyjNcCo64AzXspQwE"
+                 *     }
+                 */
                 "application/json": components["schemas"]["Join"];
             };
         };
@@ -35779,9 +37920,48 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             401: components["responses"]["Unauthorized"];
             403: components["responses"]["Forbidden"];
+            /**
+             * @description - [`role_held`](/problems/role_held): This account already has that role
+             *     - [`team_member_twice`](/problems/team_member_twice): This account is already on the team. Each of the three team members needs their own account
+             */
+            409: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /** @description - [`invitation_worthless`](/problems/invitation_worthless): This link has expired, been withdrawn or already been used. Ask for a new one */
+            410: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             413: components["responses"]["ContentTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
-            422: components["responses"]["UnprocessableContent"];
+            /**
+             * @description - A value is not allowed (`field_invalid`), or the idempotency key was used for a different request (`idempotency_key_reused`).
+             *     - [`invitation_of_other_kind`](/problems/invitation_of_other_kind): This link cannot be used that way. If you were invited as a new staff member, create an account. For any other link, use your existing account. Use `POST …/invitations/accept` to create an account, `POST …/invitations/join` to add a role to yours, or `POST …/invitations/reset` to reset a password.
+             *     - [`conflict_of_interest`](/problems/conflict_of_interest): Employees of the property company or a bidder cannot be tellers or canvassers. Choose someone else
+             */
+            422: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             429: components["responses"]["TooManyRequests"];
             default: components["responses"]["OtherError"];
         };
@@ -36167,6 +38347,7 @@ export interface operations {
                             current: boolean;
                             /**
                              * @description The kind of event. `password`, `code`, `known_browser` and `token` are successful sign-ins.
+                             *     A bearer token is recorded once an hour, and `revoked_token` includes expired tokens.
                              *     More kinds may be added later.
                              * @enum {string}
                              */
@@ -36213,14 +38394,23 @@ export interface operations {
                         items: {
                             /** Format: date-time */
                             created_at: string;
+                            /**
+                             * Format: date-time
+                             * @description Missing if the token never expires.
+                             */
+                            expires_at?: string;
                             id: string;
                             /** @description The login of the account that owns the token. */
                             login: string;
                             /** @description The name of the API client that uses the token. */
                             name: string;
+                            /** @description Whether the token is limited to the operations that accept read-only tokens. */
+                            read_only?: boolean;
+                            /** @description Whether the token is from before version 0.6.0, and so cannot be used as a bearer token. */
+                            sign_in_only?: boolean;
                             /**
                              * Format: date-time
-                             * @description When the token was last used to sign in. Missing if it has never been used.
+                             * @description When the token was last used, to within an hour. Missing if it has never been used.
                              */
                             used_at?: string;
                         }[];
@@ -36972,7 +39162,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             /**
-             * @description - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
+             * @description - The credential is missing, wrong or expired. For staff, the code is `not_signed_in`, `session_ended`, `token_expired` or `token_revoked`.
              *     - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Confirm your identity again
              */
             401: {
@@ -37059,7 +39249,7 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member
+             * @description - [`storage_quota`](/problems/storage_quota): The file was not saved because this community's storage is full. Ask the operator to raise the limit under “System”, then try again. Owners can also take documents to a staff member. The operator can raise the limit with `POST …/system/limits`.
              *     - [`disk_full`](/problems/disk_full): This file or signature was not saved because the server's remaining disk space is reserved for voting. Ask the operator to free up space, then try again
              */
             507: {
@@ -37575,7 +39765,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             /**
-             * @description - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
+             * @description - The credential is missing, wrong or expired. For staff, the code is `not_signed_in`, `session_ended`, `token_expired` or `token_revoked`.
              *     - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Confirm your identity again
              */
             401: {
@@ -40029,8 +42219,8 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             /**
-             * @description - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
-             *     - [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again
+             * @description - The credential is missing, wrong or expired. For staff, the code is `not_signed_in`, `session_ended`, `token_expired` or `token_revoked`.
+             *     - [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again. The voter starts a new session with `POST …/cast-sessions`.
              */
             401: {
                 headers: {
@@ -40044,7 +42234,7 @@ export interface operations {
             };
             /**
              * @description - [`ballot_of_another`](/problems/ballot_of_another): This ballot does not match your slip. Scan your own slip and vote again
-             *     - [`not_recognised`](/problems/not_recognised): Please verify your identity first
+             *     - [`not_recognised`](/problems/not_recognised): Please verify your identity first. Send an SMS code to `POST …/cast-sessions/confirm`, or try again after a witness has called `POST …/attestations`.
              */
             403: {
                 headers: {
@@ -40063,7 +42253,7 @@ export interface operations {
              *     - [`voted_on_paper`](/problems/voted_on_paper): You have already voted on paper, so you cannot vote online
              *     - [`voting_ended`](/problems/voting_ended): Voting has ended
              *     - [`voting_elsewhere`](/problems/voting_elsewhere): Local rules require online votes to be cast on the official platform. You can request a paper ballot here
-             *     - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
+             *     - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
              */
             409: {
@@ -40276,7 +42466,7 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
+             * @description - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
              */
             409: {
@@ -40290,7 +42480,7 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`challenge_worthless`](/problems/challenge_worthless): That took too long. Try again
+             * @description - [`challenge_worthless`](/problems/challenge_worthless): That took too long. Try again. Get a new `nonce` from `POST …/challenges`.
              *     - [`slip_void`](/problems/slip_void): This slip was replaced. Use the new one, or ask a staff member if you have not received it
              *     - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
              */
@@ -40385,7 +42575,7 @@ export interface operations {
                 };
             };
             400: components["responses"]["BadRequest"];
-            /** @description - [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again */
+            /** @description - [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again. The voter starts a new session with `POST …/cast-sessions`. */
             401: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -40398,13 +42588,13 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`voter_has_no_phone`](/problems/voter_has_no_phone): Your phone number is not on the roll for this poll. Show your ID to a staff member instead
-             *     - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member
-             *     - [`witness_only`](/problems/witness_only): Companies, the developer and owners with no ID number on the roll must show their documents to a staff member
-             *     - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved
-             *     - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance
-             *     - [`owner_change_pending`](/problems/owner_change_pending): The change of owners has been entered. A second staff member must approve it under “Changes of owner” before the new owner can vote
-             *     - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
+             * @description - [`voter_has_no_phone`](/problems/voter_has_no_phone): Your phone number is not on the roll for this poll. Show your ID to a staff member instead. A witness sends the `serial` and `pairing` to `POST …/attestations`. Then call `POST …/cast-sessions/token`.
+             *     - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member. Use one of the `levels` that `POST …/cast-sessions` returns.
+             *     - [`witness_only`](/problems/witness_only): Companies, the developer and owners with no ID number on the roll must show their documents to a staff member. A witness sends the `serial` and `pairing` to `POST …/attestations`. Then call `POST …/cast-sessions/token`.
+             *     - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+             *     - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+             *     - [`owner_change_pending`](/problems/owner_change_pending): The change of owners has been entered. A second staff member must approve it under “Changes of owner” before the new owner can vote. A second member of staff calls `POST …/owner-changes/look` and `POST …/owner-changes/review`.
+             *     - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
              */
             409: {
@@ -40438,7 +42628,7 @@ export interface operations {
              * @description - You reached a rate limit (`too_many_requests`). Wait for `Retry-After`.
              *     - [`code_too_soon`](/problems/code_too_soon): A code has just been sent. If it does not arrive soon, ask a staff member
              *     - [`phone_busy`](/problems/phone_busy): Too many codes have been sent to this phone. Try again later, or ask a staff member if it is urgent
-             *     - [`sms_budget_spent`](/problems/sms_budget_spent): No code was sent because today's SMS limit has been reached. Ask a staff member to have it raised, or try again tomorrow
+             *     - [`sms_budget_spent`](/problems/sms_budget_spent): No code was sent because today's SMS limit has been reached. Ask a staff member to have it raised, or try again tomorrow. The operator can raise the limit with `POST …/system/limits`.
              */
             429: {
                 headers: {
@@ -40495,7 +42685,7 @@ export interface operations {
                 };
             };
             400: components["responses"]["BadRequest"];
-            /** @description - [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again */
+            /** @description - [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again. The voter starts a new session with `POST …/cast-sessions`. */
             401: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -40519,12 +42709,12 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member
-             *     - [`witness_only`](/problems/witness_only): Companies, the developer and owners with no ID number on the roll must show their documents to a staff member
-             *     - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved
-             *     - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance
-             *     - [`owner_change_pending`](/problems/owner_change_pending): The change of owners has been entered. A second staff member must approve it under “Changes of owner” before the new owner can vote
-             *     - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
+             * @description - [`level_not_allowed`](/problems/level_not_allowed): This ID method is not accepted for this poll. Choose one on the voting page, or ask a staff member. Use one of the `levels` that `POST …/cast-sessions` returns.
+             *     - [`witness_only`](/problems/witness_only): Companies, the developer and owners with no ID number on the roll must show their documents to a staff member. A witness sends the `serial` and `pairing` to `POST …/attestations`. Then call `POST …/cast-sessions/token`.
+             *     - [`owner_unknown`](/problems/owner_unknown): This flat's owner is unknown. They can vote once they have registered with a title document and been approved. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+             *     - [`owner_deceased`](/problems/owner_deceased): This owner has died. An heir can vote once two staff members have checked their ID, the title document and proof of inheritance. The owner registers with `POST …/claims`. One member of staff then calls `POST …/claims/{claim}/confirm`, and another `POST …/claims/{claim}/second-review`.
+             *     - [`owner_change_pending`](/problems/owner_change_pending): The change of owners has been entered. A second staff member must approve it under “Changes of owner” before the new owner can vote. A second member of staff calls `POST …/owner-changes/look` and `POST …/owner-changes/review`.
+             *     - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
              */
             409: {
@@ -40697,6 +42887,17 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "credential": "912ae33f080980396a3f58ac04866b3a855cca1f071b69a570d4a5081fcdd223",
+                 *       "nonce": "000001a2d4eda145938a3238e5e8270507f3ab4f8f2d6b02bad100c3b0e63e18",
+                 *       "proof": {
+                 *         "challenge": "5082886925270351338437598608292690525833562206569293464617700007934973112515",
+                 *         "response": "10305026984188594243846986289393329009455158538154334406066140912072590463"
+                 *       },
+                 *       "session": "DEsfkvzZ99EvFb50NY6b5nFWFjFvi6iqNcab9-wa8HI"
+                 *     }
+                 */
                 "application/json": components["schemas"]["Renewal"];
             };
         };
@@ -40707,11 +42908,73 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "access_token": "eyJ0eXAiOiJKV1QiLCJhbGciOiJFZERTQSIsImtpZCI6IjIwMjctMDEtMDIifQ.eyJhdWQiOiJjYXN0Iiwic3ViIjoiOTEyYWUzM2YwODA5ODAzOTZhM2Y1OGFjMDQ4NjZiM2E4NTVjY2ExZjA3MWI2OWE1NzBkNGE1MDgxZmNkZDIyMyIsInBvbGwiOiJ3dmFpbkJYRm9xZE1YRHkxTE1xcWtGIiwic2lkIjoiNzk5NjI3OTVjNGNhYTA3NzhiMjEzMjlhMTI5YzU4MzA4NGI5OWRlYTYxYzUxNThmM2VhYTkyOWU1MTRhYjZkZSIsInNsaXAiOiIwMWEyZDRlYi1hODliLTczN2EtODllMC1kODNhY2Q0MjAyMTMiLCJsZXZlbCI6IndpdG5lc3MiLCJpYXQiOjE3OTg4Njg1NTIsImV4cCI6MTc5ODg2OTE1Mn0.HX8jji-1MSaAEClh5V4PdNUknqxCTc-9lkGE58B7ud2mmIpDfuOpy14iPM6eiscWj8236uTyZj-DCDPtXcmMAQ",
+                     *       "expires_at": "2027-01-02T05:52:32Z",
+                     *       "level": "witness",
+                     *       "renewable_until": "2027-01-02T06:22:32.865Z"
+                     *     }
+                     */
                     "application/json": components["schemas"]["CastToken"];
                 };
             };
             400: components["responses"]["BadRequest"];
+            /** @description - [`cast_session_ended`](/problems/cast_session_ended): The session has ended. Scan the slip again. The voter starts a new session with `POST …/cast-sessions`. */
+            401: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /**
+             * @description - [`not_proven`](/problems/not_proven): This QR code is not valid. Scan the code on your slip again
+             *     - [`not_recognised`](/problems/not_recognised): Please verify your identity first. Send an SMS code to `POST …/cast-sessions/confirm`, or try again after a witness has called `POST …/attestations`.
+             */
+            403: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             404: components["responses"]["NotFound"];
+            /**
+             * @description - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
+             *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
+             */
+            409: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+            /**
+             * @description - [`challenge_worthless`](/problems/challenge_worthless): That took too long. Try again. Get a new `nonce` from `POST …/challenges`.
+             *     - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
+             *     - [`slip_void`](/problems/slip_void): This slip was replaced. Use the new one, or ask a staff member if you have not received it
+             */
+            410: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             413: components["responses"]["ContentTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["UnprocessableContent"];
@@ -40750,7 +43013,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             /**
              * @description - The resource does not exist, or you may not know about it (`not_found`).
-             *     - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count
+             *     - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count. The `stage` in `GET …/polls/{poll}/count` shows what the count is waiting for.
              */
             404: {
                 headers: {
@@ -40822,7 +43085,7 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
+             * @description - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
              */
             409: {
@@ -40970,7 +43233,7 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
+             * @description - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
              */
             409: {
@@ -41127,7 +43390,7 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time
+             * @description - [`not_open_yet`](/problems/not_open_yet): Voting has not started yet. See the meeting notice for the start time. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`poll_cancelled`](/problems/poll_cancelled): The poll was cancelled
              */
             409: {
@@ -41270,12 +43533,12 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates
-             *     - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations
+             * @description - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`. Reviews begin after `POST …/open-nomination`.
+             *     - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations. Change the `items` with `PUT …/polls/{poll}`.
              *     - [`only_the_tied`](/problems/only_the_tied): Only the tied candidates can stand in a tie-break vote
              *     - [`nominated_already`](/problems/nominated_already): This person has already been nominated and must withdraw before applying again. If that nomination is forged, tell the reviewers
-             *     - [`candidate_touches_ballots`](/problems/candidate_touches_ballots): A candidate cannot be a teller or canvasser in the same vote.
-             *     - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first.
+             *     - [`candidate_touches_ballots`](/problems/candidate_touches_ballots): A candidate cannot be a teller or canvasser in the same vote. End the appointment with `DELETE …/polls/{poll}/staff/{account}/roles/{role}`.
+             *     - [`candidate_in_group`](/problems/candidate_in_group): A chair or member who wants to stand for election must give up that role first. Remove the role with `DELETE …/{community}/staff/{account}/roles/{role}`.
              */
             409: {
                 headers: {
@@ -41366,8 +43629,8 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates
-             *     - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations
+             * @description - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`. Reviews begin after `POST …/open-nomination`.
+             *     - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations. Change the `items` with `PUT …/polls/{poll}`.
              *     - [`only_the_tied`](/problems/only_the_tied): Only the tied candidates can stand in a tie-break vote
              */
             409: {
@@ -41387,7 +43650,7 @@ export interface operations {
              * @description - You reached a rate limit (`too_many_requests`). Wait for `Retry-After`.
              *     - [`code_too_soon`](/problems/code_too_soon): A code has just been sent. If it does not arrive soon, ask a staff member
              *     - [`phone_busy`](/problems/phone_busy): Too many codes have been sent to this phone. Try again later, or ask a staff member if it is urgent
-             *     - [`sms_budget_spent`](/problems/sms_budget_spent): No code was sent because today's SMS limit has been reached. Ask a staff member to have it raised, or try again tomorrow
+             *     - [`sms_budget_spent`](/problems/sms_budget_spent): No code was sent because today's SMS limit has been reached. Ask a staff member to have it raised, or try again tomorrow. The operator can raise the limit with `POST …/system/limits`.
              */
             429: {
                 headers: {
@@ -41454,6 +43717,33 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "form": {
+                 *         "birth": {
+                 *           "month": 5,
+                 *           "year": 1960
+                 *         },
+                 *         "plans": "每季度公布账目。",
+                 *         "pledged": true,
+                 *         "publishable": true,
+                 *         "resume": "退休会计。",
+                 *         "sex": "female",
+                 *         "statements": {
+                 *           "dishonest_or_convicted": false,
+                 *           "illegal_building": false,
+                 *           "owes_maintenance_fund": false,
+                 *           "owes_property_fee": false,
+                 *           "serves_property_company": false
+                 *         }
+                 *       },
+                 *       "name": "丁文华",
+                 *       "unit": {
+                 *         "building": "1",
+                 *         "room": "101"
+                 *       }
+                 *     }
+                 */
                 "application/json": components["schemas"]["NewUncheckedForm"];
             };
         };
@@ -41464,11 +43754,34 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "id": "01a2d4eb-987b-739a-964b-1c00407cb7cf",
+                     *       "number": "DR64-JYR6",
+                     *       "secret": "hV_BASM_v0feYAoAqaKZ_exSjO2l5P-21Sajc_HRa5o"
+                     *     }
+                     */
                     "application/json": components["schemas"]["NominationMade"];
                 };
             };
             400: components["responses"]["BadRequest"];
             404: components["responses"]["NotFound"];
+            /**
+             * @description - [`nomination_closed`](/problems/nomination_closed): Nominations are closed. See the call for candidates for the dates. Check the stage in `GET …/polls/{poll}/road`. Reviews begin after `POST …/open-nomination`.
+             *     - [`nothing_to_elect`](/problems/nothing_to_elect): This poll does not include an election. Add one before taking nominations. Change the `items` with `PUT …/polls/{poll}`.
+             *     - [`only_the_tied`](/problems/only_the_tied): Only the tied candidates can stand in a tie-break vote
+             *     - [`forms_full`](/problems/forms_full): Too many nomination forms are waiting for review. Try a different internet connection, or take your ID card to a staff member and fill in a paper form
+             */
+            409: {
+                headers: {
+                    /** @description The request's ID in the service's log */
+                    "Yepiao-Request"?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
             413: components["responses"]["ContentTooLarge"];
             415: components["responses"]["UnsupportedMediaType"];
             422: components["responses"]["UnprocessableContent"];
@@ -41818,7 +44131,7 @@ export interface operations {
                 };
             };
             /**
-             * @description - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
+             * @description - The credential is missing, wrong or expired. For staff, the code is `not_signed_in`, `session_ended`, `token_expired` or `token_revoked`.
              *     - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Confirm your identity again
              */
             401: {
@@ -41847,7 +44160,7 @@ export interface operations {
             };
             404: components["responses"]["NotFound"];
             /**
-             * @description - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member
+             * @description - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can get access with `POST …/record/code` and `POST …/record/pass`.
              *     - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
              */
             410: {
@@ -42043,7 +44356,7 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             /**
-             * @description - The credential is missing, wrong or expired. For a staff session, the code is `not_signed_in` or `session_ended`.
+             * @description - The credential is missing, wrong or expired. For staff, the code is `not_signed_in`, `session_ended`, `token_expired` or `token_revoked`.
              *     - [`owner_pass_ended`](/problems/owner_pass_ended): Your verification has expired. Confirm your identity again
              */
             401: {
@@ -42072,7 +44385,7 @@ export interface operations {
             };
             /**
              * @description - The resource does not exist, or you may not know about it (`not_found`).
-             *     - [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later
+             *     - [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later. The `stage` in `GET …/polls/{poll}/count` shows what the count is waiting for.
              */
             404: {
                 headers: {
@@ -42096,7 +44409,7 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member
+             * @description - [`record_not_public`](/problems/record_not_public): The record is no longer public, but the result and certificate still are. Owners can verify their identity under “Downloads” on the public page to download the record, or ask a staff member. Owners can get access with `POST …/record/code` and `POST …/record/pass`.
              *     - [`erased`](/problems/erased): This data was erased at the end of its retention period. Results and certificates are still public
              */
             410: {
@@ -42654,7 +44967,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             /**
              * @description - The resource does not exist, or you may not know about it (`not_found`).
-             *     - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count
+             *     - [`not_counted`](/problems/not_counted): There is no result yet. Come back after the count. The `stage` in `GET …/polls/{poll}/count` shows what the count is waiting for.
              */
             404: {
                 headers: {
@@ -43363,9 +45676,9 @@ export interface operations {
             };
             400: components["responses"]["BadRequest"];
             /**
-             * @description - [`step_too_early`](/problems/step_too_early): This round of key creation has not started. Wait for the other trustees to finish
-             *     - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again
-             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+             * @description - [`step_too_early`](/problems/step_too_early): This round of key creation has not started. Wait for the other trustees to finish. Every trustee, appointed with `POST …/team` or `POST …/trustees`, must send each round's message to `POST …/trustee/messages`.
+             *     - [`opening_prepared`](/problems/opening_prepared): The voting setup is locked. To change it, you must cancel this poll and start again. To start again, call `POST …/polls/{poll}/cancel`, then `POST …/begin-again`.
+             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`message_given`](/problems/message_given): You have already completed this round and cannot change it. If you made a mistake, ask the chair to appoint the trustees again
              */
             409: {
@@ -43378,7 +45691,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description - [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee link is not valid. Ask the chair for a new one */
+            /** @description - [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee link is not valid. Ask the chair for a new one. `secret` is the part of the link after #. Get a new link from `POST …/team/trustee-link` or `POST …/trustees/{place}/link`. */
             410: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -43461,7 +45774,7 @@ export interface operations {
                 };
             };
             400: components["responses"]["BadRequest"];
-            /** @description - [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later */
+            /** @description - [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later. The `stage` in `GET …/polls/{poll}/count` shows what the count is waiting for. */
             404: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -43473,9 +45786,9 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`too_few_signed`](/problems/too_few_signed): More trustees must sign before the totals can be decrypted
+             * @description - [`too_few_signed`](/problems/too_few_signed): More trustees must sign before the totals can be decrypted. Trustees sign with `POST …/trustee/signature`.
              *     - [`shares_complete`](/problems/shares_complete): Enough trustees have done their part. Nothing more is needed
-             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+             *     - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`message_given`](/problems/message_given): You have already completed this round and cannot change it. If you made a mistake, ask the chair to appoint the trustees again
              */
             409: {
@@ -43488,7 +45801,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description - [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee link is not valid. Ask the chair for a new one */
+            /** @description - [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee link is not valid. Ask the chair for a new one. `secret` is the part of the link after #. Get a new link from `POST …/team/trustee-link` or `POST …/trustees/{place}/link`. */
             410: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -43568,7 +45881,7 @@ export interface operations {
                 };
             };
             400: components["responses"]["BadRequest"];
-            /** @description - [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later */
+            /** @description - [`record_not_ready`](/problems/record_not_ready): The count is not ready to check and sign yet. Please come back later. The `stage` in `GET …/polls/{poll}/count` shows what the count is waiting for. */
             404: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -43580,7 +45893,7 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”.
+             * @description - [`wrong_state`](/problems/wrong_state), for example: You cannot do this at the current stage (draft). See the next step under “Progress”. Staff can see the next step and what it needs in `GET …/polls/{poll}/road`.
              *     - [`message_given`](/problems/message_given): You have already completed this round and cannot change it. If you made a mistake, ask the chair to appoint the trustees again
              */
             409: {
@@ -43593,7 +45906,7 @@ export interface operations {
                     "application/problem+json": components["schemas"]["Problem"];
                 };
             };
-            /** @description - [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee link is not valid. Ask the chair for a new one */
+            /** @description - [`trustee_link_worthless`](/problems/trustee_link_worthless): This trustee link is not valid. Ask the chair for a new one. `secret` is the part of the link after #. Get a new link from `POST …/team/trustee-link` or `POST …/trustees/{place}/link`. */
             410: {
                 headers: {
                     /** @description The request's ID in the service's log */
@@ -43704,6 +46017,7 @@ export interface operations {
             /**
              * @description - [`sign_in_failed`](/problems/sign_in_failed): The login or password is wrong. If you forgot your password, ask the chair for a reset link
              *     - [`token_revoked`](/problems/token_revoked): This API token was revoked. Create a new one under “My account”
+             *     - [`token_expired`](/problems/token_expired): This API token has expired. Create a new one under “My account”
              */
             401: {
                 headers: {
@@ -43716,8 +46030,9 @@ export interface operations {
                 };
             };
             /**
-             * @description - [`sign_in_code_required`](/problems/sign_in_code_required): Enter the code sent to you by SMS. API clients should use an API token instead, which you can create under “My account”
+             * @description - [`sign_in_code_required`](/problems/sign_in_code_required): Enter the code sent to you by SMS. API clients should use an API token instead, which you can create under “My account”. Call `POST …/sessions/codes`, then sign in with the `code`.
              *     - [`phone_required`](/problems/phone_required): To receive codes, first add a mainland China mobile number to your account
+             *     - [`token_read_only`](/problems/token_read_only): A read-only API token cannot sign in, make changes, print, export, or read credentials or personal data. Use a token with full access
              *     - [`authenticator_code_required`](/problems/authenticator_code_required): Enter the 6-digit code from your authenticator app, or a recovery code
              */
             403: {
@@ -44122,6 +46437,7 @@ export interface operations {
                             current: boolean;
                             /**
                              * @description The kind of event. `password`, `code`, `known_browser` and `token` are successful sign-ins.
+                             *     A bearer token is recorded once an hour, and `revoked_token` includes expired tokens.
                              *     More kinds may be added later.
                              * @enum {string}
                              */
@@ -44203,14 +46519,23 @@ export interface operations {
                         items: {
                             /** Format: date-time */
                             created_at: string;
+                            /**
+                             * Format: date-time
+                             * @description Missing if the token never expires.
+                             */
+                            expires_at?: string;
                             id: string;
                             /** @description The login of the account that owns the token. */
                             login: string;
                             /** @description The name of the API client that uses the token. */
                             name: string;
+                            /** @description Whether the token is limited to the operations that accept read-only tokens. */
+                            read_only?: boolean;
+                            /** @description Whether the token is from before version 0.6.0, and so cannot be used as a bearer token. */
+                            sign_in_only?: boolean;
                             /**
                              * Format: date-time
-                             * @description When the token was last used to sign in. Missing if it has never been used.
+                             * @description When the token was last used, to within an hour. Missing if it has never been used.
                              */
                             used_at?: string;
                         }[];
