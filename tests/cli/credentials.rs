@@ -211,11 +211,7 @@ fn a_passphrase_that_others_can_read_or_guess_is_refused() {
         .unwrap();
     let refused = workspace.generate("made");
     assert_eq!(refused.status.code(), Some(2));
-    assert!(
-        output_text(&refused).contains("others can read it"),
-        "{}",
-        output_text(&refused)
-    );
+    assert!(output_text(&refused).contains("others can read it"), "{}", output_text(&refused));
 
     fs::set_permissions(workspace.path().join("passphrase"), fs::Permissions::from_mode(0o600))
         .unwrap();

@@ -39,8 +39,14 @@ const fn restrict(
 }
 
 /// Everything above `assembly`.
-const IMPURE: &[&str] =
-    &["crates/platform/", "crates/store/src/", "crates/flows/src/", "crates/api/", "crates/api-routes/", "src/"];
+const IMPURE: &[&str] = &[
+    "crates/platform/",
+    "crates/store/src/",
+    "crates/flows/src/",
+    "crates/api/",
+    "crates/api-routes/",
+    "src/",
+];
 /// The layers that may ask the machine for the time: `flows` gets it as a parameter.
 const CLOCKS: &[&str] = &["crates/store/src/", "crates/api/", "crates/api-routes/", "src/"];
 

@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 
 use clap::{Arg, ArgMatches, Command, value_parser};
 use yepiao_election::language::Language;
+use yepiao_election::participants::registrar::{PrivateList, Voters};
 use yepiao_platform::files::{TEMP_PREFIX, folder_of, sync_folder};
 use yepiao_platform::private::temp_folder_in;
-use yepiao_election::participants::registrar::{PrivateList, Voters};
 
 use super::confirm::{Confirmation, confirm_value};
 use super::files::{as_argument, as_utf8, fault};

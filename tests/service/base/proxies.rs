@@ -14,8 +14,7 @@ fn an_etag_still_matches_after_a_proxy_has_compressed_the_response() {
         let etag = pattern.replace('N', operator.get(&path).etag().trim_matches('"'));
         let read = || operator.request("GET", &path).header("If-None-Match", &etag).send();
         let change = json!({ "name": "湖光小区", "address": pattern, "rules": "jilin-changchun" });
-        let save =
-            || operator.request("PUT", &path).header("If-Match", &etag).json(&change).send();
+        let save = || operator.request("PUT", &path).header("If-Match", &etag).json(&change).send();
 
         assert_eq!(read().status, 304, "{etag}");
         save().ok(200);

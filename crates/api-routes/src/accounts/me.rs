@@ -193,9 +193,8 @@ fn update_profile(call: Call, body: Body<Profile>) -> PendingAnswer {
     responses((status = 204, description = "Changed"))
 )]
 async fn change_password(call: Call, body: Body<NewPassword>) -> Answer {
-    let account = call
-        .write_signed_in_value(|ctx, caller| Ok(access::load_account(ctx, caller)?))
-        .await?;
+    let account =
+        call.write_signed_in_value(|ctx, caller| Ok(access::load_account(ctx, caller)?)).await?;
     call.check_attempt_limit()?;
 
     let NewPassword { old, password } = body.read().map_err(|failure| call.problem(failure))?;

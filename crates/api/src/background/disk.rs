@@ -3,8 +3,8 @@
 
 use std::path::{Path, PathBuf};
 
-use yepiao_store as store;
 use yepiao_platform::disk::measure;
+use yepiao_store as store;
 
 use crate::state::service::Service;
 

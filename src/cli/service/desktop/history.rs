@@ -71,7 +71,9 @@ impl History {
 
     /// Whether replacing this database with `other` would gain nothing, or would take a poll back.
     pub(super) fn supersedes(&self, other: &Self) -> bool {
-        if self.contents.database_id != other.contents.database_id || other.has_longer_log_than(self) {
+        if self.contents.database_id != other.contents.database_id
+            || other.has_longer_log_than(self)
+        {
             return false;
         }
 

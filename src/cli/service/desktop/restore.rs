@@ -41,7 +41,8 @@ impl Candidate {
     fn describe(&self, lang: Language) -> String {
         let [zh, en] = summarise(&self.history.contents);
         let place = &self.place;
-        let mut text = lang.select([format!("恢复{zh}（{place}）"), format!("Restore {en} ({place})")]);
+        let mut text =
+            lang.select([format!("恢复{zh}（{place}）"), format!("Restore {en} ({place})")]);
 
         if let count @ 1.. = self.missing_count {
             text.push_str(&lang.select([
@@ -80,7 +81,10 @@ pub(super) fn show_current_data(desktop: &Desktop) -> Result<(), Unusable> {
 
     if let Some((_, restored_at)) = restoration::list_times(&mut connection).explain(*lang)?.pop() {
         let [zh, en] = describe_time(restored_at);
-        dialogue.say([format!("{zh} 的那次恢复已经办好了。"), format!("The restore of {en} is complete.")]);
+        dialogue.say([
+            format!("{zh} 的那次恢复已经办好了。"),
+            format!("The restore of {en} is complete."),
+        ]);
     }
     Ok(())
 }
@@ -140,7 +144,8 @@ pub(super) fn choose(
         ]);
     }
 
-    let is_obvious = !is_in_use && matches!(candidates.as_slice(), [only] if only.missing_count == 0);
+    let is_obvious =
+        !is_in_use && matches!(candidates.as_slice(), [only] if only.missing_count == 0);
     let on_enter = if is_obvious { OnEnter::ChooseFirst } else { OnEnter::GoBack };
     let chosen = dialogue.choose(candidates, |candidate| candidate.describe(*lang), on_enter);
 

@@ -39,7 +39,9 @@ const BACK = said('返回', 'Back');
         >
         <button type="button" class="button" @click="$emit('close')">{{ say(BACK) }}</button>
       </div>
-      <FitToScreen><div class="sheets"><slot /></div></FitToScreen>
+      <FitToScreen
+        ><div class="sheets"><slot /></div></FitToScreen
+      >
     </main>
   </Teleport>
 </template>

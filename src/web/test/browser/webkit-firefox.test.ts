@@ -29,7 +29,12 @@ const AGENDA: Json[] = [
   { type: 'committee', title: '选举业主委员会委员', scope: 'whole', seats: 5, alternates: 2, text: '任期五年。' },
   { type: 'matter', subject: 'property_company', title: '是否解聘原物业公司', text: '合同年底到期。' },
   { type: 'matter', subject: 'property_company', title: '是否选聘绿园物业', text: '合同草案见公告栏。' },
-  { type: 'matter', subject: 'raising_of_fund', title: '是否续筹维修资金', text: '每平方米十元。\n分两年交清。\n存入专户。\n每年公布账目。' },
+  {
+    type: 'matter',
+    subject: 'raising_of_fund',
+    title: '是否续筹维修资金',
+    text: '每平方米十元。\n分两年交清。\n存入专户。\n每年公布账目。',
+  },
 ];
 
 /** There is a box for each candidate and for a blank vote, and three for each proposal. */

@@ -197,7 +197,11 @@ pub(super) struct CodeSent {
 }
 
 impl CodeSent {
-    pub(super) fn new(sent: SentCode, phone: String, sms_unavailable: Option<SmsUnavailable>) -> Self {
+    pub(super) fn new(
+        sent: SentCode,
+        phone: String,
+        sms_unavailable: Option<SmsUnavailable>,
+    ) -> Self {
         Self {
             challenge: sent.challenge.to_string(),
             phone,

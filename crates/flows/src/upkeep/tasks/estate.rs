@@ -123,8 +123,12 @@ fn build_backlog_task(
             let time = format!("{:02}:{:02}", minutes.div_euclid(60), minutes.rem_euclid(60));
             let [zh, en] = days::format_day(day, communities::local_date(community, ctx.now)?);
             task.hint = [
-                format!("{zh} {time} 以后办的事可能没有保存下来。那以后没办过事，或者已经重办了，就请接着办别的；这条提醒一周后自己消失"),
-                format!("Changes made after {en}, {time} may have been lost. If there were none, or you have redone them, carry on with your other tasks. This reminder disappears after a week"),
+                format!(
+                    "{zh} {time} 以后办的事可能没有保存下来。那以后没办过事，或者已经重办了，就请接着办别的；这条提醒一周后自己消失"
+                ),
+                format!(
+                    "Changes made after {en}, {time} may have been lost. If there were none, or you have redone them, carry on with your other tasks. This reminder disappears after a week"
+                ),
             ];
             task.details = UNDONE_BY_RESTORE.iter().map(|text| text.map(str::to_owned)).collect();
         }

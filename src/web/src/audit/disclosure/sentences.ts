@@ -74,10 +74,7 @@ const DOUBT_NAMES: Readonly<Record<Doubt, Said>> = {
     '交回了不止一个信封，只计入其中一个（列为有争议）',
     'Voters with several envelopes, of which one is counted (treated as disputed)',
   ),
-  unrecorded: said(
-    '工作人员漏登了发放，选票照常计入',
-    'Paper ballots counted without a recorded hand-out',
-  ),
+  unrecorded: said('工作人员漏登了发放，选票照常计入', 'Paper ballots counted without a recorded hand-out'),
 };
 
 const PERIOD_NAMES: Readonly<Record<ShortPeriod['period'], Said>> = {

@@ -109,7 +109,13 @@ const announce = (): Promise<void> =>
           }}</button>
         </p>
         <p v-else>
-          <b>{{ say(row.question.confirmers.length > 0 ? describeConfirmers(row.question.confirmers) : adviceFor('noConfirmer', T.nobody)) }}</b>
+          <b>{{
+            say(
+              row.question.confirmers.length > 0
+                ? describeConfirmers(row.question.confirmers)
+                : adviceFor('noConfirmer', T.nobody),
+            )
+          }}</b>
         </p>
       </div>
       <p v-if="hidesOptional && optional.length > 0">

@@ -14,9 +14,7 @@ export const LAPTOP = { width: 1280, height: 800 };
 function findVisible(selector: string, text: string): Element | undefined {
   return [...document.querySelectorAll<HTMLElement>(selector)].find(
     (element) =>
-      element.checkVisibility() &&
-      element.innerText.includes(text) &&
-      !element.closest(':disabled, [aria-busy=true]'),
+      element.checkVisibility() && element.innerText.includes(text) && !element.closest(':disabled, [aria-busy=true]'),
   );
 }
 
