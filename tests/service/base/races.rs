@@ -5,6 +5,8 @@ use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::BigInt;
 use diesel::{Connection as _, PgConnection, QueryableByName, RunQueryDsl as _};
 use serde_json::json;
+use yepiao_flows::accounts::audit;
+use yepiao_store::Connection;
 
 use crate::support::cluster::Database;
 use crate::support::server::{Answer, PASSWORD, Server, program};
@@ -186,15 +188,15 @@ fn doctor_accepts_an_audit_log_that_grows_during_the_check() {
          UPDATE chains SET next_seq = 1, head = (SELECT digest FROM later) WHERE id = '{community}'"
     );
 
-    let doctor = || program(&["doctor", "--database", server.database()]).out;
-    let output = race_with_lock(
-        &server,
-        "LOCK TABLE audit_entries IN ACCESS EXCLUSIVE MODE",
-        doctor,
-        &append_entry,
-    );
-    assert!(output.contains(&format!("good  audit log {community}: 0 entries")), "{output}");
-    assert!(doctor().contains(&format!("good  audit log {community}: 1 entries")), "{}", doctor());
+    // This calls doctor's check directly, because an earlier check would wait for the lock instead.
+    let verify = || audit::verify(&mut Connection::open(server.database()).unwrap()).unwrap();
+    let lock = "LOCK TABLE audit_entries IN ACCESS EXCLUSIVE MODE";
+    let chains = race_with_lock(&server, lock, verify, &append_entry);
+    let chain = chains.iter().find(|chain| chain.id == community).unwrap();
+    assert_eq!((chain.fault, chain.valid_entry_count), (None, 0));
+
+    let output = program(&["doctor", "--database", server.database()]).out;
+    assert!(output.contains(&format!("good  audit log {community}: 1 entries")), "{output}");
 }
 
 #[test]
