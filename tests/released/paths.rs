@@ -246,15 +246,21 @@ fn the_api_is_compatible_with_every_release() {
     }
 }
 
-/// The files whose `refusals!` tables have rows of the form `(status, "code", texts)`.
+/// The files and folders whose tables have rows of the form `(status, "code", texts)`.
 const PROBLEM_TABLES: [&str; 2] =
-    ["crates/api/src/http/problem.rs", "crates/flows/src/base/refusal.rs"];
+    ["crates/api/src/http/problem.rs", "crates/flows/src/base/refusal"];
+
+fn read_recursively(path: &Path) -> String {
+    if path.is_file() {
+        return std::fs::read_to_string(path).unwrap();
+    }
+    path.read_dir().unwrap().map(|entry| read_recursively(&entry.unwrap().path())).collect()
+}
 
 #[test]
 fn every_error_type_keeps_its_status_and_code() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let sources =
-        PROBLEM_TABLES.map(|file| std::fs::read_to_string(root.join(file)).unwrap()).concat();
+    let sources = PROBLEM_TABLES.map(|path| read_recursively(&root.join(path))).concat();
     let current: BTreeSet<String> = sources
         .split('(')
         .filter_map(|row| {

@@ -1,0 +1,74 @@
+//! Errors in the fields of a request.
+
+use yepiao_election::language::Text;
+
+/// An invalid field, with a custom error message.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct InvalidField {
+    /// JSON pointer (RFC 6901) into the request's body.
+    pub pointer: String,
+    /// A stable, machine-readable error code.
+    pub code: &'static str,
+    /// The text in Chinese and English.
+    pub messages: Text<String>,
+}
+
+refusals! {
+    /// Why a field's value is not accepted.
+    pub enum FieldFault {
+        Empty => (422, "empty", ["还没有填", "Please fill this in"]),
+        /// The value is too short.
+        Short => (422, "too_short", ["太短了，请写长一点", "This is too short"]),
+        /// The value is too long.
+        Long => (422, "too_long", ["太长了，请写短一点", "This is too long. Shorten it"]),
+        /// The number is too large.
+        Large => (422, "too_large", ["数目太大，请改小", "This number is too large"]),
+        /// The value contains characters that are not allowed.
+        Characters => (
+            422,
+            "unusable_characters",
+            ["有不能用的字符，请改掉", "This contains characters that are not allowed"]
+        ),
+        /// The value is not a mobile number. For compatibility, it has the same code as
+        /// [`Self::Characters`].
+        NoMobile => (
+            422,
+            "unusable_characters",
+            ["请填 11 位的手机号", "Enter an 11-digit mobile number"]
+        ),
+        /// The value is not one of the known values.
+        Unknown => (
+            422,
+            "unknown",
+            ["这里不能填这个，请核对", "This value is not allowed here"]
+        ),
+        /// Nothing was selected. For compatibility, it has the same code as [`Self::Unknown`].
+        NotChosen => (422, "unknown", ["还没有选，请选一个", "Please choose one"]),
+        /// The value is too easy to guess.
+        Easy => (
+            422,
+            "too_easy",
+            ["太容易被猜到，请换一个", "This is too easy to guess. Choose another"]
+        ),
+        /// The value is already in use.
+        Taken => (422, "taken", ["已经有了，请换一个", "This already exists. Choose another"]),
+        /// The time is in the past.
+        Past => (
+            422,
+            "past",
+            ["这个时间已经过了，请改晚一些", "This time has passed. Choose a later one"]
+        ),
+    }
+}
+
+impl FieldFault {
+    /// A stable, machine-readable error code.
+    pub fn code(self) -> &'static str {
+        self.describe().code
+    }
+
+    /// Returns a message that says what is wrong and how to fix it. It is shown next to the field.
+    pub fn messages(self) -> Text<String> {
+        self.describe().text
+    }
+}

@@ -1,0 +1,318 @@
+//! Refusals about the roll, owner registration, owner sign-in and SMS.
+
+refusal_table! {
+    /// The file cannot be read as a roll.
+    RollFile(fault: ImportRefusal) => roll_files::describe_roll_file(fault),
+    /// The import was completed or discarded already.
+    ImportEnded => (
+        409,
+        "import_ended",
+        ["这次导入已经结束，请重新上传", "This import has already been completed or discarded. Upload the file again"]
+    ),
+    /// The community has too many open imports.
+    TooManyImports => (
+        409,
+        "too_many_imports",
+        [
+            "没处理完的导入太多，请先处理或丢弃几个",
+            "There are too many unfinished imports. Finish or discard some first"
+        ]
+    ),
+    /// Some rows still need a decision.
+    RowsWait => (
+        409,
+        "rows_wait",
+        ["还有行要人来处理，处理完才能收进名册", "Some rows still need review. Resolve them first"]
+    ),
+    /// The roll changed after the file was uploaded, and the import would undo those changes.
+    RollMoved => (
+        409,
+        "roll_moved",
+        [
+            "上传以后名册又改过（例如确认了业主登记），收进这份文件会把那些修改盖掉；请先看清最新版本",
+            "The roll has changed since this file was uploaded, perhaps through an owner registration. Importing the file would undo those changes, so check the latest version first"
+        ]
+    ),
+    /// The import contains no accepted row.
+    RollEmpty => (
+        409,
+        "roll_empty",
+        [
+            "没有一行可以收进名册；请看每一行写着的问题，改好文件再上传",
+            "None of the rows can be imported. Fix the problems shown, then upload the file again"
+        ]
+    ),
+    /// The import would remove more units from the roll than the caller has allowed.
+    UnitsVanish => (
+        409,
+        "units_vanish",
+        [
+            "名册上有些房屋，这份文件里没有，收进去以后就没有了；请先看清是哪些",
+            "Some units on the roll are missing from this file and would be removed. Review them first"
+        ]
+    ),
+    /// The workbook contains no answers for this import.
+    Answers(fault: AnswersFault) => roll_files::describe_answers(fault),
+    /// The row does not exist, or this decision does not apply to it.
+    DecidesNothing => (
+        422,
+        "decides_nothing",
+        [
+            "没有这一行，或者这一行没有可以这样处理的问题；请重新打开要处理的行",
+            "This row does not exist or cannot be resolved that way. Reload the rows that need review"
+        ]
+    ),
+    /// The import holds as many decisions as it can.
+    TooManyDecisions => (
+        422,
+        "too_many_decisions",
+        [
+            format!("一次导入最多记 {} 万处确认和修改；请在文件里改好，重新上传", MAX_IMPORT_DECISIONS / 10_000),
+            format!("An import can hold {} decisions. Correct the file and upload it again", with_commas(MAX_IMPORT_DECISIONS))
+        ]
+    ),
+    /// The import's corrections and reasons take too much space.
+    DecisionsTooLong => (
+        422,
+        "decisions_too_long",
+        [
+            format!("各行的修改和理由加起来超过 {} MiB；请写短一些，或在文件里改好，重新上传", MAX_IMPORT_DECISION_TEXT >> 20),
+            format!("The corrections and reasons for all rows exceed {} MiB. Shorten them, or correct the file and upload it again", MAX_IMPORT_DECISION_TEXT >> 20)
+        ]
+    ),
+    /// The new roll would contradict itself: one ID number with two names, or a unit with two
+    /// areas.
+    RollContradicts => (
+        409,
+        "roll_contradicts",
+        [
+            "这样改，名册会前后不一致：同一证件号码有两个姓名，或同一户的面积、用途不一样",
+            "This change would give one ID number two names, or give one unit two areas or uses"
+        ]
+    ),
+    NoPhone => (
+        409,
+        "no_phone",
+        [
+            "测试短信只发给您自己，而您的账号没有登记手机号，所以发不了。这不影响给业主发短信",
+            "Test messages go to your own phone, but your account has no phone number. This does not affect messages to owners"
+        ]
+    ),
+    /// No claim has this number and secret.
+    ClaimUnknown => (
+        404,
+        "claim_unknown",
+        ["没有这个登记，或者口令不对", "This registration was not found, or its secret is wrong"]
+    ),
+    /// The community has reached its daily limit of codes for manually entered numbers.
+    ClaimCodesSpent => (
+        409,
+        "claim_codes_spent",
+        [
+            "今天的验证码已经发完，这一条没有发出。要看结果，请明天再试；要登记，不用验证码也能提交",
+            "No more codes can be sent today. You can still register without a code. To check an earlier registration, try again tomorrow"
+        ]
+    ),
+    /// The claim was decided or withdrawn.
+    ClaimDecided => (
+        409,
+        "claim_decided",
+        [
+            "这个登记已经处理或者撤回；还要改，请重新登记",
+            "This registration has already been reviewed or withdrawn. If something is still wrong, register again"
+        ]
+    ),
+    /// A claim to a flat with an unknown owner has no proof of ownership.
+    TitleDocumentMissing => (
+        409,
+        "title_document_missing",
+        [
+            "这套房业主不详，要有产权证明才能登记；请业主上传照片，或者看过原件后填上权证号",
+            "This flat's owner is unknown, so a title document is required. Ask for a photo, or see the original and enter its number"
+        ]
+    ),
+    /// The person who confirmed a claim or changed the owners tried to review it too.
+    ClaimNeedsSecondPerson => (
+        403,
+        "claim_needs_second_person",
+        [
+            "这份登记是您确认的，请另一位同事复核",
+            "You confirmed this registration. Ask a colleague to review it"
+        ]
+    ),
+    /// No poll is waiting for a second review of this claim.
+    ClaimNeedsNoReview => (
+        409,
+        "claim_needs_no_review",
+        [
+            "这份登记不用复核、已经复核过，或者投票已经截止；请刷新后查看",
+            "Either this registration does not need another review, or voting has ended. \
+             Reload to see its status"
+        ]
+    ),
+    /// The community has too many undecided claims.
+    ClaimsFull => (
+        409,
+        "claims_full",
+        [
+            "等待处理的登记太多，请直接联系工作人员",
+            "Too many registrations are waiting for review. Please contact a staff member"
+        ]
+    ),
+    /// The files attached to the community's undecided claims have used up the storage quota.
+    ClaimFilesFull => (
+        409,
+        "claim_files_full",
+        [
+            "这个小区等待审核的材料太多，这一份没有保存。您的登记还在，请把材料直接交给工作人员",
+            "We received your registration, but could not save this file because too many \
+             files are waiting for review. Please take your documents to a staff member"
+        ]
+    ),
+    NoRoll => (
+        409,
+        "no_roll",
+        ["还没有名册，请先导入", "There is no roll yet. Import one first"]
+    ),
+    /// A question about namesakes already has an answer.
+    NamesakesAnswered => (
+        409,
+        "namesakes_answered",
+        [
+            "这组同名业主已经核对过；要改，请先撤销原来的回答",
+            "These owners have already been checked. To change the answer, undo it first"
+        ]
+    ),
+    /// The last code was requested too recently, or too many codes were requested.
+    CodeTooSoon {
+        /// When the next request is possible.
+        until: Millis,
+    } => (
+        429,
+        "code_too_soon",
+        [
+            "验证码刚刚发过，请稍等再要；收不到请联系工作人员",
+            "A code has just been sent. If it does not arrive soon, ask a staff member"
+        ]
+    ),
+    /// This phone is shared by several people and has reached the carriers' limit on the number
+    /// of codes.
+    PhoneBusy {
+        /// When the next code can be sent to this phone.
+        until: Millis,
+    } => (
+        429,
+        "phone_busy",
+        [
+            "这部手机收到的验证码太多，短信公司暂时不再发；着急的话，请联系工作人员",
+            "Too many codes have been sent to this phone. Try again later, or ask a staff \
+             member if it is urgent"
+        ]
+    ),
+    /// The community or the service has used up today's SMS quota.
+    SmsBudgetSpent {
+        /// When the next day begins.
+        until: Millis,
+    } => (
+        429,
+        "sms_budget_spent",
+        [
+            "今天的短信额度用完了，验证码没有发出。请联系工作人员，请管理系统的人调高额度；也可以明天再试",
+            "No code was sent because today's SMS limit has been reached. Ask a staff member \
+             to have it raised, or try again tomorrow"
+        ]
+    ),
+    /// Today's quota of codes for manually entered numbers is used up. For compatibility, the
+    /// error code is the same as for [`Self::CodeTooSoon`].
+    TypedCodesSpent {
+        /// When the next day begins.
+        until: Millis,
+    } => (
+        429,
+        "code_too_soon",
+        [
+            "今天联名的验证码已经发完，这一条没有发出。请明天再试，或者请发起人当面登记您的签名",
+            "No more petition codes can be sent today. Try again tomorrow, or sign in person with the initiator"
+        ]
+    ),
+    /// This network address has reached its hourly limit of codes for manually entered numbers.
+    AddressCodesSpent {
+        /// When the next code can be asked for.
+        until: Millis,
+    } => (
+        429,
+        "address_codes_spent",
+        [
+            "这个网络一小时里要的验证码太多，这一条没有发出。请关掉 Wi-Fi，用手机流量再试，或者过一会儿再来",
+            "No code was sent because this network has requested too many in the past hour. Switch to mobile data, or try again later"
+        ]
+    ),
+    /// The community has reached its hourly limit of test messages. The operator's test message
+    /// uses the same error code.
+    TestMessagesSpent {
+        /// When the next test message can be sent.
+        until: Millis,
+    } => (
+        429,
+        "too_many_requests",
+        [
+            "测试短信每小时最多发 5 条，请过一会儿再试",
+            "You can send up to 5 test messages an hour. Try again later"
+        ]
+    ),
+    /// The code has already been resent once.
+    CodeSentTwice => (
+        409,
+        "code_sent_twice",
+        [
+            "验证码已经发过两次；收不到请联系工作人员",
+            "The code has already been sent twice. If it has not arrived, ask a staff member"
+        ]
+    ),
+    CodeWrong => (
+        422,
+        "code_wrong",
+        ["验证码不对，请看清楚再输一次", "That code is wrong. Check it and try again"]
+    ),
+    /// The code was used, has expired, was tried too often, has another purpose, or was never
+    /// sent.
+    CodeWorthless => (
+        410,
+        "code_worthless",
+        ["这个验证码已经失效，请重新获取", "This code is no longer valid. Request a new one"]
+    ),
+    /// The SMS provider sends nothing but one-time codes.
+    SmsCodesOnly => (
+        409,
+        "sms_codes_only",
+        [
+            "本网站的短信只能发验证码，发不了通知单、提醒和其他通知；请改用打印、电话或上门",
+            "This site can only send verification codes by SMS. For slips, reminders and other notices, please print, call or visit instead"
+        ]
+    ),
+    /// The owner token is expired or invalid.
+    OwnerPassEnded => (
+        401,
+        "owner_pass_ended",
+        ["验证已经过期，请重新验证", "Your verification has expired. Confirm your identity again"]
+    ),
+    /// The token comes from a remembered browser, but this action requires a code or a check
+    /// from within the last hour.
+    OwnerCodeNeeded => (
+        403,
+        "owner_code_needed",
+        [
+            "这件事要再确认一次是您本人",
+            "Please confirm your identity again"
+        ]
+    ),
+    /// The newest roll no longer has this owner for the flat.
+    FormerOwner => (
+        403,
+        "former_owner",
+        [
+            "现在的名册上，这一户的业主不是您；如果不对，请办业主登记，或者找业委会",
+            "You are not listed as an owner of this flat. If that is wrong, register as an owner or contact the committee"
+        ]
+    ),
+}
