@@ -5,8 +5,8 @@
 //! network or the environment, and both take randomness as a parameter. `tests/project/layers.rs`
 //! enforces this. The protocol is specified in `docs/spec/protocol.md`.
 //!
-//! The items documented here are the stable API. The `yepiao-*` crates that implement them are
-//! internal, and so are their items marked `#[doc(hidden)]`.
+//! The items documented here are the stable API, and `src/stable-api.txt` lists them. The
+//! `yepiao-*` crates that implement them are internal, and so are items marked `#[doc(hidden)]`.
 
 // Clippy has settings that exempt tests from the panic lints, but not from these two.
 #![cfg_attr(test, allow(clippy::arithmetic_side_effects, clippy::as_conversions))]
@@ -22,10 +22,13 @@ mod pages;
 /// The procedures of an owners' meeting: roll import, the stages of a poll, nominations, notices
 /// and messages.
 pub mod assembly {
-    pub use yepiao_assembly::*;
+    pub use yepiao_assembly::{course, message, nomination, notice, role, roll_import, search};
 }
 
 /// Encryption, proofs and signatures on edwards25519, as Belenios version 1 defines them.
 pub mod crypto {
-    pub use yepiao_crypto::*;
+    pub use yepiao_crypto::{
+        age, channel, decryption, dlog, ed25519, elgamal, group, hash, proof, seed, signature,
+        strong, threshold,
+    };
 }

@@ -9,9 +9,9 @@ use std::sync::LazyLock;
 
 use arbitrary::Arbitrary;
 use libfuzzer_sys::fuzz_target;
-use yepiao::election::evidence::audit::audit;
-use yepiao::election::evidence::file::find_limit;
 use yepiao::election::record::container::{Container, MAX_ENTRIES, UnpackedFile};
+use yepiao_election::evidence::audit::audit;
+use yepiao_election::evidence::file::find_limit;
 use yepiao_fuzz::{Splice, splice};
 
 /// These zips cover data descriptors, extra fields, Unicode paths, folders and metadata files.

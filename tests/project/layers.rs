@@ -187,7 +187,7 @@ impl fmt::Display for Violation {
 }
 
 /// The module path of a file: `crates/election/src/ballot/mod.rs` is `yepiao_election::ballot`.
-fn module_of(file: &str) -> Vec<String> {
+pub(crate) fn module_of(file: &str) -> Vec<String> {
     let (package, inner) = file.strip_suffix(".rs").unwrap().split_once("src/").unwrap();
     let crate_name = match package.strip_prefix("crates/") {
         Some(folder) => format!("yepiao_{}", folder.trim_end_matches('/').replace('-', "_")),
@@ -452,7 +452,7 @@ fn is_outside_known_areas(file: &str) -> bool {
     let Some(inner) = WITH_AREAS.iter().find_map(|folder| file.strip_prefix(folder)) else {
         return false;
     };
-    !matches!(inner, "lib.rs" | "enums.rs")
+    !matches!(inner, "lib.rs" | "enums.rs" | "ids.rs")
         && file != REACTIONS
         && !file.starts_with(STAFF_LISTS)
         && !inner.split_once('/').is_some_and(|(folder, _)| AREAS.contains(&folder))
@@ -515,7 +515,7 @@ fn collect_sources(folder: &Path, found: &mut Vec<(String, String)>) {
 }
 
 /// The path and the text of each source file of the workspace.
-fn read_sources() -> Vec<(String, String)> {
+pub(crate) fn read_sources() -> Vec<(String, String)> {
     let mut files = Vec::new();
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     collect_sources(&root.join("src"), &mut files);

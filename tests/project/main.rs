@@ -16,4 +16,5 @@ mod docs;
 mod ignored;
 mod layers;
 mod scratch;
+mod stable_api;
 mod words;

@@ -181,7 +181,7 @@ fn saved_files_are_checked_against_the_record() {
     let whole = honest.build().zip();
     let early = Scenario { until: Until::Closed, ..Scenario::honest(&world) }.build().zip();
     let note = yepiao::election::log::note::Note::parse(receipt(5).as_bytes()).unwrap();
-    let parameter = yepiao::election::evidence::to_link_parameter(&note);
+    let parameter = yepiao_election::evidence::to_link_parameter(&note);
     let link = format!("https://vote.example.cn/p/poll#/check/?{parameter}");
 
     let workspace = Workspace::with(&[

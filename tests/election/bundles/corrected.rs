@@ -5,14 +5,14 @@ use yepiao::crypto::hash::Digest;
 use yepiao::election::audit::Totals;
 use yepiao::election::certificate::{Decision, DecisionItem};
 use yepiao::election::count::Count;
-use yepiao::election::disclosure::Facts;
 use yepiao::election::jws::{self, Purpose};
 use yepiao::election::log::note::Note;
 use yepiao::election::outcome::MatterVerdict;
 use yepiao::election::paper::Sheet;
 use yepiao::election::record::files::{CERTIFICATE, RULINGS};
-use yepiao::election::ruling::{self, Basis, Remedy, Ruling, RulingFault};
 use yepiao::election::tally::ElectionResult;
+use yepiao_election::disclosure::Facts;
+use yepiao_election::ruling::{self, Basis, Remedy, Ruling, RulingFault};
 
 use crate::bundles::cli::Workspace;
 use crate::bundles::disclosed::with_facts;

@@ -1,9 +1,9 @@
 //! Records whose log states the facts of a disclosure.
 
 use serde_json::{Value, json};
-use yepiao::election::disclosure::{Doubt, Facts};
 use yepiao::election::log::leaf::{Entry, State};
 use yepiao::election::weight::Weight;
+use yepiao_election::disclosure::{Doubt, Facts};
 
 use crate::bundles::cli::{Workspace, strip_whitespace};
 use crate::bundles::later::{page, state};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use yepiao::election::disclosure::{Doubt, Facts};
+use yepiao_election::disclosure::{Doubt, Facts};
 
 use super::poll::{Kind, Outcome, Poll, Vote, Voter};
 use super::short_notice;

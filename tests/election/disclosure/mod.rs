@@ -5,12 +5,12 @@ mod poll;
 mod vectors;
 
 use yepiao::crypto::hash::Digest;
-use yepiao::election::disclosure::{Disclosure, Doubt, Facts, Period, ShortPeriod, Stands};
-use yepiao::election::exposure::count_exposed_by_recount;
 use yepiao::election::log::leaf::{Entry, Leaf, Nonce, State};
 use yepiao::election::paper::QuestionTotals;
-use yepiao::election::ruling::{Remedy, Ruling};
 use yepiao::election::weight::Weight;
+use yepiao_election::disclosure::{Disclosure, Doubt, Facts, Period, ShortPeriod, Stands};
+use yepiao_election::exposure::count_exposed_by_recount;
+use yepiao_election::ruling::{Remedy, Ruling};
 
 use poll::{Kind, Poll, Vote};
 

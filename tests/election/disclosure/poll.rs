@@ -7,15 +7,15 @@ use rand_core::{Rng as _, SeedableRng as _};
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 use yepiao::election::certificate::Decision;
-use yepiao::election::disclosure::{Disclosure, Doubt, Facts};
 use yepiao::election::outcome::{
     Choice, ChoiceReading, Committee, CommitteeReading, CommitteeVerdict, CommitteeVotes, Majority,
     Matter, MatterReading, MatterVerdict, MatterVotes, Readings, Tie, Turnout,
 };
 use yepiao::election::rules::{BlankBallots, Ranking, RuleSet};
-use yepiao::election::ruling::Ruling;
 use yepiao::election::strike::{Strike, StrikeCause};
 use yepiao::election::weight::Weight;
+use yepiao_election::disclosure::{Disclosure, Doubt, Facts};
+use yepiao_election::ruling::Ruling;
 
 const NAMES: [&str; 5] = ["赵一", "钱二", "孙三", "李四", "周五"];
 

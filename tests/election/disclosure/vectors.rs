@@ -2,11 +2,11 @@
 //! `YEPIAO_VECTORS=write cargo test --test election disclosure::` regenerates it.
 
 use serde_json::{Value, json};
-use yepiao::election::disclosure::{
+use yepiao::election::rules::Ranking;
+use yepiao_election::disclosure::{
     Doubt, Facts, Incident, IncidentKind, Period, ShortPeriod, Stands,
 };
-use yepiao::election::rules::Ranking;
-use yepiao::election::ruling::{Remedy, Ruling};
+use yepiao_election::ruling::{Remedy, Ruling};
 
 use super::poll::{Kind, Poll};
 use super::{FAVOUR, order, ruling, short_notice};
