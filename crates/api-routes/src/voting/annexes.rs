@@ -3,6 +3,7 @@
 use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::http::download::send_annex;
 use yepiao_api::http::reply;
 use yepiao_api::state::uploads::Uploader;
@@ -22,7 +23,8 @@ pub(crate) fn routes(router: &mut Router) {
 #[derive(Deserialize, utoipa::IntoParams)]
 struct AnnexPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// SHA-256 of the file.
     sha256: String,
 }
@@ -31,7 +33,8 @@ struct AnnexPath {
 #[derive(Deserialize, utoipa::IntoParams)]
 struct PublicAnnexPath {
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// SHA-256 of the file, as in the poll.
     sha256: String,
 }

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, MandateId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
@@ -32,11 +33,14 @@ pub(crate) fn routes(router: &mut Router) {
 #[derive(Deserialize, utoipa::IntoParams)]
 struct MandatePath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The authorisation's id.
-    mandate: String,
+    #[param(value_type = String)]
+    mandate: MandateId,
 }
 
 /// The person who acts for a voter. `number` is the voter's number on the roll. ID card numbers are
@@ -174,7 +178,7 @@ impl From<Mandate> for MandateView {
         let address = unit.into();
         let recorded_at = to_rfc3339(row.recorded_at);
         Self {
-            id: row.id,
+            id: row.id.into(),
             kind: row.kind,
             state,
             number: row.number,
@@ -216,7 +220,7 @@ impl ListRow for Mandate {
     ];
 
     fn key(&self) -> Vec<String> {
-        vec![self.row.id.clone()]
+        vec![self.row.id.to_string()]
     }
 
     fn state(&self) -> &str {

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::LateOwnerId;
 use yepiao_api::http::reply;
 use yepiao_api::views::claims::{SecondReview, SecondVerdict};
 use yepiao_api::views::rolls::Address;
@@ -41,8 +42,8 @@ struct OwnerChange {
 #[serde(deny_unknown_fields)]
 struct OwnerChangeReview {
     /// The change's id.
-    #[schema(max_length = 80)]
-    change: String,
+    #[schema(value_type = String, max_length = 80)]
+    change: LateOwnerId,
     verdict: SecondVerdict,
 }
 
@@ -65,7 +66,7 @@ fn list_owner_changes(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         let to_view = |waiting: WaitingChange| OwnerChange {
             review: SecondReview::new(&waiting.change, &access.caller().account),
             unit: waiting.change.row.address().into(),
-            id: waiting.change.row.id,
+            id: waiting.change.row.id.into(),
             entered_by: waiting.entered_by,
             claim_number: waiting.claim_number,
         };

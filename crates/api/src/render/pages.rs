@@ -15,6 +15,7 @@ use actix_web::dev::ResourceDef;
 use actix_web::http::{Method, StatusCode, header};
 use actix_web::web;
 use actix_web::{HttpRequest, HttpResponse, ResponseError as _};
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_election::language::Language;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::voting::polls;
@@ -122,7 +123,7 @@ fn serve_page(request: &HttpRequest, service: &Service, name: &str) -> HttpRespo
 async fn page_with_preview(request: &HttpRequest, call: &Call, name: &str) -> Option<HttpResponse> {
     let (title, description) = match name {
         PUBLIC_PAGE => {
-            let id = call.path_param("poll")?.to_owned();
+            let id = PollId::new(call.path_param("poll")?);
             let (community, title) = call
                 .query_anonymous_value(move |ctx| Ok(polls::find_public_titles(ctx, &id)?))
                 .await
@@ -130,7 +131,7 @@ async fn page_with_preview(request: &HttpRequest, call: &Call, name: &str) -> Op
             (format!("{community} · {title}"), share_card::POLL_DESCRIPTION)
         }
         COMMUNITY_PAGE => {
-            let id = call.path_param("community")?.to_owned();
+            let id = CommunityId::new(call.path_param("community")?);
             let community = call
                 .query_anonymous_value(move |ctx| Ok(communities::load_public(ctx, &id)?))
                 .await

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::AccountId;
 use yepiao_flows::owners::claims;
 use yepiao_flows::voting::late_owners::{OwnerChange, Verdict};
 use yepiao_store::owners::claim::{Claim, ClaimStatus};
@@ -74,10 +75,10 @@ pub struct SecondReview {
 }
 
 impl SecondReview {
-    pub fn new(change: &OwnerChange, caller: &str) -> Self {
+    pub fn new(change: &OwnerChange, caller: &AccountId) -> Self {
         Self {
             state: change.row.state,
-            is_confirmed_by_caller: change.row.confirmed_by == caller,
+            is_confirmed_by_caller: change.row.confirmed_by == *caller,
             added: change.content.added.clone(),
             removed: change.content.removed.clone(),
         }

@@ -38,7 +38,7 @@ struct CheckedBallot {
 impl From<BallotAccess> for CheckedBallot {
     fn from(BallotAccess { poll, hindrance }: BallotAccess) -> Self {
         let advice = hindrance.map(|refusal| refusal.describe().text.into());
-        Self { poll, hindrance: hindrance.map(|refusal| refusal.describe().code), advice }
+        Self { poll: poll.into(), hindrance: hindrance.map(|refusal| refusal.describe().code), advice }
     }
 }
 
@@ -78,7 +78,7 @@ impl From<Check> for AdvanceCheck {
             CheckState::Ended(CheckEnd::SignedOut) => AdvanceCheckState::SignedOut,
         };
         Self {
-            id: check.row.id,
+            id: check.row.id.into(),
             state,
             witness: check.witness_name,
             checked_at: to_rfc3339(check.row.checked_at),

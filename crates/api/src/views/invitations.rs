@@ -42,7 +42,7 @@ pub struct Invitation {
 impl Link {
     pub fn new(service: &Service, invitation: InvitationLink) -> Self {
         Self {
-            id: invitation.id,
+            id: invitation.id.into(),
             link: service.invitation_link(&invitation.secret).to_string(),
             expires_at: to_rfc3339(invitation.expires_at),
         }
@@ -53,11 +53,11 @@ impl Invitation {
     pub fn new(row: invitation::Invitation, now: Millis) -> Self {
         Self {
             state: invite::state(&row, now),
-            id: row.id,
+            id: row.id.into(),
             role: row.role,
             buildings: staff::parse_buildings(&row.buildings).unwrap_or_default(),
             name: row.name,
-            invited_by: row.invited_by,
+            invited_by: row.invited_by.map(String::from),
             expires_at: to_rfc3339(row.expires_at),
         }
     }

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::duties::CompanyDecision;
 use yepiao_assembly::list::disclosure::{Disclosure, HeadCount, Remark};
@@ -23,9 +24,11 @@ use crate::views::take_downs::TakeDownMark;
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 pub struct ListPath {
     /// The community's id.
-    pub community: String,
+    #[param(value_type = String)]
+    pub community: CommunityId,
     /// The consultation's id.
-    pub list: String,
+    #[param(value_type = String)]
+    pub list: NamedListId,
 }
 
 /// A question in a consultation.
@@ -381,7 +384,7 @@ impl ListView {
         }
 
         Ok(Self {
-            id: row.id.clone(),
+            id: row.id.to_string(),
             version: row.version,
             purpose: row.purpose,
             state: list.state(ctx.now),

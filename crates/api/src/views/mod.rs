@@ -83,7 +83,7 @@ pub struct Message {
 impl From<message::Message> for Message {
     fn from(row: message::Message) -> Self {
         Self {
-            id: row.id,
+            id: row.id.into(),
             template: row.kind,
             recipient: row.recipient,
             state: row.state,

@@ -21,7 +21,7 @@ pub struct OwnNominationRow {
 impl From<ListedNomination> for OwnNominationRow {
     fn from(ListedNomination { row, poll_title }: ListedNomination) -> Self {
         Self {
-            poll: row.poll_id,
+            poll: row.poll_id.into(),
             poll_title,
             standing: row.standing,
             created_at: to_rfc3339(row.created_at),

@@ -25,10 +25,10 @@ impl From<&Office> for OfficeView {
     fn from(office: &Office) -> Self {
         let address = Some(office.address.clone()).filter(|address| !address.is_empty());
         Self {
-            id: office.id.clone(),
+            id: office.id.to_string(),
             kind: office.kind,
             name: office.name.clone(),
-            district: office.district_id.clone(),
+            district: office.district_id.clone().map(String::from),
             address,
         }
     }

@@ -62,7 +62,7 @@ impl From<OwnIssue> for OwnIssueView {
         let row = progress.row;
         Self {
             number: row.number,
-            list: row.list_id,
+            list: row.list_id.map(String::from),
             at: to_rfc3339(row.at),
             state: row.state,
             overdue: progress.is_overdue,
@@ -105,7 +105,7 @@ impl From<OwnObjection> for OwnObjectionView {
     fn from(OwnObjection { row, poll_title, statement }: OwnObjection) -> Self {
         Self {
             withdrawn: row.withdrawn_at().is_some(),
-            poll: row.poll_id,
+            poll: row.poll_id.into(),
             poll_title,
             number: row.number,
             about: row.about,

@@ -58,7 +58,7 @@ impl From<RequestProgress> for OwnRequest {
         } = progress;
         let (contact_name, contact_phone) = contact.unzip();
         Self {
-            poll,
+            poll: poll.into(),
             way,
             state,
             since: to_rfc3339(requested_at),

@@ -55,7 +55,7 @@ impl From<&Mark> for TakeDownMark {
     fn from(mark: &Mark) -> Self {
         let Mark { row, last_undoing, undoers } = mark;
         Self {
-            id: row.id.clone(),
+            id: row.id.to_string(),
             at: to_rfc3339(row.taken_at),
             by: row.taken_by,
             scope: row.scope,

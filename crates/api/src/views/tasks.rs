@@ -115,7 +115,7 @@ impl EstateTask {
             mine: task.is_mine,
             screen: task.screen,
             of_poll: task.is_screen_of_poll,
-            poll: task.poll,
+            poll: task.poll.map(String::from),
             subject: task.subject,
             step: task.step,
             member: task.member,

@@ -51,7 +51,7 @@ impl From<claim::Claim> for Claim {
         Self {
             due_on: find_due_day(&row).map(|day| day.to_string()),
             is_phone_change: row.is_phone_change,
-            id: row.id,
+            id: row.id.into(),
             number: row.number,
             state: row.state,
             unit: Unit { building: row.building, stair: row.stair, room: row.room },
@@ -59,7 +59,7 @@ impl From<claim::Claim> for Claim {
             created_at: to_rfc3339(row.created_at),
             decided_at: row.decided_at.map(to_rfc3339),
             reason: row.reason,
-            roll: row.roll_id,
+            roll: row.roll_id.map(String::from),
             version: row.version,
         }
     }
@@ -112,11 +112,11 @@ struct DeliveryListItem {
 impl From<DeliveryRecord> for DeliveryListItem {
     fn from(DeliveryRecord { row, is_for_valid_slip, retraction_reason }: DeliveryRecord) -> Self {
         Self {
-            id: row.id,
+            id: row.id.into(),
             how: row.how,
-            handed_by: row.handed_by,
+            handed_by: row.handed_by.into(),
             handed_at: to_rfc3339(row.handed_at),
-            recorded_by: row.recorded_by,
+            recorded_by: row.recorded_by.into(),
             recorded_at: to_rfc3339(row.recorded_at),
             current: is_for_valid_slip,
             taken_back: retraction_reason,

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::PollId;
 use yepiao_api::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
 use yepiao_api::{Answer, Call, Code, PathParams, PublicPollPath, Result, Router, add_routes};
@@ -40,7 +41,8 @@ struct Receipt {
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct TrackerPath {
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The tracker, with `-` and `_` instead of `+` and `/`.
     tracker: String,
 }
@@ -49,7 +51,8 @@ struct TrackerPath {
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct ShortCodePath {
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The first 60 bits of a tracker in Crockford's base 32. Case, spaces and hyphens are ignored,
     /// and full-width characters are accepted. I and L are read as 1, O as 0.
     #[param(example = "K7P4-92XD-M3TA")]

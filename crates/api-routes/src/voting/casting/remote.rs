@@ -109,6 +109,6 @@ async fn release_credential(call: Call, body: Body<CredentialRequest>) -> Answer
     let remote::ReleasedCredential { poll, credential, release_token: release } =
         result.await?.map_err(|refusal| call.problem(refusal.into()))?;
 
-    let body = CredentialResponse { poll, credential, release };
+    let body = CredentialResponse { poll: poll.into(), credential, release };
     Ok(reply::send(reply::json(200, &body).map_err(|failure| call.problem(failure))?))
 }

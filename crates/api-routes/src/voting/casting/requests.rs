@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, PollId, VoterRequestId};
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::{
@@ -24,11 +25,14 @@ use crate::list::{Column, ListPage, ListQuery, ListRow, Order, send_list};
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct VoterRequestPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The request's id.
-    request: String,
+    #[param(value_type = String)]
+    request: VoterRequestId,
 }
 
 /// A request for a paper ballot or a new slip, made by a voter who has the slip.
@@ -110,7 +114,7 @@ impl From<PendingRequest> for VoterRequest {
             ways,
         } = request;
         Self {
-            id,
+            id: id.into(),
             number,
             building,
             stair,
@@ -131,7 +135,7 @@ impl ListRow for PendingRequest {
     const STATES: &'static [(&'static str, Text)] =
         &[("paper", ["纸质选票", "Paper ballot"]), ("slip", ["补领通知单", "New slip"])];
     const ORDERS: &'static [Order<Self>] =
-        &[Order::Natural("oldest"), Order::Desc("newest", |request| request.id.clone())];
+        &[Order::Natural("oldest"), Order::Desc("newest", |request| request.id.to_string())];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["房号", "Flat"], |request| Cell::Text(request.unit.to_string())),
         Column(["业主", "Owner"], |request| Cell::text(&request.name)),
@@ -147,7 +151,7 @@ impl ListRow for PendingRequest {
     ];
 
     fn key(&self) -> Vec<String> {
-        vec![self.id.clone()]
+        vec![self.id.to_string()]
     }
 
     fn state(&self) -> &str {
@@ -254,7 +258,7 @@ fn list_requests(
         list.read(ctx, access, |ctx, access, [after], limit| {
             let remaining = requests::list(ctx, access, &poll)?
                 .into_iter()
-                .filter(|request| request.id > after);
+                .filter(|request| request.id.as_str() > after.as_str());
             Ok(remaining.take(usize::try_from(limit).unwrap_or_default()).collect())
         })
     })

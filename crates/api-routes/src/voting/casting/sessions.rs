@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::PollId;
 use yepiao_api::http::problem::{Code, refusal_code};
 use yepiao_api::http::reply;
 use yepiao_api::views::polls::BilingualText;
@@ -301,7 +302,7 @@ fn parse_possession_proof(
     Ok(PossessionProofInput { web_origin, credential, nonce, proof: Proof { challenge, response } })
 }
 
-fn token_response(call: &Call, poll: &str, voter: IdentifiedVoter) -> Answer {
+fn token_response(call: &Call, poll: &PollId, voter: IdentifiedVoter) -> Answer {
     let now = call.service().now();
     let level = voter.level;
     let until = voter.renew_until;

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::{Body, Call, PathParams, PendingAnswer, Router, add_routes};
 use yepiao_flows::Right;
@@ -13,9 +14,11 @@ use yepiao_flows::voting::polls;
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct VoterBallotPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The voter's number on the roll.
     number: i64,
 }

@@ -4,6 +4,7 @@
 
 use actix_web::http::Method;
 use actix_web::web;
+use yepiao_store::ids::PollId;
 use yepiao_api::background::counting::{FileKind, get_or_build_record, readers};
 use yepiao_api::http::download::Download;
 use yepiao_api::{Answer, Call, Code, PathParams, PublicPollPath, QueryParams, Router, add_routes};
@@ -145,7 +146,7 @@ async fn download_area_archive(call: Call, path: PathParams<PublicPollPath>) -> 
     serve_file(call, path.into_inner().poll, FileKind::Area, Edition::Current).await
 }
 
-async fn serve_file(call: Call, poll: String, kind: FileKind, edition: Edition) -> Answer {
+async fn serve_file(call: Call, poll: PollId, kind: FileKind, edition: Edition) -> Answer {
     let (media, name, audit_name) = match kind {
         FileKind::Record => ("application/zip", format!("{poll}.zip"), "record.zip"),
         FileKind::People => {

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::PollId;
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::{RollVoter, VotersFilter, VotersQuery, Weights};
 use yepiao_api::{
@@ -19,7 +20,8 @@ pub(super) fn routes(router: &mut Router) {
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
 struct PublicVoterPath {
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The voter's number on the roll.
     #[param(value_type = i64, minimum = 1)]
     number: String,

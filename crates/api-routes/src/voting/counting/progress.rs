@@ -131,7 +131,7 @@ impl From<Progress> for CountProgress {
         let trustees = trustees.into_iter().map(TrusteeStatus::from).collect();
 
         Self {
-            poll,
+            poll: poll.into(),
             title,
             stage,
             statement,

@@ -408,7 +408,7 @@ impl PollResult {
             certified: parse_payload(&certificate)?,
             disclosure: disclosure::load(ctx, &poll)?.into(),
             place_warning: place.map(|place| place.qualify_result().into()),
-            poll: poll.row.id,
+            poll: poll.row.id.into(),
             title: poll.row.title,
         })
     }

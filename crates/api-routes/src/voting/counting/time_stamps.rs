@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 use utoipa::ToSchema;
+use yepiao_store::ids::PollId;
 use yepiao_api::http::reply;
 use yepiao_api::{
     Answer, Call, PathParams, PendingAnswer, PublicPollPath, Router, add_routes, to_rfc3339,
@@ -116,7 +117,7 @@ async fn download_certificate_stamp(call: Call, path: PathParams<PublicPollPath>
     serve_stamp(call, path.into_inner().poll, StampedKind::Certificate, "certificate.tsr").await
 }
 
-async fn serve_stamp(call: Call, poll: String, kind: StampedKind, name: &str) -> Answer {
+async fn serve_stamp(call: Call, poll: PollId, kind: StampedKind, name: &str) -> Answer {
     let pending_bytes = call.query_anonymous_value(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &poll)?;
         Ok(time_stamps::find_poll_reply(ctx, &poll, kind)?.ok_or(Error::NotFound)?)

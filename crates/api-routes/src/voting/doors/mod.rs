@@ -133,6 +133,6 @@ fn draft_delivery_notice(call: Call, path: PathParams<PollPath>) -> PendingAnswe
         let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let draft = unreachable::draft_notice(ctx, &access, &poll, host(service.public_url()))?;
-        reply::json(201, &DeliveryNotice { notice: draft.row.id })
+        reply::json(201, &DeliveryNotice { notice: draft.row.id.into() })
     })
 }

@@ -104,10 +104,10 @@ impl From<doors::Visit> for Visit {
         let at = to_rfc3339(row.visited_at);
         let come_back_at = row.come_back_at.map(to_rfc3339);
         Self {
-            id: row.id,
+            id: row.id.into(),
             outcome,
             at,
-            by: row.visited_by,
+            by: row.visited_by.into(),
             visitor,
             come_back_at,
             has_photo: row.has_photo,
@@ -131,7 +131,7 @@ impl From<doors::Household> for HouseholdView {
                 .contains(&summary.name.as_str()),
             name: summary.name,
             state,
-            slip,
+            slip: slip.map(String::from),
             serial,
             deliverer,
             visits: visits.into_iter().map(Visit::from).collect(),

@@ -5,6 +5,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde::Deserialize;
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, PollId, SlipId, VisitId};
 use yepiao_api::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::parse_time_field;
@@ -24,8 +25,8 @@ use crate::voting::doors::views::HouseholdView;
 #[serde(deny_unknown_fields)]
 struct NewVisit {
     /// A random id that the client generates.
-    #[schema(pattern = "^[0-9a-f]{32}$")]
-    id: String,
+    #[schema(value_type = String, pattern = "^[0-9a-f]{32}$")]
+    id: VisitId,
     /// The voter's number on the roll.
     number: i64,
     outcome: Outcome,
@@ -34,8 +35,8 @@ struct NewVisit {
     #[schema(format = DateTime, max_length = 40)]
     at: String,
     /// The slip's id, taken from the list of households. Required if the slip was delivered.
-    #[schema(max_length = 64, nullable = false)]
-    slip: Option<String>,
+    #[schema(value_type = Option<String>, max_length = 64, nullable = false)]
+    slip: Option<SlipId>,
     #[schema(nullable = false)]
     recipient: Option<SlipRecipient>,
     /// The time of the next visit. Required if the outcome is `come_back`.
@@ -94,11 +95,14 @@ impl NewVisit {
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct VisitPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The visit's id.
-    visit: String,
+    #[param(value_type = String)]
+    visit: VisitId,
 }
 
 pub(super) fn routes(router: &mut Router) {

@@ -3,6 +3,7 @@
 use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, FileId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::state::uploads::Uploader;
 use yepiao_api::{
@@ -24,9 +25,11 @@ pub(super) fn routes(router: &mut Router) {
 #[derive(Clone, Deserialize, utoipa::IntoParams)]
 struct FolderPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The folder's name: `boxes`, `offline`, `answer`, the `folder` of an authorisation or a
     /// signature list, or the `key`
     /// of a checklist item.
@@ -37,13 +40,16 @@ struct FolderPath {
 #[derive(Deserialize, utoipa::IntoParams)]
 struct DocumentPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The folder's name.
     folder: String,
     /// The document's id.
-    file: String,
+    #[param(value_type = String)]
+    file: FileId,
 }
 
 /// A scan or photo.
@@ -61,7 +67,7 @@ struct PollDocument {
 
 impl From<File> for PollDocument {
     fn from(File { id, media, bytes, digest, created_at, .. }: File) -> Self {
-        Self { id, media, bytes, digest, added_at: to_rfc3339(created_at) }
+        Self { id: id.into(), media, bytes, digest, added_at: to_rfc3339(created_at) }
     }
 }
 

@@ -6,6 +6,7 @@ mod sheets;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, MemoId, PollId};
 use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
@@ -32,11 +33,14 @@ pub(crate) fn routes(router: &mut Router) {
 #[derive(Deserialize, utoipa::IntoParams)]
 struct OfficeContactPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The id of the recorded contact with the filing office.
-    dealing: String,
+    #[param(value_type = String)]
+    dealing: MemoId,
 }
 
 /// The progress of the filing.
@@ -138,7 +142,7 @@ impl OfficeContactView {
     ) -> Self {
         let before_count = counted_at.is_some_and(|counted_at| content.predates(counted_at));
         let OfficeExchange { event, at, office, text } = content;
-        Self { id, event, at: to_rfc3339(at), office, text, recorded_by: author, before_count }
+        Self { id: id.into(), event, at: to_rfc3339(at), office, text, recorded_by: author, before_count }
     }
 }
 

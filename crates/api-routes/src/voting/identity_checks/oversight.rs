@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::IdentityCheckId;
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::views::identity_checks::AdvanceCheck;
@@ -85,8 +86,8 @@ impl From<Check> for CheckedOwner {
 #[serde(deny_unknown_fields)]
 struct CheckRevocation {
     /// The id of a check.
-    #[schema(max_length = 64)]
-    check: String,
+    #[schema(value_type = String, max_length = 64)]
+    check: IdentityCheckId,
     /// Also revokes every other check by the same witness.
     all_by_witness: Option<bool>,
 }

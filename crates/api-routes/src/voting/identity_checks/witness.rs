@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rolls::Address;
@@ -42,8 +43,8 @@ struct OwnerToCheck {
 /// Without a `poll`, this applies the rules of a running poll that accepts checks, if there is one.
 fn run_step(
     call: Call,
-    community: String,
-    poll: Option<String>,
+    community: CommunityId,
+    poll: Option<PollId>,
     body: Body<CheckSerial>,
     step: Step,
 ) -> PendingAnswer {
@@ -66,7 +67,7 @@ fn run_step(
         }
 
         let owner =
-            match advance_check::handle_request(ctx, &access, poll.as_deref(), &serial, step)? {
+            match advance_check::handle_request(ctx, &access, poll.as_ref(), &serial, step)? {
                 Ok(owner) => owner,
                 Err(refusal) => return Ok(Err(refusal)),
             };

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::views::polls::{Poll, WarningView, poll_reply};
 use yepiao_api::views::{NewLot, NewSeed};
@@ -123,7 +124,7 @@ struct DoubtedCandidate {
 
 impl From<nominations::DoubtedCandidate> for DoubtedCandidate {
     fn from(candidate: nominations::DoubtedCandidate) -> Self {
-        Self { nomination: candidate.nomination, name: candidate.name, doubt: candidate.doubt }
+        Self { nomination: candidate.nomination.into(), name: candidate.name, doubt: candidate.doubt }
     }
 }
 
@@ -174,9 +175,11 @@ enum OrderRule {
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct CandidatePath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The candidate's position in the published order, starting at 0.
     candidate: usize,
 }

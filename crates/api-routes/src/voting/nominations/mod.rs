@@ -12,6 +12,7 @@ mod unchecked;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, NominationId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::{Result, Router, to_rfc3339};
 use yepiao_flows::accounts::idempotency::Reply;
@@ -33,11 +34,14 @@ pub(crate) fn routes(router: &mut Router) {
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct NominationPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The nomination's id.
-    nomination: String,
+    #[param(value_type = String)]
+    nomination: NominationId,
 }
 
 /// A nomination. It has no personal data unless the list is requested with names.
@@ -62,7 +66,7 @@ struct Nomination {
 impl From<Row> for Nomination {
     fn from(row: Row) -> Self {
         Self {
-            id: row.id,
+            id: row.id.into(),
             number: row.number,
             origin: row.origin,
             standing: row.standing,
@@ -91,7 +95,7 @@ struct CreatedNomination {
 
 impl From<nominations::NominationCredentials> for CreatedNomination {
     fn from(access: nominations::NominationCredentials) -> Self {
-        Self { id: access.id, number: access.number.grouped(), secret: access.secret }
+        Self { id: access.id.into(), number: access.number.grouped(), secret: access.secret }
     }
 }
 

@@ -173,7 +173,7 @@ fn nominee_reply(status: u16, stored: StoredNomination, poll: &Poll) -> Result<R
         nomination.filter(|_| stored.row.standing == NominationStatus::Rejected);
 
     let view = OwnNomination {
-        poll: poll.row.id.clone(),
+        poll: poll.row.id.to_string(),
         form: nomination.map(|nomination| nomination.form().into()),
         reasons: rejected_nomination.map(rejection_reasons).unwrap_or_default(),
         removal: stored.content.as_ref().and_then(|content| content.removal),

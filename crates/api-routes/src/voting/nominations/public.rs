@@ -3,6 +3,7 @@
 use actix_web::http::header;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::PollId;
 use yepiao_api::http::reply;
 use yepiao_api::views::polls::{Candidate, WarningView, candidate_view};
 use yepiao_api::{
@@ -18,7 +19,8 @@ use crate::voting::nominations::candidates::Lot;
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct PublicPhotoPath {
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// SHA-256 of the photo, as in the list of candidates.
     photo: String,
 }

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, FileId, NominationId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::{
@@ -30,13 +31,17 @@ use crate::voting::nominations::{Nomination, NominationPath, nomination_reply};
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct PhotoPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The nomination's id.
-    nomination: String,
+    #[param(value_type = String)]
+    nomination: NominationId,
     /// The photo's id.
-    photo: String,
+    #[param(value_type = String)]
+    photo: FileId,
 }
 
 /// A new review.
@@ -154,10 +159,10 @@ impl Nominee {
             removal: content.removal,
             is_sent_without_code: content.is_sent_without_code,
             dismissal: content.dismissal,
-            withdrawal_seen_by: content.withdrawal_seen_by,
+            withdrawal_seen_by: content.withdrawal_seen_by.map(String::from),
             identified_by_code: content.identified.by_code,
             phone_changed_at: phone_changed_at.map(to_rfc3339),
-            identified_by: content.identified.by_document,
+            identified_by: content.identified.by_document.into_iter().map(String::from).collect(),
             reviews: content.nomination.reviews().iter().map(ReviewView::from).collect(),
         }
     }
@@ -228,7 +233,7 @@ impl ListRow for NominationRow {
     ];
     const OPEN: &'static [&'static str] = &["awaits_consent", "in_review"];
     const ORDERS: &'static [Order<Self>] =
-        &[Order::Natural("oldest"), Order::Desc("newest", |item| item.row.id.clone())];
+        &[Order::Natural("oldest"), Order::Desc("newest", |item| item.row.id.to_string())];
     const FILTERS: &'static [&'static str] = &["names"];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["编号", "Number"], |item| Cell::text(&item.row.number)),
@@ -240,7 +245,7 @@ impl ListRow for NominationRow {
     ];
 
     fn key(&self) -> Vec<String> {
-        vec![self.row.id.clone()]
+        vec![self.row.id.to_string()]
     }
 
     fn state(&self) -> &str {
@@ -335,7 +340,7 @@ fn show_nomination(call: Call, path: PathParams<NominationPath>) -> PendingAnswe
         let version = details.stored.row.version;
 
         let photos =
-            details.photos.into_iter().map(|file| StoredPhoto { id: file.id, digest: file.digest });
+            details.photos.into_iter().map(|file| StoredPhoto { id: file.id.into(), digest: file.digest });
         let view = NominationDetails {
             nomination: details.stored.row.into(),
             nominee: details

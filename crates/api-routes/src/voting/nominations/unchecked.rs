@@ -99,7 +99,7 @@ impl ListRow for ListedForm {
     ];
 
     fn key(&self) -> Vec<String> {
-        vec![self.row.id.clone()]
+        vec![self.row.id.to_string()]
     }
 
     fn state(&self) -> &str {

@@ -8,6 +8,7 @@ mod views;
 use serde::Deserialize;
 use utoipa::ToSchema;
 use views::{DateRange, Notice, NoticeListItem};
+use yepiao_store::ids::{CommunityId, NoticeId, PollId};
 use yepiao_api::http::body::{Body, IgnoredField, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
 use yepiao_api::outside::gateway::host;
@@ -29,11 +30,14 @@ use yepiao_flows::{Context, Right};
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct NoticePath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The notice's id.
-    notice: String,
+    #[param(value_type = String)]
+    notice: NoticeId,
 }
 
 /// A notice to be drafted.
@@ -147,7 +151,7 @@ fn list_notices(
         let items = notices::page(ctx, &poll, &after, limit)?;
         reply::json(
             200,
-            &Page::new(items, limit, |notice| [notice.row.id.clone()], NoticeListItem::from),
+            &Page::new(items, limit, |notice| [notice.row.id.to_string()], NoticeListItem::from),
         )
     })
 }

@@ -5,6 +5,7 @@ use actix_web::http::header;
 use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, NoticeId, PollId, PostingId};
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_rfc3339, to_rfc3339};
 use yepiao_api::state::uploads::Uploader;
@@ -25,13 +26,17 @@ use crate::voting::notices::NoticePath;
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct PostingPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The notice's id.
-    notice: String,
+    #[param(value_type = String)]
+    notice: NoticeId,
     /// The id of the posting record.
-    posting: String,
+    #[param(value_type = String)]
+    posting: PostingId,
 }
 
 /// Query parameters for reporting whether a notice is posted at a place. The request body is a
@@ -71,12 +76,12 @@ struct Posting {
 impl From<rows::Posting> for Posting {
     fn from(row: rows::Posting) -> Self {
         Self {
-            id: row.id,
+            id: row.id.into(),
             place: row.place,
             seen: row.seen,
             at: to_rfc3339(row.at),
             recorded_at: to_rfc3339(row.recorded_at),
-            recorded_by: row.recorded_by,
+            recorded_by: row.recorded_by.into(),
             photo: row.photo_digest,
         }
     }
@@ -108,7 +113,7 @@ fn list_postings(
         let poll = polls::load(ctx, &access, &path.poll)?;
         let notice = notices::load(ctx, &poll, &path.notice)?;
         let items = notices::list_postings(ctx, &notice, &after, limit)?;
-        reply::json(200, &Page::new(items, limit, |row| [row.id.clone()], Posting::from))
+        reply::json(200, &Page::new(items, limit, |row| [row.id.to_string()], Posting::from))
     })
 }
 

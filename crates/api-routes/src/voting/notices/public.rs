@@ -55,7 +55,7 @@ fn list_notices(
         let items = notices::public_page(ctx, &path.poll, &after, limit)?;
         reply::json(
             200,
-            &Page::new(items, limit, |notice| [notice.row.id.clone()], NoticeListItem::from),
+            &Page::new(items, limit, |notice| [notice.row.id.to_string()], NoticeListItem::from),
         )
     })
 }

@@ -156,7 +156,7 @@ impl From<notices::Notice> for NoticeListItem {
         Self {
             title: title(&notice.text),
             delivery: notice.is_delivery(),
-            id: notice.row.id,
+            id: notice.row.id.into(),
             kind: notice.row.kind,
             digest: notice.row.digest,
             frozen_at: notice.row.frozen_at.map(to_rfc3339),
@@ -185,8 +185,8 @@ impl Notice {
         Ok(Self {
             relayed_by: notice.find_mark(ctx)?,
             delivery: notice.is_delivery(),
-            id: notice.row.id,
-            poll: notice.row.poll_id,
+            id: notice.row.id.into(),
+            poll: notice.row.poll_id.into(),
             kind: notice.row.kind,
             window: notice.text.window.map(to_date_range),
             parts: to_notice_parts(notice.text.parts),
@@ -241,7 +241,7 @@ impl PublicNotice {
         Ok(Self {
             relayed_by: notice.find_mark(ctx)?,
             digest: notice.row.digest.unwrap_or_default(),
-            poll: notice.row.poll_id,
+            poll: notice.row.poll_id.into(),
             kind: notice.row.kind,
             window: notice.text.window.map(to_date_range),
             parts: to_notice_parts(notice.text.parts),

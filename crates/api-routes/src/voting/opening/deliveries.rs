@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{AccountId, CommunityId, DeliveryId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
@@ -37,8 +38,8 @@ struct NewDelivery {
     #[schema(format = DateTime, max_length = 40)]
     at: Option<String>,
     /// The account that delivered the slip. Defaults to the caller.
-    #[schema(max_length = 64)]
-    by: Option<String>,
+    #[schema(value_type = Option<String>, max_length = 64)]
+    by: Option<AccountId>,
 }
 
 /// A recorded delivery, with the voter to whom the slip belongs.
@@ -64,11 +65,14 @@ struct CreatedDelivery {
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct DeliveryPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The id of the delivery record.
-    delivery: String,
+    #[param(value_type = String)]
+    delivery: DeliveryId,
 }
 
 /// A correction of a delivery record.
@@ -209,12 +213,12 @@ fn record_delivery(
         )?;
 
         let created = CreatedDelivery {
-            id: row.id,
+            id: row.id.into(),
             number: row.number,
             room: to_address(&home).to_string(),
             address: to_address(&home).into(),
             name: home.masked_name,
-            handed_by: row.handed_by,
+            handed_by: row.handed_by.into(),
             handed_at: to_rfc3339(row.handed_at),
         };
         reply::json(201, &created)

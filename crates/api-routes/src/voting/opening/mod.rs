@@ -11,6 +11,7 @@ mod voters;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::PollId;
 use yepiao_api::background::counting::readers;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
@@ -227,7 +228,8 @@ fn extend_voting(call: Call, path: PathParams<PollPath>, body: Body<NewEnd>) -> 
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct OpeningFilePath {
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// `opening.json`, `election.json`, `trustees.json`, `people.json` or `area.json`.
     file: String,
 }

@@ -3,6 +3,7 @@
 use actix_web::HttpResponse;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::render::print::frame::Frame;
 use yepiao_api::render::print::shares::describe_own_shares;
@@ -91,9 +92,11 @@ struct SlipView {
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct VoterPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The voter's number on the roll.
     number: i64,
 }

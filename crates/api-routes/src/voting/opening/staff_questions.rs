@@ -72,7 +72,7 @@ fn load_questions(
     let questions = questions.iter().map(|question| StaffQuestion {
         id: question.id(),
         kind: question.kind,
-        account: question.about.account().to_owned(),
+        account: question.about.account().to_string(),
         name: question.about.name().to_owned(),
         since: question.since.map(to_rfc3339),
         announced_from: question.announced_from.map(to_rfc3339),

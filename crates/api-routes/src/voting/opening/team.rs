@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{AccountId, CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::state::service::Service;
 use yepiao_api::{
@@ -36,8 +37,8 @@ struct NewTeam {
 #[serde(deny_unknown_fields)]
 struct NewTeamMember {
     /// The account of a member, teller or canvasser of the community.
-    #[schema(max_length = 64)]
-    account: Option<String>,
+    #[schema(value_type = Option<String>, max_length = 64)]
+    account: Option<AccountId>,
     /// The name of somebody to invite.
     #[schema(max_length = 40)]
     name: Option<String>,
@@ -90,7 +91,7 @@ impl From<Member> for TeamMember {
             name: member.row.name,
             side: member.row.side,
             state: member.state,
-            account: member.row.account_id,
+            account: member.row.account_id.map(String::from),
             is_trustee: member.row.is_trustee,
         }
     }
@@ -115,9 +116,11 @@ struct TeamInvitation {
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct TeamMemberPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The member's number: 2 or 3.
     place: i64,
 }

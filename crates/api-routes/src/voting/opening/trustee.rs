@@ -52,7 +52,7 @@ struct TrusteeView {
 impl From<TrusteeCeremony> for TrusteeView {
     fn from(ceremony: TrusteeCeremony) -> Self {
         let TrusteeCeremony { seat, title, state } = ceremony;
-        Self { poll: seat.poll_id, title, place: seat.place, table: state.into() }
+        Self { poll: seat.poll_id.into(), title, place: seat.place, table: state.into() }
     }
 }
 

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::state::service::Service;
 use yepiao_api::{
@@ -124,9 +125,11 @@ impl From<CeremonyState> for TrusteeTable {
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct TrusteePath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The trustee's number, starting at 1.
     place: i64,
 }
@@ -143,7 +146,7 @@ pub(super) fn to_trustee_link(service: &Service, link: Link) -> TrusteeLink {
     }
 }
 
-fn load_ceremony(ctx: &mut yepiao_flows::Context<'_>, poll: &str) -> Result<TrusteeTable> {
+fn load_ceremony(ctx: &mut yepiao_flows::Context<'_>, poll: &PollId) -> Result<TrusteeTable> {
     Ok(trustees::load_ceremony_state(ctx, poll)?.ok_or(Error::NotFound)?.into())
 }
 

@@ -75,7 +75,7 @@ pub(super) fn routes(router: &mut Router) {
 fn voters_reply(status: u16, frozen_voters: FrozenVoters) -> Result<Reply> {
     let FrozenVoters { list, voters, no_credential_count: waiting } = frozen_voters;
     let view = VoterListView {
-        roll_version: list.roll_version_id,
+        roll_version: list.roll_version_id.into(),
         made_by: list.made_by,
         because: list.because,
         frozen_at: to_rfc3339(list.frozen_at),

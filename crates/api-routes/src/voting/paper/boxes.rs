@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::AccountId;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::{Body, Call, PathParams, PendingAnswer, PollPath, Router, add_routes};
@@ -147,14 +148,14 @@ struct BoxStatement {
 }
 
 impl BallotBox {
-    fn new(balance: &BoxBalance, poll: &Poll, account: &str) -> Self {
+    fn new(balance: &BoxBalance, poll: &Poll, account: &AccountId) -> Self {
         let to_view = |statement: &seals::Statement| BoxStatement {
             sealed_at: to_rfc3339(statement.seal.sealed_at),
             envelopes: statement.seal.envelopes,
             late: statement.seal.is_late(poll),
             tellers: statement.tellers.clone(),
             reason: statement.seal.reason.clone(),
-            mine: statement.account == account,
+            mine: statement.account == *account,
         };
 
         Self {
@@ -196,7 +197,7 @@ fn show_boxes(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
             }
         });
 
-        let account = access.caller().account.as_str();
+        let account = &access.caller().account;
         let balances = balance::list(ctx, &poll)?;
         let takes_entries = offline::envelope_deadline(ctx, &poll)?.is_some();
         let balanced = if takes_entries {

@@ -242,7 +242,7 @@ impl ListRow for PaperSummary {
     ];
 
     fn key(&self) -> Vec<String> {
-        vec![self.id.clone()]
+        vec![self.id.to_string()]
     }
 
     fn state(&self) -> &str {

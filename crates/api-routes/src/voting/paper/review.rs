@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::AccountId;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::to_rfc3339;
 use yepiao_api::views::rolls::Address;
@@ -46,7 +47,7 @@ struct RejectedEnvelope {
 }
 
 impl RejectedEnvelope {
-    fn new(rejection: Rejection, account: &str) -> Self {
+    fn new(rejection: Rejection, account: &AccountId) -> Self {
         Self {
             serial: rejection.serial,
             number: rejection.number,
@@ -54,7 +55,7 @@ impl RejectedEnvelope {
             address: rejection.unit.into(),
             because: rejection.reason,
             by: rejection.name,
-            mine: rejection.account == account,
+            mine: rejection.account == *account,
             reversible: rejection.is_reversible,
         }
     }
@@ -105,7 +106,7 @@ impl DoubleReturn {
         ctx: &mut Context<'_>,
         poll: &Poll,
         double: Double,
-        account: &str,
+        account: &AccountId,
     ) -> Result<Self, Error> {
         let unit = double.load_address(ctx, poll)?;
         let envelopes = double.list_contenders(ctx)?.into_iter().map(|contender| DoubleEnvelope {
@@ -156,7 +157,7 @@ fn show_envelope_review(call: Call, path: PathParams<PollPath>) -> PendingAnswer
         let access =
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::EmptyBoxes)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
-        let account = access.caller().account.as_str();
+        let account = &access.caller().account;
 
         let mut review = EnvelopeReview { rejected: Vec::new(), doubles: Vec::new() };
         for rejection in rejections::list(ctx, &access, &poll)? {

@@ -19,6 +19,7 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use utoipa::openapi::extensions::Extensions;
 use utoipa::openapi::{Object, ObjectBuilder, Type};
+use yepiao_store::ids::NamedListId;
 use yepiao_api::http::body::{Body, IgnoredField, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
 use yepiao_api::views::agenda::{Annex, ExtentPart, NewOffer, convert_all};
@@ -68,7 +69,8 @@ struct PollBody {
     /// The id of the submitted petition that this poll responds to. The suggested dates then take
     /// the petition's deadline into account. If omitted, the current value is kept.
     #[serde(default)]
-    petition: Option<String>,
+    #[schema(value_type = Option<String>)]
+    petition: Option<NamedListId>,
     /// Whether this is the community's first meeting, whose notices cite additional local articles.
     /// If omitted, a poll keeps its value. The default is true if the title contains 首次 or 第一次.
     first_meeting: Option<bool>,
@@ -301,12 +303,12 @@ fn parse_cursor(page: &PageQuery) -> Result<(i64, String), Code> {
 }
 
 fn to_poll_page(items: Vec<polls::Poll>, limit: i64, now: i64) -> Page<PollListItem> {
-    let key = |poll: &polls::Poll| [poll.row.created_at.to_string(), poll.row.id.clone()];
+    let key = |poll: &polls::Poll| [poll.row.created_at.to_string(), poll.row.id.to_string()];
     Page::new(items, limit, key, |poll| PollListItem {
         title: poll.title_with_extent(),
         never_began: poll.has_lapsed(now),
         decided_nothing: poll.has_decided_nothing(),
-        id: poll.row.id,
+        id: poll.row.id.into(),
         state: poll.row.state,
     })
 }

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::state::limits::Submission;
@@ -35,9 +36,11 @@ use crate::list::{
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct ObjectionPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The objection's number.
     #[param(value_type = i64, minimum = 1)]
     objection: String,

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::PollId;
 use yepiao_api::http::reply;
 use yepiao_api::views::own_statements::{NewAddition, OwnObjectionView};
 use yepiao_api::{
@@ -16,7 +17,8 @@ use yepiao_flows::voting::own_objections;
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct PublicObjectionPath {
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The objection's number.
     #[param(value_type = i64, minimum = 1)]
     objection: String,

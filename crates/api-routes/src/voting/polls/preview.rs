@@ -3,6 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::RollId;
 use yepiao_api::http::reply;
 use yepiao_api::outside::gateway::host;
 use yepiao_api::state::clock::parse_time_field;
@@ -28,8 +29,8 @@ use crate::voting::polls::reasons::{OverrideReasons, merge_reasons};
 enum PreviewStepBody {
     /// Publish a version of the roll.
     PublishRoll {
-        #[schema(max_length = 64)]
-        roll_version: String,
+        #[schema(value_type = String, max_length = 64)]
+        roll_version: RollId,
     },
     /// Open the nomination period.
     OpenNomination {

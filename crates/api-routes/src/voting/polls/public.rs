@@ -75,13 +75,13 @@ fn list_all_polls(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer 
             limit,
         )?;
         let to_item = |row: poll::PublicPoll| PublicPollListItem {
-            id: row.id,
+            id: row.id.into(),
             title: row.title,
             state: row.state,
             community_name: row.community,
         };
         let page =
-            Page::new(rows, limit, |row| [row.created_at.to_string(), row.id.clone()], to_item);
+            Page::new(rows, limit, |row| [row.created_at.to_string(), row.id.to_string()], to_item);
         Ok(reply::with_one_minute_cache(reply::json(200, &page)?))
     })
 }

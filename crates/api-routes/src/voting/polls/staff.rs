@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{AccountId, CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::{
     Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Router,
@@ -18,11 +19,14 @@ use yepiao_store::voting::poll_staff::Appointment;
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct StaffRolePath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The account's id.
-    account: String,
+    #[param(value_type = String)]
+    account: AccountId,
     /// `teller` or `canvasser`.
     role: String,
 }
@@ -75,13 +79,13 @@ fn list_staff(
             polls::list_staff(ctx, &poll, StaffCursor { account: &account, role: &role }, limit)?;
 
         let key = |(row, _): &(Appointment, String)| {
-            [row.account_id.clone(), row.role.as_str().to_owned()]
+            [row.account_id.to_string(), row.role.as_str().to_owned()]
         };
         let to_item = |(row, name): (Appointment, String)| PollStaffMember {
-            account: row.account_id,
+            account: row.account_id.into(),
             name,
             role: row.role,
-            named_by: row.named_by,
+            named_by: row.named_by.into(),
             named_at: to_rfc3339(row.named_at),
         };
         reply::json(200, &Page::new(records, limit, key, to_item))

@@ -3,6 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::RollId;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::views::polls::{Poll, poll_reply};
@@ -48,8 +49,8 @@ impl From<AdvanceBody> for WaiverReasons {
 #[schema(as = Publication)]
 struct PublishRollBody {
     /// The id of a version of the community's roll.
-    #[schema(max_length = 64)]
-    roll_version: String,
+    #[schema(value_type = String, max_length = 64)]
+    roll_version: RollId,
 }
 
 /// The voting period.
@@ -65,8 +66,8 @@ struct Announcement {
     /// The id of the published roll version. Set it to use that version for the vote even if a
     /// newer roll was imported later. Corrections made to individual units since the publication
     /// are always included.
-    #[schema(max_length = 40)]
-    keep_roll: Option<String>,
+    #[schema(value_type = Option<String>, max_length = 40)]
+    keep_roll: Option<RollId>,
     /// The reason for shortening a legal period. It is published. Without it, the step is refused
     /// until the period ends. To shorten several periods, give a reason for each in
     /// `override_reasons`.
@@ -259,7 +260,7 @@ fn announce_meeting(
             &access,
             &mut poll,
             meeting,
-            keep_roll.as_deref(),
+            keep_roll.as_ref(),
             merge_reasons(override_reason, override_reasons),
         )?;
         poll_reply(200, &poll)

@@ -207,7 +207,7 @@ impl NextStep {
             earliest: next.earliest.map(to_rfc3339),
             opens: next.voting_window.map(|(opens, _)| to_rfc3339(opens)),
             closes: next.voting_window.map(|(_, closes)| to_rfc3339(closes)),
-            roll_version: next.roll_version,
+            roll_version: next.roll_version.map(String::from),
         }
     }
 }
@@ -321,7 +321,7 @@ fn show_next_steps(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
                 start_delayed,
                 expected_start: poll.find_expected_start(ctx.now).map(|day| day.to_string()),
                 can_repeat,
-                repeated_by,
+                repeated_by: repeated_by.map(String::from),
                 warnings,
             },
         )

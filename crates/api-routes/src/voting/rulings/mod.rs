@@ -5,6 +5,7 @@ mod views;
 use actix_web::web::{Bytes, Payload};
 use serde::Deserialize;
 use views::{NewRuling, Rulings};
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::state::uploads::Uploader;
 use yepiao_api::{
@@ -19,9 +20,11 @@ use yepiao_flows::{CommunityAccess, Context, Error, Right};
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct RulingPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The ruling's number.
     #[param(value_type = i64, minimum = 1)]
     ruling: String,

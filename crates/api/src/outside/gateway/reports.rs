@@ -46,7 +46,7 @@ pub(super) fn pull_next(service: &Service) -> Result<bool, Error> {
 
     let sent = provider.list_sent(&query.phone, query.sent_at, service.now()).unwrap_or_default();
     let copies = sent.iter().filter(|sent| {
-        sent.id == query.id || (!sent.reference.is_empty() && sent.reference == query.reference)
+        sent.id == query.id.as_str() || (!sent.reference.is_empty() && sent.reference == query.reference)
     });
     let code = copies
         .clone()
@@ -86,7 +86,7 @@ pub(super) fn look_up(
         Err(_) => return Ok(None),
     };
 
-    let reference = match sent.iter().find(|sent| sent.id == message.id) {
+    let reference = match sent.iter().find(|sent| sent.id == message.id.as_str()) {
         Some(found) => Some(found.reference.clone()),
         // If the provider does not return our ids, assume that an unrecognised message to this
         // phone is the one we are looking for.

@@ -501,17 +501,17 @@ impl From<&polls::Poll> for PollSummary {
         });
 
         Self {
-            id: row.id.clone(),
-            community: row.community_id.clone(),
+            id: row.id.to_string(),
+            community: row.community_id.to_string(),
             title: row.title.clone(),
             text: row.text.clone(),
-            revote_of: poll.revote_of.clone(),
-            follows: poll.follows.clone(),
+            revote_of: poll.revote_of.clone().map(String::from),
+            follows: poll.follows.clone().map(String::from),
             run_off: poll
                 .run_off
                 .as_ref()
                 .filter(|run_off| run_off.is_public)
-                .map(|run_off| run_off.id.clone()),
+                .map(|run_off| run_off.id.to_string()),
             extent: convert_all(&poll.extent),
             annexes: convert_all(&poll.annexes),
             offer_seed: poll.offer_seed(),
@@ -523,7 +523,7 @@ impl From<&polls::Poll> for PollSummary {
                 .collect(),
             convener: poll.origin.convener,
             relayed_by: poll.relayed_by(),
-            began_from: poll.origin.previous_poll_id.clone(),
+            began_from: poll.origin.previous_poll_id.clone().map(String::from),
             state: course.phase(),
             state_name: course.phase().names().into(),
             decided_nothing: poll.has_decided_nothing(),
@@ -587,7 +587,7 @@ impl From<&polls::Poll> for Poll {
         let warnings = poll.warnings().into_iter().map(WarningView::from).collect();
         let run_off = poll.run_off.as_ref().map(|run_off| run_off.id.clone());
         Self {
-            summary: PollSummary { run_off, ..poll.into() },
+            summary: PollSummary { run_off: run_off.map(String::from), ..poll.into() },
             version: poll.row.version,
             warnings,
         }

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 use utoipa::ToSchema;
+use yepiao_store::ids::PollId;
 use yepiao_election::log::loss::Loss;
 use yepiao_flows::upkeep::retention::record::Audience;
 use yepiao_flows::voting::polls;
@@ -199,8 +200,8 @@ impl PublicPoll {
         }
     }
 
-    pub fn with_repeat(self, repeated_by: Option<String>) -> Self {
-        Self { repeated_by, ..self }
+    pub fn with_repeat(self, repeated_by: Option<PollId>) -> Self {
+        Self { repeated_by: repeated_by.map(String::from), ..self }
     }
 
     /// Sets whether the roll has public corrections.

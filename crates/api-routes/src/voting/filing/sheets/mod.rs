@@ -7,6 +7,7 @@ mod result;
 
 use serde::Deserialize;
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::render::print::Document;
 use yepiao_api::render::print::frame::Frame;
@@ -141,9 +142,11 @@ enum SheetName {
 #[derive(Clone, Deserialize, utoipa::IntoParams)]
 struct SheetPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The poll's id.
-    poll: String,
+    #[param(value_type = String)]
+    poll: PollId,
     /// The sheet's name.
     #[param(inline)]
     sheet: SheetName,
