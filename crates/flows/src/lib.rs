@@ -43,6 +43,7 @@ pub(crate) use base::vault::StorageLocation;
 use base::vault::{Vault, VaultFault};
 use chacha20::ChaCha20Rng;
 use rand_core::Rng as _;
+use yepiao_store::ids::ProgramTokenId;
 use yepiao_election::language::Text;
 use yepiao_election::rules::HolidayTable;
 use yepiao_store::{Connection, Millis, StoreError};
@@ -140,12 +141,17 @@ pub struct Context<'w> {
     /// The rights that were checked so far in this transaction.
     pub checked_rights: Vec<accounts::access::CheckedRight>,
     /// The id of the API token that the caller sent or signed in with, for the audit log.
-    pub api_token: Option<String>,
+    pub api_token: Option<ProgramTokenId>,
 }
 
 impl Context<'_> {
-    /// Creates an id. It is a UUIDv7, so that ids sort by creation time.
-    pub fn new_id(&mut self) -> String {
+    /// Creates an entity's id.
+    pub fn new_id<I: yepiao_store::ids::Id>(&mut self) -> I {
+        I::from_text(self.new_uuid())
+    }
+
+    /// Creates a UUIDv7, which sorts by creation time.
+    pub fn new_uuid(&mut self) -> String {
         let mut bytes = [0; 10];
         self.rng.fill_bytes(&mut bytes);
         let millis = u64::try_from(self.now).unwrap_or(0);

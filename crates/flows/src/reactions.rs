@@ -4,6 +4,7 @@
 //! Each function runs inside its caller's transaction, at the place of the call, so the caller
 //! decides the order of the locks.
 
+use yepiao_store::ids::{AccountId, CommunityId, OwnerId, PollId};
 use yepiao_election::roll::Roll;
 use yepiao_store::accounts::invitation::Invitation;
 use yepiao_store::owners::claim::Claim;
@@ -26,7 +27,7 @@ use crate::{CommunityAccess, Context, Result};
 /// Checks the codes that a staff member entered, and consumes them if all are correct.
 pub(super) fn check_staff_codes(
     ctx: &mut Context<'_>,
-    account: &str,
+    account: &AccountId,
     entered: &[EnteredCode<'_>],
 ) -> Result<Result<(), crate::Refusal>> {
     crate::owners::codes::staff::check(ctx, account, entered)
@@ -36,7 +37,7 @@ pub(super) fn check_staff_codes(
 pub(super) fn after_invitation_accepted(
     ctx: &mut Context<'_>,
     invitation: &Invitation,
-    account: &str,
+    account: &AccountId,
 ) -> Result<()> {
     crate::voting::team::admit_invited(ctx, invitation, account)
 }
@@ -45,14 +46,14 @@ pub(super) fn after_invitation_accepted(
 pub(super) fn before_role_removed(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    account: &str,
+    account: &AccountId,
     role: Role,
 ) -> Result<()> {
     polls::dismiss_from_all_polls(ctx, access, account, role)
 }
 
 /// Checks nominees, voters and committee members against the roll version that `by` added.
-pub(super) fn after_roll_changed(ctx: &mut Context<'_>, community: &str, by: &str) -> Result<()> {
+pub(super) fn after_roll_changed(ctx: &mut Context<'_>, community: &CommunityId, by: &AccountId) -> Result<()> {
     nominations::follow_roll(ctx, community)?;
     crate::voting::late_owners::follow_roll(ctx, community, by)?;
     terms::compare_with_roll(ctx, community, by)
@@ -62,9 +63,9 @@ pub(super) fn after_roll_changed(ctx: &mut Context<'_>, community: &str, by: &st
 /// function does not write.
 pub(super) fn count_lapsing_responses(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     roll: &Roll,
-    holder_keys: &[String],
+    holder_keys: &[OwnerId],
 ) -> Result<u64> {
     lapses::count_lapsing_responses(ctx, community, roll, holder_keys)
 }
@@ -72,7 +73,7 @@ pub(super) fn count_lapsing_responses(
 /// Also signs the owner out of the petitions that were started with their phone number.
 pub(super) fn after_signed_out_everywhere(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     phone: &str,
 ) -> Result<()> {
     Initiator::from_phone(ctx, community, phone).sign_out_everywhere(ctx, community)
@@ -93,7 +94,7 @@ pub(super) fn after_place_saved(
 pub(super) fn offer_late_owner(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
+    poll: &PollId,
     claim: &Claim,
 ) -> Result<Option<u64>> {
     crate::voting::late_owners::request_review(ctx, access, poll, claim)
@@ -102,7 +103,7 @@ pub(super) fn offer_late_owner(
 /// Files an objection to a poll's roll for a claim that was confirmed after the roll was frozen.
 pub(super) fn after_late_claim(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     statement: Statement,
 ) -> Result<()> {
     let objection = ObjectionInput { about: ObjectionTopic::Roll.as_str().to_owned(), statement };
@@ -111,12 +112,12 @@ pub(super) fn after_late_claim(
 }
 
 /// Applies the elections and recalls of final polls to the committee.
-pub(super) fn after_poll_finalized(ctx: &mut Context<'_>, community: &str) -> Result<()> {
+pub(super) fn after_poll_finalized(ctx: &mut Context<'_>, community: &CommunityId) -> Result<()> {
     terms::apply_final_polls(ctx, community)
 }
 
 /// Gives seats to the winners of a tie that was resolved by drawing lots.
-pub(super) fn after_lot_drawn(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
+pub(super) fn after_lot_drawn(ctx: &mut Context<'_>, poll: &PollId) -> Result<()> {
     terms::apply_tie_draw(ctx, poll)
 }
 
@@ -133,8 +134,8 @@ pub(super) fn after_annulment_changed(
 /// Stops `actor` from removing a role or resetting a password if a ruling may need that account.
 pub(super) fn before_account_locked_out(
     ctx: &mut Context<'_>,
-    actor: &str,
-    account: &str,
+    actor: &AccountId,
+    account: &AccountId,
     lock_out: LockOut,
 ) -> Result<()> {
     crate::voting::team::check_may_lock_out(ctx, actor, account, lock_out)

@@ -24,6 +24,7 @@ pub mod accounts;
 pub mod base;
 mod enums;
 pub mod governance;
+pub mod ids;
 pub mod owners;
 pub mod upkeep;
 pub mod voting;
@@ -33,6 +34,7 @@ pub use base::connection::{
     read, sqlite_path, write,
 };
 pub use base::copy::{BackupFault, copy_to, open_and_verify_backup};
+pub use base::date::StoredDate;
 pub use base::error::StoreError;
 pub use base::guards::unprotected_tables as missing_guards;
 pub use base::migrate::{

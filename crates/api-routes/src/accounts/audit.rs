@@ -88,7 +88,7 @@ impl AuditEntry {
         Self {
             seq: entry.seq,
             at: to_rfc3339(entry.at),
-            account: entry.account_id,
+            account: entry.account_id.map(String::from),
             name: name.filter(|_| include_name),
             words,
             action: entry.action,

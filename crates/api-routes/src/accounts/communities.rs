@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::OfficeId;
 use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::{
@@ -25,8 +26,8 @@ struct CommunitiesQuery {
     #[param(max_length = 100)]
     q: Option<String>,
     /// Returns only the communities of the subdistrict office with this id.
-    #[param(max_length = 100)]
-    office: Option<String>,
+    #[param(value_type = Option<String>, max_length = 100)]
+    office: Option<OfficeId>,
     /// The `next` value from the previous page. Omit it for the first page.
     #[param(max_length = 4000)]
     cursor: Option<String>,
@@ -123,16 +124,16 @@ impl From<community::Community> for Community {
     fn from(row: community::Community) -> Self {
         Self {
             created_at: to_rfc3339(row.created_at),
-            id: row.id,
+            id: row.id.into(),
             name: row.name,
             address: row.address,
             rules: row.rules,
             unsupported_place: row.unsupported_place,
             time_zone: row.time_zone,
-            group_formed_on: row.group_formed_on,
-            rehearsal_of: row.rehearsal_of,
+            group_formed_on: row.group_formed_on.map(|day| day.to_string()),
+            rehearsal_of: row.rehearsal_of.map(String::from),
             wipe_at: row.wipe_at.map(to_rfc3339),
-            office: row.office_id,
+            office: row.office_id.map(String::from),
         }
     }
 }
@@ -198,11 +199,11 @@ fn list_communities(call: Call, query: QueryParams<CommunitiesQuery>) -> Pending
 
         let search = CommunitySearch {
             words: query.q.as_deref(),
-            office: query.office.as_deref(),
+            office: query.office.as_ref(),
             community: None,
         };
         let rows = communities::page(ctx, caller, &search, &after, limit)?;
-        reply::json(200, &Page::new(rows, limit, |row| [row.id.clone()], Community::from))
+        reply::json(200, &Page::new(rows, limit, |row| [row.id.to_string()], Community::from))
     })
 }
 

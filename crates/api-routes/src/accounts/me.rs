@@ -104,17 +104,17 @@ fn show_account(call: Call) -> PendingAnswer {
         let account = access::load_account(ctx, caller)?;
         let roles = me::roles(ctx, caller)?;
         let roles = roles.into_iter().map(|row| CommunityRole {
-            community: row.community,
+            community: row.community.into(),
             role: row.role,
             buildings: row.buildings,
         });
 
         let served = company::list_communities(ctx, caller)?.into_iter();
         let company_of =
-            served.map(|row| ServedCommunity { community: row.id, name: row.name }).collect();
+            served.map(|row| ServedCommunity { community: row.id.into(), name: row.name }).collect();
 
         let me = Me {
-            id: account.id,
+            id: account.id.into(),
             login: account.login,
             name: account.name,
             operator: account.operator,

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{AccountId, InvitationId, OfficeId};
 use yepiao_api::http::{reply, staff_sms};
 use yepiao_api::views::invitations::{Invitation, Link};
 use yepiao_api::views::offices::OfficeView;
@@ -20,18 +21,22 @@ use yepiao_store::accounts::office::{Office, OfficeAccount};
 #[derive(Deserialize, utoipa::IntoParams)]
 struct OfficeAccountPath {
     /// The office's id.
-    office: String,
+    #[param(value_type = String)]
+    office: OfficeId,
     /// The account's id.
-    account: String,
+    #[param(value_type = String)]
+    account: AccountId,
 }
 
 /// Path parameters of an office's invitation.
 #[derive(Deserialize, utoipa::IntoParams)]
 struct OfficeInvitationPath {
     /// The office's id.
-    office: String,
+    #[param(value_type = String)]
+    office: OfficeId,
     /// The invitation's id.
-    invitation: String,
+    #[param(value_type = String)]
+    invitation: InvitationId,
 }
 
 /// A new subdistrict office or district.
@@ -44,7 +49,8 @@ struct NewOffice {
     #[schema(min_length = 1, max_length = 60, example = "湖滨街道")]
     name: String,
     /// The id of a subdistrict office's district.
-    district: Option<String>,
+    #[schema(value_type = Option<String>)]
+    district: Option<OfficeId>,
     /// The address where owners can visit the office, up to 200 characters. It is shown to petition
     /// initiators.
     address: Option<String>,
@@ -58,7 +64,8 @@ struct OfficeUpdate {
     name: String,
     /// The id of the district that a subdistrict office belongs to. If omitted, the office has no
     /// district.
-    district: Option<String>,
+    #[schema(value_type = Option<String>)]
+    district: Option<OfficeId>,
     /// The address, up to 200 characters. Omit it to keep the current address, or send an empty
     /// string to remove it.
     address: Option<String>,
@@ -96,7 +103,8 @@ struct OfficesAbove {
 #[serde(deny_unknown_fields)]
 struct OfficeAssignment {
     /// The subdistrict office's id.
-    office: String,
+    #[schema(value_type = String)]
+    office: OfficeId,
 }
 
 pub(crate) fn routes(router: &mut Router) {
@@ -133,7 +141,7 @@ fn list_offices(call: Call, page: QueryParams<PageQuery>) -> PendingAnswer {
         let rows = offices::page(ctx, caller, &after, limit)?;
         reply::json(
             200,
-            &Page::new(rows, limit, |row| [row.id.clone()], |row| OfficeView::from(&row)),
+            &Page::new(rows, limit, |row| [row.id.to_string()], |row| OfficeView::from(&row)),
         )
     })
 }
@@ -247,8 +255,8 @@ fn list_office_staff(
         let [after] = page.after_key()?;
         let rows = offices::staff_page(ctx, &access, &after, limit)?;
         let to_view =
-            |OfficeAccount { id, login, name }| OfficeStaffMember { account: id, login, name };
-        reply::json(200, &Page::new(rows, limit, |row| [row.id.clone()], to_view))
+            |OfficeAccount { id, login, name }| OfficeStaffMember { account: id.into(), login, name };
+        reply::json(200, &Page::new(rows, limit, |row| [row.id.to_string()], to_view))
     })
 }
 
@@ -343,7 +351,7 @@ fn list_office_invitations(
         let rows = invite::office_page(ctx, &access, &after, limit)?;
         reply::json(
             200,
-            &Page::new(rows, limit, |row| [row.id.clone()], |row| Invitation::new(row, ctx.now)),
+            &Page::new(rows, limit, |row| [row.id.to_string()], |row| Invitation::new(row, ctx.now)),
         )
     })
 }

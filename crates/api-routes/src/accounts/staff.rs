@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{AccountId, CommunityId, InvitationId};
 use yepiao_api::http::{reply, staff_sms};
 use yepiao_api::views::invitations::{Invitation, Link};
 use yepiao_api::{
@@ -20,9 +21,11 @@ use yepiao_store::accounts::membership::{Membership, StaffRow};
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct RolePath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The account's id.
-    account: String,
+    #[param(value_type = String)]
+    account: AccountId,
     /// The role's name.
     role: String,
 }
@@ -37,18 +40,22 @@ impl RolePath {
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct AccountPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The account's id.
-    account: String,
+    #[param(value_type = String)]
+    account: AccountId,
 }
 
 /// Path parameters of an invitation.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct InvitationPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The invitation's id.
-    invitation: String,
+    #[param(value_type = String)]
+    invitation: InvitationId,
 }
 
 /// A staff member's account with one of their roles.
@@ -142,7 +149,7 @@ pub(crate) fn routes(router: &mut Router) {
 
 fn role_view(row: &Membership) -> Result<RoleView, Error> {
     let buildings = staff::parse_buildings(&row.buildings)?;
-    Ok(RoleView { account: row.account_id.clone(), role: row.role, buildings })
+    Ok(RoleView { account: row.account_id.to_string(), role: row.role, buildings })
 }
 
 /// List the staff.
@@ -172,7 +179,7 @@ fn list_staff(
         let records = staff::page(ctx, &access, &account, &role, limit)?;
 
         let to_item = |row: StaffRow| StaffMember {
-            account: row.membership.account_id,
+            account: row.membership.account_id.into(),
             login: row.login,
             name: row.name,
             role: row.membership.role,
@@ -181,7 +188,7 @@ fn list_staff(
             version: row.membership.version,
         };
         let key = |row: &StaffRow| {
-            [row.membership.account_id.clone(), row.membership.role.as_str().to_owned()]
+            [row.membership.account_id.to_string(), row.membership.role.as_str().to_owned()]
         };
         reply::json(200, &Page::new(records, limit, key, to_item))
     })
@@ -215,7 +222,7 @@ fn assign_buildings(
         let row = staff::assign_buildings(
             ctx,
             &access,
-            row.account_id.as_str(),
+            &row.account_id,
             row.role,
             version,
             &body.read()?.buildings,
@@ -348,7 +355,7 @@ fn list_invitations(
         let records = invite::page(ctx, &access, &after, limit)?;
         reply::json(
             200,
-            &Page::new(records, limit, |row| [row.id.clone()], |row| Invitation::new(row, ctx.now)),
+            &Page::new(records, limit, |row| [row.id.to_string()], |row| Invitation::new(row, ctx.now)),
         )
     })
 }

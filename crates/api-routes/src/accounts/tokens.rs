@@ -6,6 +6,7 @@ use actix_web::web::Bytes;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use utoipa::ToSchema;
+use yepiao_store::ids::ProgramTokenId;
 use yepiao_api::http::password_attempts::{begin_reauthentication, try_password};
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::parse_time_field;
@@ -23,7 +24,8 @@ use zeroize::Zeroizing;
 #[derive(Deserialize, utoipa::IntoParams)]
 struct TokenPath {
     /// The token's id.
-    token: String,
+    #[param(value_type = String)]
+    token: ProgramTokenId,
 }
 
 /// A request to create a token, with the account holder's credentials.
@@ -88,7 +90,7 @@ struct ProgramToken {
 impl From<ListedToken> for ProgramToken {
     fn from(ListedToken { token, login }: ListedToken) -> Self {
         Self {
-            id: token.id,
+            id: token.id.into(),
             name: token.name,
             login,
             created_at: to_rfc3339(token.created_at),
@@ -107,7 +109,7 @@ pub(crate) fn routes(router: &mut Router) {
 fn page_reply(tokens: Vec<ListedToken>, limit: i64) -> Result<Reply> {
     reply::json(
         200,
-        &Page::new(tokens, limit, |listed| [listed.token.id.clone()], ProgramToken::from),
+        &Page::new(tokens, limit, |listed| [listed.token.id.to_string()], ProgramToken::from),
     )
 }
 
@@ -154,7 +156,7 @@ async fn create_token(call: Call, body: Body<NewProgramToken>) -> Answer {
 
         match program_tokens::create(ctx, caller, &credentials, &input)? {
             Ok((id, token)) => {
-                reply::json(201, &CreatedProgramToken { id, token: token.to_string() }).map(Ok)
+                reply::json(201, &CreatedProgramToken { id: id.into(), token: token.to_string() }).map(Ok)
             }
             Err(refusal) => Ok(Err(refusal)),
         }

@@ -2,6 +2,7 @@
 
 use serde::Deserialize;
 use utoipa::ToSchema;
+use yepiao_store::ids::MessageId;
 use yepiao_api::http::reply;
 use yepiao_api::outside::signature::SignedRequest;
 use yepiao_api::render::workbook::Cell;
@@ -63,7 +64,7 @@ impl ListRow for message::Message {
         ("failed", ["没有送到", "Failed"]),
     ];
     const ORDERS: &'static [Order<Self>] =
-        &[Order::Natural("oldest"), Order::Desc("newest", |message| message.id.clone())];
+        &[Order::Natural("oldest"), Order::Desc("newest", |message| message.id.to_string())];
     const COLUMNS: &'static [Column<Self>] = &[
         Column(["时间", "Time"], |message| Cell::Time(message.created_at)),
         Column(["内容", "About"], |message| label_cell(TEMPLATE_LABELS, message.kind.as_str())),
@@ -75,7 +76,7 @@ impl ListRow for message::Message {
     ];
 
     fn key(&self) -> Vec<String> {
-        vec![self.id.clone()]
+        vec![self.id.to_string()]
     }
 
     fn state(&self) -> &str {
@@ -105,8 +106,8 @@ pub(crate) struct Reports {
 #[schema(as = OneReport)]
 struct DeliveryReport {
     /// The message's id.
-    #[schema(max_length = 100)]
-    id: String,
+    #[schema(value_type = String, max_length = 100)]
+    id: MessageId,
     state: DeliveryState,
 }
 

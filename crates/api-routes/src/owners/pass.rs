@@ -3,6 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::CommunityId;
 use yepiao_api::http::reply;
 use yepiao_api::http::visitor_cookie::VisitorCookie;
 use yepiao_api::views::identity_checks::AdvanceCheck;
@@ -119,7 +120,7 @@ struct OwnerPass {
 }
 
 impl OwnerPass {
-    fn new(ctx: &mut Context<'_>, community: &str, issued: &IssuedPass) -> Result<Self> {
+    fn new(ctx: &mut Context<'_>, community: &CommunityId, issued: &IssuedPass) -> Result<Self> {
         let owner = issued.owner();
         let mut check = identity_checks::find_for_sign_in(ctx, community, owner)?;
         ballot_access::add_to_checks(ctx, community, check.as_mut_slice())?;
@@ -164,7 +165,7 @@ struct EndedSignIn {
 }
 
 impl EndedSignIn {
-    fn new(ctx: &mut Context<'_>, community: &str, owner: &Owner, end: &End) -> Result<Self> {
+    fn new(ctx: &mut Context<'_>, community: &CommunityId, owner: &Owner, end: &End) -> Result<Self> {
         let (reason, changed_at) = match end {
             End::NumberChanged(at) => (SignInEnd::NumberChanged, Some(to_rfc3339(*at))),
             End::RollChanged => (SignInEnd::RollChanged, None),

@@ -5,6 +5,7 @@ use std::marker::PhantomData;
 use std::pin::Pin;
 use std::time::Duration;
 
+use yepiao_store::ids::PollId;
 use actix_web::rt::time::timeout;
 use actix_web::web::{Bytes, Data, Payload};
 use actix_web::{FromRequest, HttpRequest, dev};
@@ -126,7 +127,7 @@ fn needs_permit(request: &HttpRequest, service: &Service) -> bool {
             || request
                 .match_info()
                 .get("poll")
-                .is_some_and(|poll| tokens.verify_cast_token(poll, token, now).is_some())
+                .is_some_and(|poll| tokens.verify_cast_token(&PollId::new(poll), token, now).is_some())
     };
 
     !is_small_body

@@ -85,7 +85,7 @@ pub fn session_response(call: &Call, tokens: SessionTokens) -> Answer {
     let access_token = access_token.ok_or_else(|| call.problem(Code::Internal.into()))?;
 
     let expires_at = to_rfc3339(now.saturating_add(LIFETIME_SECS.saturating_mul(1000)));
-    let body = Session { access_token, expires_at, account: tokens.account };
+    let body = Session { access_token, expires_at, account: tokens.account.into() };
     let cookie = refresh_cookie(call, &tokens.refresh_token, tokens.refresh_expires_at);
     Ok(HttpResponse::Created().cookie(cookie).json(body))
 }

@@ -1,6 +1,7 @@
 //! Sends SMS messages to staff members during a request. No database connection is held while
 //! waiting for the provider.
 
+use yepiao_store::ids::AccountId;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::second_factor::CodeRecipient;
 
@@ -17,7 +18,7 @@ pub async fn send_code(call: &Call, recipient: CodeRecipient) -> Result<StaffCod
 
 /// Notifies the account holder by SMS, then responds with the new reset link. A replayed request
 /// does not send another SMS.
-pub async fn send_reset_link(call: &Call, link: Reply, account: String) -> Answer {
+pub async fn send_reset_link(call: &Call, link: Reply, account: AccountId) -> Answer {
     if link.headers.iter().all(|(name, _)| name != "Idempotent-Replayed") {
         let service = call.shared_service();
         call.wait_for(move || service.notify_of_reset_link(&account)).await?;

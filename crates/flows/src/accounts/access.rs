@@ -1,6 +1,7 @@
 //! Access control: who the caller is and what they may do. No other file decides this.
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{AccountId, CommunityId, OfficeId, PollId, ProgramTokenId, SessionId};
 use yepiao_assembly::course::Actor;
 use yepiao_assembly::role::Role as Office;
 use yepiao_store::Millis;
@@ -17,16 +18,16 @@ use crate::{Context, Error, Refusal, Result};
 
 /// The id of the session or API token that a request's bearer token stands for.
 pub enum Credential {
-    Session(String),
-    ApiToken(String),
+    Session(SessionId),
+    ApiToken(ProgramTokenId),
 }
 
 /// A signed-in staff member.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Caller {
-    pub account: String,
+    pub account: AccountId,
     /// `None` if the caller sent an API token as the bearer token.
-    pub session: Option<String>,
+    pub session: Option<SessionId>,
     /// Whether the account belongs to an operator, who runs the service.
     pub(crate) is_operator: bool,
 }
@@ -36,21 +37,21 @@ pub struct Caller {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub enum CheckedRight {
     Community {
-        id: String,
+        id: CommunityId,
         right: Right,
         /// The buildings that the caller was limited to. `None` means all buildings.
         buildings: Option<Vec<String>>,
         #[serde(default)]
-        poll: Option<String>,
+        poll: Option<PollId>,
     },
     /// The caller must represent the property company of the community with this id.
-    Company { id: String },
+    Company { id: CommunityId },
     /// The caller must be an operator, or on the staff of the office with this id or of its
     /// district.
-    Office { id: String },
+    Office { id: OfficeId },
     /// The caller must be appointed to a role in a poll.
     Poll {
-        id: String,
+        id: PollId,
         /// The role names. The caller must have one of these roles.
         roles: Vec<String>,
     },
@@ -97,7 +98,7 @@ impl CheckedRight {
 #[derive(Debug)]
 pub struct CommunityAccess {
     caller: Caller,
-    community: String,
+    community: CommunityId,
     /// The right that was checked.
     right: Right,
     roles: Vec<Role>,
@@ -113,7 +114,7 @@ impl CommunityAccess {
         &self.caller
     }
 
-    pub fn community(&self) -> &str {
+    pub const fn community(&self) -> &CommunityId {
         &self.community
     }
 
@@ -133,7 +134,7 @@ impl CommunityAccess {
     /// Returns this access, limited to the roles that apply in one poll. Once the chair has
     /// appointed a teller or a canvasser for the poll, only the appointed people have that role in
     /// it.
-    pub(crate) fn restrict_to_poll(&self, ctx: &mut Context<'_>, poll: &str) -> Result<Self> {
+    pub(crate) fn restrict_to_poll(&self, ctx: &mut Context<'_>, poll: &PollId) -> Result<Self> {
         let mut roles = self.roles.clone();
         if roles.iter().copied().any(handles_votes) {
             let assigned_roles = poll_staff::assigned_roles(ctx.conn, &self.community, poll)?;
@@ -155,7 +156,7 @@ impl CommunityAccess {
     pub(crate) fn is_appointed(
         &self,
         ctx: &mut Context<'_>,
-        poll: &str,
+        poll: &PollId,
         required_roles: &[Role],
     ) -> Result<bool> {
         Ok(appointed_roles(ctx, &self.caller, poll)?
@@ -166,7 +167,7 @@ impl CommunityAccess {
     /// Refuses a witness who is not appointed for the poll. If the chair has appointed nobody, the
     /// check is skipped. This exception is for older clients, which run polls without paper ballots
     /// and make no appointments.
-    pub(crate) fn check_witness(&self, ctx: &mut Context<'_>, poll: &str) -> Result<()> {
+    pub(crate) fn check_witness(&self, ctx: &mut Context<'_>, poll: &PollId) -> Result<()> {
         if poll_staff::assigned_roles(ctx.conn, &self.community, poll)?.is_empty() {
             return Ok(());
         }
@@ -178,7 +179,7 @@ impl CommunityAccess {
     pub(crate) fn check_appointed(
         &self,
         ctx: &mut Context<'_>,
-        poll: &str,
+        poll: &PollId,
         required_roles: &[Role],
     ) -> Result<()> {
         if !self.is_appointed(ctx, poll, required_roles)? {
@@ -243,7 +244,7 @@ pub fn authenticate(ctx: &mut Context<'_>, credential: &Credential) -> Result<Ca
                 .filter(|stored| is_valid(stored, ctx.now))
                 .ok_or(Refusal::SessionEnded)?;
             let opened_with = match &stored.credential_id {
-                Some(id) => program_token::by_id(ctx.conn, id)?,
+                Some(id) => program_token::by_id(ctx.conn, &ProgramTokenId::new(id))?,
                 None => None,
             };
             if opened_with.as_ref().is_some_and(|token| token.revoked_at.is_some()) {
@@ -276,7 +277,7 @@ pub(crate) fn is_valid(session: &session::Session, now: Millis) -> bool {
 pub fn authorize(
     ctx: &mut Context<'_>,
     caller: &Caller,
-    community: &str,
+    community: &CommunityId,
     right: Right,
 ) -> Result<CommunityAccess> {
     let memberships = membership::list_in_community(ctx.conn, community, &caller.account)?;
@@ -331,8 +332,8 @@ pub fn authorize(
 /// Whether an account is on the staff of a community's subdistrict office or its district.
 pub(crate) fn is_office_staff(
     ctx: &mut Context<'_>,
-    account: &str,
-    community: &str,
+    account: &AccountId,
+    community: &CommunityId,
 ) -> Result<bool> {
     let offices = office::list_supervised(ctx.conn, account)?;
     Ok(!offices.is_empty() && community::belongs_to(ctx.conn, community, &offices)?)
@@ -343,8 +344,8 @@ pub(crate) fn is_office_staff(
 pub fn authorize_poll(
     ctx: &mut Context<'_>,
     caller: &Caller,
-    community: &str,
-    poll: &str,
+    community: &CommunityId,
+    poll: &PollId,
     right: Right,
 ) -> Result<CommunityAccess> {
     let access = authorize(ctx, caller, community, right)?.restrict_to_poll(ctx, poll)?;
@@ -368,17 +369,17 @@ pub fn authorize_poll(
 /// issues assigned to it.
 #[derive(Debug)]
 pub struct IssueAccess {
-    account: String,
-    community: String,
+    account: AccountId,
+    community: CommunityId,
     is_company: bool,
 }
 
 impl IssueAccess {
-    pub fn account(&self) -> &str {
+    pub const fn account(&self) -> &AccountId {
         &self.account
     }
 
-    pub fn community(&self) -> &str {
+    pub const fn community(&self) -> &CommunityId {
         &self.community
     }
 
@@ -402,7 +403,7 @@ impl From<&CommunityAccess> for IssueAccess {
 pub fn authorize_issues(
     ctx: &mut Context<'_>,
     caller: &Caller,
-    community: &str,
+    community: &CommunityId,
 ) -> Result<IssueAccess> {
     match authorize(ctx, caller, community, Right::HandleIssues) {
         Err(Error::NotFound | Error::Refused(Refusal::Forbidden))
@@ -444,7 +445,7 @@ impl OfficeAccess {
 
 /// Returns the caller's access to an office. Callers without access get the same error whether or
 /// not the office exists.
-pub fn authorize_office(ctx: &mut Context<'_>, caller: &Caller, id: &str) -> Result<OfficeAccess> {
+pub fn authorize_office(ctx: &mut Context<'_>, caller: &Caller, id: &OfficeId) -> Result<OfficeAccess> {
     let is_staff = office::list_supervised(ctx.conn, &caller.account)?
         .iter()
         .any(|supervised| supervised == id);
@@ -457,7 +458,7 @@ pub fn authorize_office(ctx: &mut Context<'_>, caller: &Caller, id: &str) -> Res
     Ok(OfficeAccess { caller: caller.clone(), office, is_staff })
 }
 
-fn appointed_roles(ctx: &mut Context<'_>, caller: &Caller, poll: &str) -> Result<Vec<Role>> {
+fn appointed_roles(ctx: &mut Context<'_>, caller: &Caller, poll: &PollId) -> Result<Vec<Role>> {
     Ok(poll_staff::list(ctx.conn, poll, &caller.account)?
         .iter()
         .map(|appointment| appointment.role)
@@ -474,10 +475,10 @@ mod tests {
     use super::*;
 
     fn access_with(roles: &[Role]) -> CommunityAccess {
-        let caller = Caller { account: "a".into(), session: None, is_operator: false };
+        let caller = Caller { account: AccountId::new("a"), session: None, is_operator: false };
         CommunityAccess {
             caller,
-            community: "c".into(),
+            community: CommunityId::new("c"),
             right: Right::See,
             roles: roles.to_vec(),
             buildings: vec!["3栋".into()],

@@ -1,19 +1,20 @@
 //! Spells the names of buildings as the roll does, so that a canvasser's assignment matches the
 //! units.
 
+use yepiao_store::ids::CommunityId;
 use yepiao_assembly::spelling::address;
 use yepiao_store::owners::roll_unit;
 
 use crate::{Context, Result};
 
-pub(crate) fn list_building_names(ctx: &mut Context<'_>, community: &str) -> Result<Vec<String>> {
+pub(crate) fn list_building_names(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<String>> {
     Ok(roll_unit::buildings(ctx.conn, community)?.into_iter().map(|(name, _)| name).collect())
 }
 
 /// Returns these building names as they are spelled in the newest roll version.
 pub(crate) fn normalize_buildings(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     names: &[String],
 ) -> Result<Vec<String>> {
     let names: Vec<String> = names.iter().map(|name| address::full_building(name)).collect();

@@ -1,8 +1,9 @@
 //! Communities (小区): create, read and change them.
 
+use yepiao_store::ids::{CommunityId, OfficeId};
 use yepiao_assembly::unsupported_place::UnsupportedPlace;
 use yepiao_election::rules::{RuleSet, find_place};
-use yepiao_store::Millis;
+use yepiao_store::{Millis, StoredDate};
 use yepiao_store::accounts::community::{self, Community, Filter};
 use yepiao_store::accounts::office::{self, OfficeKind};
 
@@ -63,7 +64,7 @@ pub fn load_utc_offset(ctx: &mut Context<'_>, access: &CommunityAccess) -> Resul
 }
 
 /// Returns the community's place if Yepiao does not implement its local rules.
-pub fn find_unsupported_place(ctx: &mut Context<'_>, id: &str) -> Result<Option<UnsupportedPlace>> {
+pub fn find_unsupported_place(ctx: &mut Context<'_>, id: &CommunityId) -> Result<Option<UnsupportedPlace>> {
     Ok(community::by_id(ctx.conn, id)?.and_then(|community| community.unsupported_place))
 }
 
@@ -76,7 +77,7 @@ fn rules(community: &Community) -> Result<RuleSet> {
 /// The last day on which the preparatory group can hold the first assembly (筹备期限). `None` if
 /// the group's formation date is unknown, or if the rule set has no holiday data for that year.
 pub fn group_deadline(community: &Community) -> Result<Option<jiff::civil::Date>> {
-    let Some(formed_on) = community.group_formed_on.as_deref().and_then(|day| day.parse().ok())
+    let Some(formed_on) = community.group_formed_on.map(jiff::civil::Date::from)
     else {
         return Ok(None);
     };
@@ -98,8 +99,18 @@ pub fn local_date(community: &Community, now: Millis) -> Result<jiff::civil::Dat
     Ok(offset.to_datetime(jiff::Timestamp::from_millisecond(now).map_err(out_of_range)?).date())
 }
 
+/// A [`CommunityInput`] that has passed validation.
+struct CheckedInput {
+    name: String,
+    address: String,
+    rules: String,
+    time_zone: String,
+    group_formed_on: Option<Option<StoredDate>>,
+    unsupported_place: Option<Option<UnsupportedPlace>>,
+}
+
 impl CommunityInput {
-    fn validate(self) -> Result<Self> {
+    fn validate(self) -> Result<CheckedInput> {
         let unknown_value = |field| Refusal::Field { field, reason: FieldFault::Unknown };
         let rules = if find_place(&self.rules).is_some() {
             Ok(self.rules)
@@ -109,12 +120,12 @@ impl CommunityInput {
         let time_zone = Some(self.time_zone)
             .filter(|zone| TIME_ZONES.iter().any(|(name, _)| name == zone))
             .ok_or(unknown_value("time_zone"));
-        let group_formed_on = match self.group_formed_on {
-            Some(Some(day)) if day.parse::<jiff::civil::Date>().is_err() => {
-                Err(unknown_value("group_formed_on"))
-            }
-            day => Ok(day),
-        };
+        let parse_day = |text: String| text.parse::<jiff::civil::Date>().map(StoredDate::from);
+        let group_formed_on = self
+            .group_formed_on
+            .map(|day| day.map(parse_day).transpose())
+            .transpose()
+            .map_err(|_| unknown_value("group_formed_on"));
         let name = fields::line("name", &self.name, MAX_NAME_LEN);
         let address = fields::line("address", &self.address, 200);
         fields::accept_all!(rules, time_zone, group_formed_on, name, address);
@@ -122,7 +133,7 @@ impl CommunityInput {
         // An older client sends back the place that it read, even when it chooses local rules.
         let unsupported_place =
             if rules == "national" { self.unsupported_place } else { Some(None) };
-        Ok(Self { name, address, rules, time_zone, group_formed_on, unsupported_place })
+        Ok(CheckedInput { name, address, rules, time_zone, group_formed_on, unsupported_place })
     }
 }
 
@@ -147,10 +158,10 @@ pub fn create_in_office(
 fn insert(
     ctx: &mut Context<'_>,
     caller: &Caller,
-    office_id: Option<String>,
+    office_id: Option<OfficeId>,
     input: CommunityInput,
 ) -> Result<Community> {
-    let CommunityInput { name, address, rules, time_zone, group_formed_on, unsupported_place } =
+    let CheckedInput { name, address, rules, time_zone, group_formed_on, unsupported_place } =
         input.validate()?;
 
     let id = ctx.new_id();
@@ -189,9 +200,9 @@ pub struct CommunitySearch<'s> {
     /// Words to find in the name or address.
     pub words: Option<&'s str>,
     /// The id of a subdistrict office.
-    pub office: Option<&'s str>,
+    pub office: Option<&'s OfficeId>,
     /// Limits the results to the community with this id and its rehearsal.
-    pub community: Option<&'s str>,
+    pub community: Option<&'s CommunityId>,
 }
 
 /// A page of the communities that the caller may see, ordered by id.
@@ -209,8 +220,8 @@ pub fn page(
     };
     let filter = Filter {
         seen_by,
-        offices: fields::query("office", search.office)?.map(|id| vec![id]),
-        id: fields::query("community", search.community)?,
+        offices: fields::query("office", search.office.map(OfficeId::as_str))?.map(|id| vec![OfficeId::new(id)]),
+        id: fields::query("community", search.community.map(CommunityId::as_str))?.map(CommunityId::new),
         ..Filter::default()
     };
 
@@ -224,7 +235,7 @@ pub fn get(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Community>
 
 /// Loads a community for its public page. Every community except a rehearsal has one. The page
 /// cannot be disabled, because owners use it to start petitions against their committee.
-pub fn load_public(ctx: &mut Context<'_>, id: &str) -> Result<Community> {
+pub fn load_public(ctx: &mut Context<'_>, id: &CommunityId) -> Result<Community> {
     community::by_id(ctx.conn, id)?
         .filter(|community| community.rehearsal_of.is_none())
         .ok_or(Error::NotFound)
@@ -248,7 +259,7 @@ pub fn update(
     version: i64,
     input: CommunityInput,
 ) -> Result<Community> {
-    let CommunityInput { name, address, rules, time_zone, group_formed_on, unsupported_place } =
+    let CheckedInput { name, address, rules, time_zone, group_formed_on, unsupported_place } =
         input.validate()?;
     let current = get(ctx, access)?;
     let earlier_place = Jurisdiction::of(&current);

@@ -3,6 +3,7 @@
 
 use std::collections::hash_map::{Entry, HashMap};
 
+use yepiao_store::ids::{AccountId, CommunityId, PollId};
 use yepiao_assembly::spelling::name;
 use yepiao_store::Millis;
 use yepiao_store::accounts::account::{self, Account};
@@ -23,7 +24,7 @@ pub(crate) struct History {
 }
 
 impl History {
-    pub(crate) fn load(ctx: &mut Context<'_>, id: &str) -> Result<Self> {
+    pub(crate) fn load(ctx: &mut Context<'_>, id: &AccountId) -> Result<Self> {
         let account = account::by_id(ctx.conn, id)?
             .ok_or(Fault::Impossible("an act of an unknown account"))?;
         Ok(Self { account, events: event::list(ctx.conn, id)? })
@@ -51,10 +52,10 @@ impl History {
 
 /// Loads each account's history only once, for long lists of acts by a few people.
 #[derive(Default)]
-pub(crate) struct Histories(HashMap<String, History>);
+pub(crate) struct Histories(HashMap<AccountId, History>);
 
 impl Histories {
-    pub(crate) fn load(&mut self, ctx: &mut Context<'_>, account: &str) -> Result<&History> {
+    pub(crate) fn load(&mut self, ctx: &mut Context<'_>, account: &AccountId) -> Result<&History> {
         let history = match self.0.entry(account.to_owned()) {
             Entry::Occupied(entry) => entry.into_mut(),
             Entry::Vacant(entry) => entry.insert(History::load(ctx, account)?),
@@ -64,14 +65,14 @@ impl Histories {
 }
 
 /// Returns the name that an account had at this time.
-pub fn load_name_at(ctx: &mut Context<'_>, account: &str, at: Millis) -> Result<String> {
+pub fn load_name_at(ctx: &mut Context<'_>, account: &AccountId, at: Millis) -> Result<String> {
     Ok(History::load(ctx, account)?.name_at(at).to_owned())
 }
 
 /// Builds an event that happens now and has none of the optional fields.
-pub(crate) fn new_event(ctx: &mut Context<'_>, kind: EventKind, account: &str) -> Event {
+pub(crate) fn new_event(ctx: &mut Context<'_>, kind: EventKind, account: &AccountId) -> Event {
     Event {
-        id: ctx.new_id(),
+        id: ctx.new_uuid(),
         account_id: account.to_owned(),
         kind,
         at: ctx.now,
@@ -83,13 +84,13 @@ pub(crate) fn new_event(ctx: &mut Context<'_>, kind: EventKind, account: &str) -
     }
 }
 
-pub(super) fn record_rename(ctx: &mut Context<'_>, account: &str, former: &str) -> Result<()> {
+pub(super) fn record_rename(ctx: &mut Context<'_>, account: &AccountId, former: &str) -> Result<()> {
     let event =
         Event { name: Some(former.to_owned()), ..new_event(ctx, EventKind::Renamed, account) };
     Ok(event::add(ctx.conn, &event)?)
 }
 
-pub(super) fn record_reset(ctx: &mut Context<'_>, link: &Invitation, account: &str) -> Result<()> {
+pub(super) fn record_reset(ctx: &mut Context<'_>, link: &Invitation, account: &AccountId) -> Result<()> {
     let event = Event {
         by_id: link.invited_by.clone(),
         as_of: link.created_at,
@@ -102,7 +103,7 @@ pub(super) fn record_reset(ctx: &mut Context<'_>, link: &Invitation, account: &s
 pub(super) fn record_invitation(
     ctx: &mut Context<'_>,
     link: &Invitation,
-    account: &str,
+    account: &AccountId,
 ) -> Result<()> {
     let mut name = None;
     if let Some(community) = &link.community_id {
@@ -126,8 +127,8 @@ pub(super) fn record_invitation(
 /// Former staff count too, because they may be on a posted notice.
 fn find_distinct_name(
     ctx: &mut Context<'_>,
-    community: &str,
-    account: &str,
+    community: &CommunityId,
+    account: &AccountId,
 ) -> Result<Option<String>> {
     let own_name = History::load(ctx, account)?.account.name;
     for other in audit::accounts(ctx.conn, community)?.iter().filter(|id| *id != account) {
@@ -142,9 +143,9 @@ fn find_distinct_name(
 /// Records that an account was given a role in the community, or in one of its polls.
 pub(crate) fn record_role(
     ctx: &mut Context<'_>,
-    community: &str,
-    poll: Option<&str>,
-    account: &str,
+    community: &CommunityId,
+    poll: Option<&PollId>,
+    account: &AccountId,
     role: Role,
 ) -> Result<()> {
     // The meeting notice does not list the people who only oversee a poll.
@@ -154,7 +155,7 @@ pub(crate) fn record_role(
 
     let event = Event {
         community_id: Some(community.to_owned()),
-        subject: poll.map(str::to_owned),
+        subject: poll.map(PollId::to_string),
         ..new_event(ctx, EventKind::Added, account)
     };
     Ok(event::add(ctx.conn, &event)?)

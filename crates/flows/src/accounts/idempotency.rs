@@ -6,6 +6,7 @@
 //! unique key. It is then retried and finds the stored reply.
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::AccountId;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::accounts::membership;
 use yepiao_store::accounts::stored_reply::{self, ReplyRow};
@@ -60,7 +61,7 @@ impl IdempotentRequest {
             hasher.update(part);
         }
         Self {
-            scope: caller.account.clone(),
+            scope: caller.account.to_string(),
             key: token::sha256_hex(key),
             digest: hex::encode(hasher.finish()),
             caller: Some(caller.clone()),
@@ -71,7 +72,7 @@ impl IdempotentRequest {
     /// key includes the request. A visitor gets a stored reply only by repeating the same request,
     /// and two visitors can use the same key without conflict.
     pub fn for_visitor(key: &str, request: &[&[u8]]) -> Self {
-        let visitor = Caller { account: "visitor".into(), session: None, is_operator: false };
+        let visitor = Caller { account: AccountId::new("visitor"), session: None, is_operator: false };
         let base = Self::new(&visitor, key, request);
         Self {
             key: token::sha256_hex(&format!("{}|{}", base.key, base.digest)),

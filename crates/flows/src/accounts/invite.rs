@@ -1,5 +1,6 @@
 //! Creates one-time links for accepting a role or resetting a password.
 
+use yepiao_store::ids::{AccountId, CommunityId, InvitationId, OfficeId};
 use yepiao_election::time::DAY_MS;
 use yepiao_store::accounts::invitation::{self, Grant, Invitation, InvitationEndReason};
 use yepiao_store::accounts::{account, company_staff, membership, office};
@@ -42,20 +43,20 @@ pub struct RoleOffer {
 
 /// A new link. Its secret is not stored and cannot be shown again.
 pub struct InvitationLink {
-    pub id: String,
+    pub id: InvitationId,
     /// The secret part of the link.
     pub secret: Zeroizing<String>,
     pub expires_at: i64,
 }
 
 struct NewLink<'d> {
-    community: Option<&'d str>,
-    office: Option<&'d str>,
+    community: Option<&'d CommunityId>,
+    office: Option<&'d OfficeId>,
     role: Grant,
-    account: Option<&'d str>,
+    account: Option<&'d AccountId>,
     buildings: String,
     property_staff: bool,
-    invited_by: Option<&'d str>,
+    invited_by: Option<&'d AccountId>,
     name: Option<String>,
     ttl_days: i64,
 }
@@ -66,17 +67,17 @@ fn create_link(ctx: &mut Context<'_>, draft: NewLink<'_>) -> Result<InvitationLi
     let row = Invitation {
         id: ctx.new_id(),
         digest: token::sha256_hex(&secret),
-        community_id: draft.community.map(str::to_owned),
+        community_id: draft.community.cloned(),
         role: draft.role,
-        account_id: draft.account.map(str::to_owned),
+        account_id: draft.account.cloned(),
         buildings: draft.buildings,
         property_staff: draft.property_staff,
-        invited_by: draft.invited_by.map(str::to_owned),
+        invited_by: draft.invited_by.cloned(),
         created_at: ctx.now,
         expires_at,
         ended: None,
         name: draft.name,
-        office_id: draft.office.map(str::to_owned),
+        office_id: draft.office.cloned(),
     };
     invitation::add(ctx.conn, &row)?;
     Ok(InvitationLink { id: row.id, secret, expires_at })
@@ -106,8 +107,8 @@ pub fn create_for_role(
 
 pub(crate) fn create_role_link(
     ctx: &mut Context<'_>,
-    community: &str,
-    invited_by: Option<&str>,
+    community: &CommunityId,
+    invited_by: Option<&AccountId>,
     offer: RoleOffer,
 ) -> Result<InvitationLink> {
     if offer.property_staff && handles_votes(offer.role) {
@@ -197,8 +198,8 @@ pub fn create_for_office(
 ) -> Result<InvitationLink> {
     access::require_operator(access.caller())?;
 
-    let office = access.office().id.as_str();
-    let by = Some(access.caller().account.as_str());
+    let office = &access.office().id;
+    let by = Some(&access.caller().account);
     let draft = NewLink {
         community: None,
         office: Some(office),
@@ -212,7 +213,7 @@ pub fn create_for_office(
     };
     let link = create_link(ctx, draft)?;
 
-    let details = [("role", Role::Supervisor.as_str().into()), ("office", office.into())];
+    let details = [("role", Role::Supervisor.as_str().into()), ("office", office.as_str().into())];
     audit::record(ctx, audit::SERVICE_CHAIN, by, Action::Invited, &link.id, &details)?;
     Ok(link)
 }
@@ -227,7 +228,7 @@ pub fn office_page(
     Ok(invitation::office_page(ctx.conn, &access.office().id, after, limit)?)
 }
 
-pub fn withdraw_from_office(ctx: &mut Context<'_>, access: &OfficeAccess, id: &str) -> Result<()> {
+pub fn withdraw_from_office(ctx: &mut Context<'_>, access: &OfficeAccess, id: &InvitationId) -> Result<()> {
     access::require_operator(access.caller())?;
     if !invitation::withdraw_from_office(ctx.conn, &access.office().id, id)? {
         return Err(Error::NotFound);
@@ -247,7 +248,7 @@ pub fn withdraw_from_office(ctx: &mut Context<'_>, access: &OfficeAccess, id: &s
 pub fn create_office_reset(
     ctx: &mut Context<'_>,
     access: &OfficeAccess,
-    account_id: &str,
+    account_id: &AccountId,
 ) -> Result<InvitationLink> {
     access::require_operator(access.caller())?;
     if office::list_by_account(ctx.conn, account_id)?.iter().all(|own| own.id != access.office().id)
@@ -272,13 +273,13 @@ pub fn create_office_reset(
 
 /// Whether an account is on the staff of any office. A chair never outranks such an account,
 /// whatever role it has in the chair's community.
-fn works_for_office(ctx: &mut Context<'_>, account: &str) -> Result<bool> {
+fn works_for_office(ctx: &mut Context<'_>, account: &AccountId) -> Result<bool> {
     Ok(!office::list_by_account(ctx.conn, account)?.is_empty())
 }
 
 /// Lists the communities in which an account works, each with the role that a caller must be able
 /// to grant in order to manage the account.
-fn list_ranks(ctx: &mut Context<'_>, account: &str) -> Result<Vec<(String, Role)>> {
+fn list_ranks(ctx: &mut Context<'_>, account: &AccountId) -> Result<Vec<(CommunityId, Role)>> {
     let roles = membership::list_by_account(ctx.conn, account)?
         .into_iter()
         .map(|row| (row.community_id, row.role));
@@ -307,7 +308,7 @@ pub fn has_operator(ctx: &mut Context<'_>) -> Result<bool> {
 /// community.
 pub fn create_from_cli(
     ctx: &mut Context<'_>,
-    community: Option<&str>,
+    community: Option<&CommunityId>,
     role: Option<Role>,
 ) -> Result<InvitationLink> {
     match (community, role) {
@@ -350,7 +351,7 @@ pub fn create_from_cli(
 pub fn create_reset(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    account_id: &str,
+    account_id: &AccountId,
 ) -> Result<InvitationLink> {
     committee::check_may_change_staff(ctx, access)?;
     committee::guards::check_may_displace(ctx, access, account_id)?;
@@ -395,7 +396,7 @@ pub fn create_cli_reset_link(ctx: &mut Context<'_>, login: &str) -> Result<Invit
 
 fn create_reset_link(
     ctx: &mut Context<'_>,
-    account_id: &str,
+    account_id: &AccountId,
     invited_by: Option<&Caller>,
 ) -> Result<InvitationLink> {
     // Only the newest link is valid. The lock ensures that the second of two concurrent calls
@@ -411,7 +412,7 @@ fn create_reset_link(
         account: Some(account_id),
         buildings: "[]".into(),
         property_staff: false,
-        invited_by: invited_by.map(|caller| caller.account.as_str()),
+        invited_by: invited_by.map(|caller| &caller.account),
         name: None,
         ttl_days: RESET_LINK_TTL_DAYS,
     };
@@ -419,7 +420,7 @@ fn create_reset_link(
 }
 
 /// Withdraws an unused invitation.
-pub fn withdraw(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<()> {
+pub fn withdraw(ctx: &mut Context<'_>, access: &CommunityAccess, id: &InvitationId) -> Result<()> {
     committee::check_may_change_staff(ctx, access)?;
     let grant = invitation::find_grant(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
     if !access.has_right(Right::Staff) && grant != Grant::Role(Role::Chair) {
@@ -500,7 +501,7 @@ fn is_inviter_authorised(ctx: &mut Context<'_>, link: &Invitation) -> Result<boo
         return Ok(false);
     }
 
-    let roles: Vec<(String, Role)> = match (&link.account_id, &link.community_id, link.role) {
+    let roles: Vec<(CommunityId, Role)> = match (&link.account_id, &link.community_id, link.role) {
         (Some(account), ..) => list_ranks(ctx, account)?,
         (None, Some(community), Grant::PropertyCompany) => vec![(community.clone(), COMPANY_RANK)],
         (None, Some(community), Grant::Role(role)) => vec![(community.clone(), role)],

@@ -1,6 +1,7 @@
 //! Redeems one-time links: creates an account, adds a role to an existing one, or sets a new
 //! password.
 
+use yepiao_store::ids::AccountId;
 use yepiao_store::accounts::account::{self, Account};
 use yepiao_store::accounts::invitation::{self, Grant, Invitation};
 use yepiao_store::accounts::membership::{self, Membership};
@@ -70,15 +71,15 @@ pub fn get_details(ctx: &mut Context<'_>, secret: &str) -> Result<LinkDetails> {
     invite::withdraw_if_unauthorised(ctx, &mut row)?;
 
     let mut find_account =
-        |id: Option<&str>| id.map_or(Ok(None), |id| account::by_id(ctx.conn, id));
-    let target = find_account(row.account_id.as_deref())?;
-    let invited_by = find_account(row.invited_by.as_deref())?;
+        |id: Option<&AccountId>| id.map_or(Ok(None), |id| account::by_id(ctx.conn, id));
+    let target = find_account(row.account_id.as_ref())?;
+    let invited_by = find_account(row.invited_by.as_ref())?;
     let community = match &row.community_id {
         Some(id) => community::by_id(ctx.conn, id)?.map(|community| community.name),
         None => None,
     };
     let office =
-        row.office_id.as_deref().map(|id| office::by_id(ctx.conn, id)).transpose()?.flatten();
+        row.office_id.as_ref().map(|id| office::by_id(ctx.conn, id)).transpose()?.flatten();
 
     let state = match invite::state(&row, ctx.now) {
         InvitationState::Open => LinkState::Good,
@@ -159,7 +160,7 @@ fn refuse_duplicate(error: StoreError) -> Error {
     }
 }
 
-fn grant_role(ctx: &mut Context<'_>, invitation: &Invitation, account: &str) -> Result<()> {
+fn grant_role(ctx: &mut Context<'_>, invitation: &Invitation, account: &AccountId) -> Result<()> {
     let chain = invitation.community_id.as_deref().unwrap_or(audit::SERVICE_CHAIN);
     let details =
         [("role", invitation.role.as_str().into()), ("invitation", invitation.id.as_str().into())];
@@ -167,7 +168,7 @@ fn grant_role(ctx: &mut Context<'_>, invitation: &Invitation, account: &str) -> 
     match (&invitation.community_id, invitation.role) {
         (None, Grant::Operator) => account::make_operator(ctx.conn, account)?,
         (None, _) => {
-            let office = invitation.office_id.as_deref().ok_or(Refusal::InvitationOfOtherKind)?;
+            let office = invitation.office_id.as_ref().ok_or(Refusal::InvitationOfOtherKind)?;
             history::record_invitation(ctx, invitation, account)?;
             office::add_staff(ctx.conn, office, account, ctx.now).map_err(refuse_duplicate)?;
         }
@@ -216,13 +217,13 @@ pub fn create_account(
     secret: &str,
     new_user: NewUser,
     password: String,
-) -> Result<String> {
+) -> Result<AccountId> {
     let invitation = consume_invitation(ctx, secret)?;
     if invitation.account_id.is_some() {
         return Err(Refusal::InvitationOfOtherKind.into());
     }
 
-    let id = ctx.new_id();
+    let id: AccountId = ctx.new_id();
     let phone = match new_user.phone {
         None => None,
         Some(phone) => {
@@ -270,7 +271,7 @@ pub fn reset_password(ctx: &mut Context<'_>, secret: &str, password: &str) -> Re
     }
 
     let invitation = consume_invitation(ctx, secret)?;
-    let account = invitation.account_id.as_deref().ok_or(Refusal::InvitationOfOtherKind)?;
+    let account = invitation.account_id.as_ref().ok_or(Refusal::InvitationOfOtherKind)?;
     account::set_password_hash(ctx.conn, account, password)?;
     history::record_reset(ctx, &invitation, account)?;
     program_token::revoke_all(ctx.conn, account, ctx.now)?;

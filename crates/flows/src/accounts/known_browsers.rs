@@ -1,6 +1,7 @@
 //! Remembers the browsers in which a user has entered a code, so that for a while only the password
 //! is needed there.
 
+use yepiao_store::ids::AccountId;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::accounts::known_browser::{self, KnownBrowser};
@@ -19,7 +20,7 @@ pub struct BrowserSecret {
 }
 
 /// Returns the new browser's id and secret.
-pub(super) fn remember(ctx: &mut Context<'_>, account: &str) -> Result<(String, BrowserSecret)> {
+pub(super) fn remember(ctx: &mut Context<'_>, account: &AccountId) -> Result<(String, BrowserSecret)> {
     let secret = token::generate(ctx.rng);
     let expires_at = ctx.now.saturating_add(TTL_MS);
     let row =
@@ -31,7 +32,7 @@ pub(super) fn remember(ctx: &mut Context<'_>, account: &str) -> Result<(String, 
 /// Returns the id of the browser with this secret, if it is remembered for this account.
 pub(super) fn find(
     ctx: &mut Context<'_>,
-    account: &str,
+    account: &AccountId,
     secret: Option<&str>,
 ) -> Result<Option<String>> {
     let Some(id) = secret.map(token::sha256_hex) else { return Ok(None) };

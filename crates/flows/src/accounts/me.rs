@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_store as store;
 use yepiao_store::accounts::membership::Role;
 use yepiao_store::accounts::{account, company_staff, membership, office};
@@ -33,7 +34,7 @@ pub fn get_profile(ctx: &mut Context<'_>, caller: &Caller) -> Result<(Profile, i
     load_profile(ctx, &caller.account)
 }
 
-pub(super) fn load_profile(ctx: &mut Context<'_>, id: &str) -> Result<(Profile, i64)> {
+pub(super) fn load_profile(ctx: &mut Context<'_>, id: &AccountId) -> Result<(Profile, i64)> {
     let row = account::by_id(ctx.conn, id)?.ok_or(Refusal::SessionEnded)?;
     let phone = row
         .phone
@@ -86,8 +87,8 @@ pub fn update_profile(
 /// the command line.
 pub(super) fn set_phone(
     ctx: &mut Context<'_>,
-    id: &str,
-    by: Option<&str>,
+    id: &AccountId,
+    by: Option<&AccountId>,
     phone: Zeroizing<String>,
 ) -> Result<()> {
     let (before, _) = load_profile(ctx, id)?;
@@ -98,8 +99,8 @@ pub(super) fn set_phone(
 /// the change is logged in every community where the account works.
 fn save_profile(
     ctx: &mut Context<'_>,
-    id: &str,
-    by: Option<&str>,
+    id: &AccountId,
+    by: Option<&AccountId>,
     Profile { name, phone }: &Profile,
 ) -> Result<()> {
     let (before, version) = load_profile(ctx, id)?;
@@ -129,8 +130,7 @@ fn save_profile(
         .iter()
         .map(|row| &row.community_id)
         .chain(&companies)
-        .chain(&visited)
-        .map(String::as_str)
+        .map(CommunityId::as_str).chain(visited.iter().map(String::as_str))
         .collect();
     communities.remove(audit::SERVICE_CHAIN);
 
@@ -147,7 +147,7 @@ fn save_profile(
 
 /// A role of the caller in a community.
 pub struct CommunityRole {
-    pub community: String,
+    pub community: CommunityId,
     pub role: Role,
     /// The buildings assigned to a canvasser.
     pub buildings: Vec<String>,

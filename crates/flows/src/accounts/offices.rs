@@ -4,6 +4,7 @@
 //! Office staff can read the names on petitions, including petitions against a community's chair.
 //! For that reason, community staff cannot manage offices.
 
+use yepiao_store::ids::{AccountId, CommunityId, OfficeId};
 use yepiao_store::accounts::community;
 use yepiao_store::accounts::office::{self, Office, OfficeAccount, OfficeKind};
 
@@ -21,7 +22,7 @@ const MAX_ADDRESS_LEN: usize = 200;
 pub struct OfficeInput {
     pub name: String,
     /// The id of a subdistrict office's district.
-    pub district: Option<String>,
+    pub district: Option<OfficeId>,
     /// `None` leaves the address unchanged, and a blank string removes it.
     pub address: Option<String>,
 }
@@ -69,7 +70,7 @@ pub fn create(
     };
     office::add(ctx.conn, &row)?;
 
-    let details = [("district", row.district_id.clone().into())];
+    let details = [("district", row.district_id.as_deref().into())];
     audit::record(
         ctx,
         audit::SERVICE_CHAIN,
@@ -105,7 +106,7 @@ pub fn update(
         return Err(Refusal::Stale.into());
     }
 
-    let details = [("district", row.district_id.clone().into())];
+    let details = [("district", row.district_id.as_deref().into())];
     audit::record(
         ctx,
         audit::SERVICE_CHAIN,
@@ -139,7 +140,7 @@ pub fn list_own(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec<Office>> {
 
 /// Counts an office's communities. A district includes those of all its subdistrict offices.
 pub fn count_communities(ctx: &mut Context<'_>, access: &OfficeAccess) -> Result<i64> {
-    let streets: Vec<String> = office::list_streets(ctx.conn, &access.office().id)?
+    let streets: Vec<OfficeId> = office::list_streets(ctx.conn, &access.office().id)?
         .into_iter()
         .map(|street| street.id)
         .collect();
@@ -156,21 +157,21 @@ pub fn staff_page(
 }
 
 /// Removes an account from an office's staff, which ends its access to the office's communities.
-pub fn remove_staff(ctx: &mut Context<'_>, access: &OfficeAccess, account: &str) -> Result<()> {
+pub fn remove_staff(ctx: &mut Context<'_>, access: &OfficeAccess, account: &AccountId) -> Result<()> {
     access::require_operator(access.caller())?;
-    let id = access.office().id.as_str();
+    let id = &access.office().id;
     if !office::remove_staff(ctx.conn, id, account)? {
         return Err(Error::NotFound);
     }
 
-    let by = Some(access.caller().account.as_str());
+    let by = Some(&access.caller().account);
     audit::record(
         ctx,
         audit::SERVICE_CHAIN,
         by,
         Action::RoleRemoved,
         account,
-        &[("office", id.into())],
+        &[("office", id.as_str().into())],
     )
 }
 
@@ -182,26 +183,26 @@ pub fn list_supervising_offices(
     let Some(street) = communities::get(ctx, access)?.office_id else { return Ok(Vec::new()) };
     let street = office::by_id(ctx.conn, &street)?.ok_or(Error::NotFound)?;
     let district =
-        street.district_id.as_deref().map(|id| office::by_id(ctx.conn, id)).transpose()?.flatten();
+        street.district_id.as_ref().map(|id| office::by_id(ctx.conn, id)).transpose()?.flatten();
     Ok([street].into_iter().chain(district).collect())
 }
 
 /// Whether a community's subdistrict office or its district has any staff.
-pub(crate) fn has_supervising_staff(ctx: &mut Context<'_>, estate: &str) -> Result<bool> {
+pub(crate) fn has_supervising_staff(ctx: &mut Context<'_>, estate: &CommunityId) -> Result<bool> {
     has_other_supervising_staff(ctx, estate, None)
 }
 
 /// Like [`has_supervising_staff`], but does not count the account `except`.
 pub(crate) fn has_other_supervising_staff(
     ctx: &mut Context<'_>,
-    estate: &str,
-    except: Option<&str>,
+    estate: &CommunityId,
+    except: Option<&AccountId>,
 ) -> Result<bool> {
-    Ok(list_supervising_staff(ctx, estate)?.iter().any(|account| Some(account.as_str()) != except))
+    Ok(list_supervising_staff(ctx, estate)?.iter().any(|account| Some(account) != except))
 }
 
 /// Lists the accounts of a community's subdistrict office and of its district.
-pub(crate) fn list_supervising_staff(ctx: &mut Context<'_>, estate: &str) -> Result<Vec<String>> {
+pub(crate) fn list_supervising_staff(ctx: &mut Context<'_>, estate: &CommunityId) -> Result<Vec<AccountId>> {
     let mut accounts = Vec::new();
     let mut above = community::by_id(ctx.conn, estate)?.and_then(|row| row.office_id);
     while let Some(id) = above {
@@ -216,7 +217,7 @@ pub(crate) fn list_supervising_staff(ctx: &mut Context<'_>, estate: &str) -> Res
 pub fn assign_community(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    street: Option<&str>,
+    street: Option<&OfficeId>,
 ) -> Result<()> {
     access::require_operator(access.caller())?;
     let estate = communities::get(ctx, access)?;
@@ -233,7 +234,7 @@ pub fn assign_community(
         }
     }
 
-    if estate.office_id.as_deref() == street {
+    if estate.office_id.as_ref() == street {
         return Ok(());
     }
 
@@ -243,7 +244,7 @@ pub fn assign_community(
         access,
         Action::OfficeAssigned,
         &estate.id,
-        &[("office", street.into())],
+        &[("office", street.map(OfficeId::as_str).into())],
     )
 }
 

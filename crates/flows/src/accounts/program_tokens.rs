@@ -4,6 +4,7 @@
 //! A token acts as its account, so it is never a second person and has no rights of its own. It
 //! cannot create another token or change the password, because both need the password.
 
+use yepiao_store::ids::{AccountId, ProgramTokenId};
 use yepiao_election::time::HOUR_MS;
 pub use yepiao_store::accounts::program_token::{ProgramToken, TokenScope};
 use yepiao_store::accounts::{account, program_token};
@@ -48,7 +49,7 @@ pub fn create(
     caller: &Caller,
     credentials: &Credentials<'_>,
     input: &NewToken,
-) -> Result<Result<(String, Zeroizing<String>), Refusal>> {
+) -> Result<Result<(ProgramTokenId, Zeroizing<String>), Refusal>> {
     if let Err(refusal) = sign_in::conclude(ctx, credentials.attempt, credentials.password_ok)? {
         return Ok(Err(refusal));
     }
@@ -129,7 +130,7 @@ pub fn open_session(
     }
 
     let deadline = row.expires_at.unwrap_or(Millis::MAX);
-    let tokens = session::open_until(ctx, &row.account_id, Some(row.id), deadline)?;
+    let tokens = session::open_until(ctx, &row.account_id, Some(row.id.into()), deadline)?;
     sign_in_log::record(
         ctx,
         Some(&row.account_id),
@@ -164,7 +165,7 @@ pub fn should_record_use(token: &ProgramToken, now: Millis) -> bool {
 }
 
 /// Adds the use of a bearer token to its account's sign-in history.
-pub fn record_use(ctx: &mut Context<'_>, id: &str, origin: &Origin) -> Result<()> {
+pub fn record_use(ctx: &mut Context<'_>, id: &ProgramTokenId, origin: &Origin) -> Result<()> {
     let row = mark_used(ctx, id)?;
     let is_valid = check_valid(&row, ctx.now).is_ok();
     let event = if is_valid { SignInEvent::Token } else { SignInEvent::RevokedToken };
@@ -172,7 +173,7 @@ pub fn record_use(ctx: &mut Context<'_>, id: &str, origin: &Origin) -> Result<()
 }
 
 /// Returns the token as it is once its row is locked.
-fn mark_used(ctx: &mut Context<'_>, id: &str) -> Result<ProgramToken> {
+fn mark_used(ctx: &mut Context<'_>, id: &ProgramTokenId) -> Result<ProgramToken> {
     program_token::mark_used(ctx.conn, id, ctx.now)?;
     program_token::by_id(ctx.conn, id)?.ok_or(Error::NotFound)
 }
@@ -205,12 +206,12 @@ pub fn page(
 
 fn load_page(
     ctx: &mut Context<'_>,
-    account: Option<&str>,
+    account: Option<&AccountId>,
     after: &str,
     limit: i64,
 ) -> Result<Vec<ListedToken>> {
     let tokens = program_token::page(ctx.conn, account, after, limit, ctx.now)?;
-    let ids: Vec<&str> = tokens.iter().map(|token| token.account_id.as_str()).collect();
+    let ids: Vec<&AccountId> = tokens.iter().map(|token| &token.account_id).collect();
     let logins = account::logins(ctx.conn, &ids)?;
 
     let to_listed = |token: ProgramToken| ListedToken {
@@ -222,7 +223,7 @@ fn load_page(
 
 /// Revokes a token and ends the sessions that it opened. Operators can revoke any token, and other
 /// users only their own.
-pub fn revoke(ctx: &mut Context<'_>, caller: &Caller, id: &str) -> Result<()> {
+pub fn revoke(ctx: &mut Context<'_>, caller: &Caller, id: &ProgramTokenId) -> Result<()> {
     let row = program_token::by_id(ctx.conn, id)?
         .filter(|row| caller.is_operator || row.account_id == caller.account);
     let row = row.ok_or(Error::NotFound)?;

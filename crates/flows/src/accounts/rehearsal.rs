@@ -1,6 +1,7 @@
 //! Labels a rehearsal (彩排) and keeps its staff in sync with the real community. Rehearsals are
 //! created and deleted in [`rehearsals`](crate::upkeep::rehearsals).
 
+use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::accounts::membership::{self, Membership};
 use yepiao_store::base::cursor::StaffCursor;
@@ -26,7 +27,7 @@ pub(crate) fn add_title_prefix(text: &str, max_len: usize) -> String {
     }
 }
 
-pub(crate) fn is_rehearsal(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
+pub(crate) fn is_rehearsal(ctx: &mut Context<'_>, community: &CommunityId) -> Result<bool> {
     Ok(community::by_id(ctx.conn, community)?.is_some_and(|row| row.rehearsal_of.is_some()))
 }
 
@@ -34,9 +35,9 @@ pub(crate) fn is_rehearsal(ctx: &mut Context<'_>, community: &str) -> Result<boo
 /// role left in the real community loses all roles, including those granted only in the rehearsal.
 pub(crate) fn remove_role(
     ctx: &mut Context<'_>,
-    source: &str,
-    by: Option<&str>,
-    account: &str,
+    source: &CommunityId,
+    by: Option<&AccountId>,
+    account: &AccountId,
     role: Role,
 ) -> Result<()> {
     let Some(Community { id, .. }) = community::rehearsal(ctx.conn, source)? else { return Ok(()) };
@@ -85,7 +86,7 @@ pub(crate) fn remove_role(
 pub(crate) fn assign_buildings(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    account: &str,
+    account: &AccountId,
     buildings: &str,
 ) -> Result<()> {
     let Some(Community { id, .. }) = community::rehearsal(ctx.conn, access.community())? else {

@@ -1,6 +1,7 @@
 //! Decides whether a public text is marked as entered on another body's behalf (代录). The rule is in
 //! [`yepiao_assembly::relay`].
 
+use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::relay::{Body, Enterer};
 use yepiao_assembly::term::{Office, Term};
@@ -14,8 +15,8 @@ use crate::{Context, Result};
 /// Returns the account's role if it does not speak for `body`.
 pub fn find(
     ctx: &mut Context<'_>,
-    community: &str,
-    account: &str,
+    community: &CommunityId,
+    account: &AccountId,
     body: Body,
 ) -> Result<Option<Enterer>> {
     let role = find_role(ctx, community, account)?;
@@ -40,8 +41,8 @@ pub fn find(
 /// and file the result, so it keeps its status until the hand-over.
 pub(crate) fn find_in_poll(
     ctx: &mut Context<'_>,
-    community: &str,
-    account: &str,
+    community: &CommunityId,
+    account: &AccountId,
     body: Body,
 ) -> Result<Option<Enterer>> {
     let is_outgoing_group = |term: &Term| {
@@ -58,7 +59,7 @@ pub(crate) fn find_in_poll(
 
 /// Returns the role under which an account's actions are published. A committee role takes
 /// precedence, because its holder is an interested party regardless of their other roles.
-pub(crate) fn find_role(ctx: &mut Context<'_>, community: &str, account: &str) -> Result<Enterer> {
+pub(crate) fn find_role(ctx: &mut Context<'_>, community: &CommunityId, account: &AccountId) -> Result<Enterer> {
     let memberships = membership::list_in_community(ctx.conn, community, account)?;
     let has_role = |role: Role| memberships.iter().any(|membership| membership.role == role);
     Ok(if has_role(Role::Chair) {
@@ -75,7 +76,7 @@ pub(crate) fn find_role(ctx: &mut Context<'_>, community: &str, account: &str) -
 }
 
 /// Returns the account's committee title, which owners know better than its staff role.
-fn find_title(ctx: &mut Context<'_>, community: &str, account: &str) -> Result<Option<Enterer>> {
+fn find_title(ctx: &mut Context<'_>, community: &CommunityId, account: &AccountId) -> Result<Option<Enterer>> {
     let office = committee::find_current(ctx, community)?
         .and_then(|current| Some(current.term.find_seat(account)?.office));
     Ok(office.map(|office| {
@@ -83,7 +84,7 @@ fn find_title(ctx: &mut Context<'_>, community: &str, account: &str) -> Result<O
     }))
 }
 
-pub(crate) fn has_committee_in_office(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
+pub(crate) fn has_committee_in_office(ctx: &mut Context<'_>, community: &CommunityId) -> Result<bool> {
     committee::find_current(ctx, community)?
         .map_or(Ok(false), |current| is_in_office(ctx, &current))
 }
@@ -100,7 +101,7 @@ pub fn resolve_signer_name(
     estate: &Community,
     signer: Convener,
 ) -> Result<String> {
-    let street = estate.office_id.as_deref().filter(|_| signer == Convener::StreetOffice);
+    let street = estate.office_id.as_ref().filter(|_| signer == Convener::StreetOffice);
     Ok(match street.map(|id| office::by_id(ctx.conn, id)).transpose()?.flatten() {
         Some(street) if street.name.ends_with("街道") => format!("{}办事处", street.name),
         Some(street) => street.name,

@@ -8,6 +8,7 @@
 //! stole the cookie does not have that key. The new token is derived from the old token and the
 //! key, so all retries get the same token, in any order.
 
+use yepiao_store::ids::{AccountId, SessionId};
 use yepiao_election::time::{DAY_MS, HOUR_MS};
 use yepiao_store::Millis;
 use yepiao_store::accounts::session::{self, RefreshToken, Session, SessionEndReason};
@@ -27,8 +28,8 @@ const MAX_LIFETIME_MS: i64 = 14 * DAY_MS;
 
 /// The data needed to issue tokens to a signed-in caller.
 pub struct SessionTokens {
-    pub account: String,
-    pub session: String,
+    pub account: AccountId,
+    pub session: SessionId,
     /// The single-use refresh token.
     pub refresh_token: Zeroizing<String>,
     pub refresh_expires_at: Millis,
@@ -57,7 +58,7 @@ fn issue(
 /// browser.
 pub(super) fn open(
     ctx: &mut Context<'_>,
-    account: &str,
+    account: &AccountId,
     credential_id: Option<String>,
 ) -> Result<SessionTokens> {
     open_until(ctx, account, credential_id, Millis::MAX)
@@ -66,7 +67,7 @@ pub(super) fn open(
 /// Like [`open`], for a session that must not outlive the API token with which it was opened.
 pub(super) fn open_until(
     ctx: &mut Context<'_>,
-    account: &str,
+    account: &AccountId,
     credential_id: Option<String>,
     deadline: Millis,
 ) -> Result<SessionTokens> {
@@ -129,7 +130,7 @@ pub fn refresh(
         audit::record(
             ctx,
             audit::SERVICE_CHAIN,
-            account.as_deref(),
+            account.as_ref(),
             Action::TokenReused,
             &id,
             &[],
@@ -140,14 +141,14 @@ pub fn refresh(
 
 /// Ends the caller's session (sign-out).
 pub fn end(ctx: &mut Context<'_>, caller: &Caller) -> Result<()> {
-    let id = caller.session.as_deref().ok_or(Error::NotFound)?;
+    let id = caller.session.as_ref().ok_or(Error::NotFound)?;
     session::end(ctx.conn, id, SessionEndReason::SignedOut)?;
     Ok(())
 }
 
 /// How many other sessions the caller's account has.
 pub fn count_others(ctx: &mut Context<'_>, caller: &Caller) -> Result<i64> {
-    let own_session = caller.session.as_deref().unwrap_or_default();
+    let own_session = caller.session.as_ref();
     Ok(session::count_others(ctx.conn, &caller.account, own_session, ctx.now)?)
 }
 
@@ -168,8 +169,9 @@ pub fn end_others(ctx: &mut Context<'_>, caller: &Caller) -> Result<()> {
 
 /// Ends the caller's other sessions, and forgets their other browsers.
 fn end_all_but_own(ctx: &mut Context<'_>, caller: &Caller, reason: SessionEndReason) -> Result<()> {
-    let own_session = caller.session.as_deref().unwrap_or_default();
-    let own_browser = session::by_id(ctx.conn, own_session)?
+    let own_session = caller.session.as_ref();
+    let stored = own_session.map(|id| session::by_id(ctx.conn, id)).transpose()?.flatten();
+    let own_browser = stored
         .and_then(|own| own.credential_id)
         .unwrap_or_default();
     known_browser::delete_all_except(ctx.conn, &caller.account, &own_browser)?;
@@ -179,11 +181,11 @@ fn end_all_but_own(ctx: &mut Context<'_>, caller: &Caller, reason: SessionEndRea
 /// Ends all sessions of an account, and forgets all its browsers.
 pub(super) fn end_all(
     ctx: &mut Context<'_>,
-    account: &str,
+    account: &AccountId,
     reason: SessionEndReason,
 ) -> Result<()> {
     known_browser::delete_all_except(ctx.conn, account, "")?;
-    Ok(session::end_all_except(ctx.conn, account, "", reason)?)
+    Ok(session::end_all_except(ctx.conn, account, None, reason)?)
 }
 
 /// Changes the caller's password if the old one was correct, and ends all their other sessions.

@@ -9,6 +9,7 @@
 //!
 //! The password may be changed during the hashing, so [`conclude`] checks it again.
 
+use yepiao_store::ids::AccountId;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::StoreError;
 use yepiao_store::accounts::{account, attempt};
@@ -35,7 +36,7 @@ const COUNTER_TTL_MS: i64 = DAY_MS;
 pub struct SignInAttempt {
     login_digest: String,
     failures: i64,
-    account: Option<String>,
+    account: Option<AccountId>,
     origin: Origin,
     /// The stored password hash in PHC format, if the account exists.
     pub password_hash: Option<String>,
@@ -137,8 +138,8 @@ pub fn conclude<'a>(
     ctx: &mut Context<'_>,
     sign_in: &'a SignInAttempt,
     password_ok: bool,
-) -> Result<Result<&'a str, Refusal>> {
-    if let Some(account) = sign_in.account.as_deref().filter(|_| password_ok)
+) -> Result<Result<&'a AccountId, Refusal>> {
+    if let Some(account) = sign_in.account.as_ref().filter(|_| password_ok)
         && account::lock(ctx.conn, account)?
             .is_some_and(|hash| Some(&hash) == sign_in.password_hash.as_ref())
     {
@@ -174,7 +175,7 @@ fn record_failure(ctx: &mut Context<'_>, sign_in: &SignInAttempt) -> Result<()> 
     }
 
     let event = if is_locked { SignInEvent::Locked } else { SignInEvent::WrongPassword };
-    sign_in_log::record(ctx, sign_in.account.as_deref(), event, &sign_in.origin, None)
+    sign_in_log::record(ctx, sign_in.account.as_ref(), event, &sign_in.origin, None)
 }
 
 #[cfg(test)]

@@ -2,6 +2,7 @@
 //! because it contains network addresses that must eventually be erased.
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{AccountId, SessionId};
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::accounts::account;
@@ -44,19 +45,19 @@ fn is_browser(client: &str) -> bool {
 
 pub(crate) fn record(
     ctx: &mut Context<'_>,
-    account: Option<&str>,
+    account: Option<&AccountId>,
     event: SignInEvent,
     origin: &Origin,
-    session: Option<&str>,
+    session: Option<&SessionId>,
 ) -> Result<()> {
-    let id = ctx.new_id();
+    let id = ctx.new_uuid();
     let row = SignIn {
-        account_id: account.map(str::to_owned),
+        account_id: account.cloned(),
         at: ctx.now,
         event,
         from_browser: origin.client.as_ref().is_some_and(|client| is_browser(client)),
         origin: ctx.vault.seal_json(ctx.rng, StorageLocation(ORIGIN_COLUMN, &id), origin)?,
-        session_id: session.map(str::to_owned),
+        session_id: session.cloned(),
         id,
     };
     Ok(sign_in::add(ctx.conn, &row)?)
@@ -92,13 +93,13 @@ pub fn page(
 fn load_page(
     ctx: &mut Context<'_>,
     caller: &Caller,
-    account: Option<&str>,
+    account: Option<&AccountId>,
     before: &str,
     limit: i64,
 ) -> Result<Vec<LoggedSignIn>> {
     let rows =
         sign_in::page(ctx.conn, account, if before.is_empty() { LAST_ID } else { before }, limit)?;
-    let ids: Vec<&str> = rows.iter().filter_map(|row| row.account_id.as_deref()).collect();
+    let ids: Vec<&AccountId> = rows.iter().filter_map(|row| row.account_id.as_ref()).collect();
     let logins = account::logins(ctx.conn, &ids)?;
 
     rows.into_iter()

@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use yepiao_store::ids::AccountId;
 use yepiao_store::TextEnum;
 use yepiao_store::accounts::account;
 use yepiao_store::accounts::invitation::Grant;
@@ -58,7 +59,7 @@ pub fn list_demo_accounts(ctx: &mut Context<'_>) -> Result<Vec<(String, String, 
 pub fn find_membership(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    account: &str,
+    account: &AccountId,
     role: Role,
 ) -> Result<Membership> {
     let memberships = membership::list_in_community(ctx.conn, access.community(), account)?;
@@ -70,7 +71,7 @@ pub fn find_membership(
 pub fn assign_buildings(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    account: &str,
+    account: &AccountId,
     role: Role,
     version: i64,
     buildings: &[String],
@@ -106,7 +107,7 @@ pub fn assign_buildings(
 pub fn remove(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    account: &str,
+    account: &AccountId,
     role: Role,
     version: i64,
 ) -> Result<()> {
@@ -115,7 +116,7 @@ pub fn remove(
     // A director who stands for re-election has to step down first, and should not need the
     // operator for that.
     let steps_down = role == Role::Chair
-        && account == access.caller().account
+        && *account == access.caller().account
         && membership::count(ctx.conn, access.community(), role)? > 1;
     if !access.may_grant(role) && !steps_down {
         return Err(Refusal::NotSuperior.into());
@@ -158,7 +159,7 @@ pub fn remove(
 pub fn read_phone(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    account: &str,
+    account: &AccountId,
     purpose: &str,
 ) -> Result<Option<Zeroizing<String>>> {
     if fields::parse_enum::<LookupPurpose>("purpose", purpose)? == LookupPurpose::Identity {

@@ -13,6 +13,7 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_store::Millis;
 use yepiao_store::accounts::event::{Event, EventKind};
 
@@ -25,21 +26,21 @@ use crate::{Context, Refusal, Result};
 enum User {
     /// Whoever runs the server, with an operator's account or on the command line.
     Operator,
-    Account(String),
+    Account(AccountId),
 }
 
 /// The meeting for which accounts are compared.
 #[derive(Clone, Copy)]
 pub(crate) struct Meeting<'m> {
     /// `None` for a step that belongs to no poll.
-    pub(crate) community: Option<&'m str>,
+    pub(crate) community: Option<&'m CommunityId>,
     /// When the meeting was announced, or `Millis::MAX` if it has not been.
     pub(crate) notice_at: Millis,
 }
 
 impl Meeting<'_> {
     fn includes(self, event: &Event) -> bool {
-        let communities = self.community.zip(event.community_id.as_deref());
+        let communities = self.community.zip(event.community_id.as_ref());
         communities.is_none_or(|(own, other)| own == other)
     }
 
@@ -104,7 +105,7 @@ pub(crate) struct Link {
     pub(crate) id: String,
     pub(crate) cause: LinkCause,
     /// The account that created the invitation or reset link, or `None` for the command line.
-    pub(crate) creator: Option<String>,
+    pub(crate) creator: Option<AccountId>,
     created_at: Millis,
     pub(crate) from: Millis,
     pub(crate) until: Option<Millis>,
@@ -154,7 +155,7 @@ impl Span {
 /// An account with its name and links at the time of an act.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Person {
-    account: String,
+    account: AccountId,
     name: String,
     possible_users: BTreeSet<User>,
     /// The possible users about whom the result would not warn.
@@ -163,7 +164,7 @@ pub struct Person {
 
 impl Person {
     /// Loads the person behind an act that belongs to no poll. In a poll, use `Poll::identify`.
-    pub fn load(ctx: &mut Context<'_>, account: &str, at: Millis) -> Result<Self> {
+    pub fn load(ctx: &mut Context<'_>, account: &AccountId, at: Millis) -> Result<Self> {
         let history = History::load(ctx, account)?;
         let meeting = Meeting { community: None, notice_at: Millis::MAX };
         let name = history.name_at(at).to_owned();
@@ -217,11 +218,11 @@ impl Person {
     }
 
     /// Adds a reset that version 0.5.0 stored with an act.
-    pub(crate) fn add_resetter(&mut self, account: &str) {
+    pub(crate) fn add_resetter(&mut self, account: &AccountId) {
         self.add_user(User::Account(account.to_owned()), false);
     }
 
-    pub fn account(&self) -> &str {
+    pub const fn account(&self) -> &AccountId {
         &self.account
     }
 
@@ -245,9 +246,9 @@ impl Person {
     }
 
     /// Lists the other accounts whose holders could be using this one without a public warning.
-    pub(crate) fn list_linked_accounts(&self) -> impl Iterator<Item = &str> {
+    pub(crate) fn list_linked_accounts(&self) -> impl Iterator<Item = &AccountId> {
         self.undisclosed_users.iter().filter_map(|user| match user {
-            User::Account(id) if *id != self.account => Some(id.as_str()),
+            User::Account(id) if *id != self.account => Some(id),
             _ => None,
         })
     }

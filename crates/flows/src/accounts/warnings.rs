@@ -4,6 +4,7 @@
 
 use std::collections::BTreeSet;
 
+use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::accounts::{account, community, look, membership};
@@ -88,7 +89,7 @@ fn list_frequent_viewers(
 /// Lists the staff whose roles have outlived their term. After a term ends, these are the people
 /// who had a role at the time and those they have invited since. During a term, they are the
 /// members of the previous committee who no longer have a seat. Caretakers are never included.
-fn list_staff_past_term(ctx: &mut Context<'_>, community_id: &str) -> Result<Vec<String>> {
+fn list_staff_past_term(ctx: &mut Context<'_>, community_id: &CommunityId) -> Result<Vec<String>> {
     let mut terms = committee::list_terms(ctx, community_id, i64::MAX, 2)?
         .into_iter()
         .map(|stored| stored.term);
@@ -110,7 +111,7 @@ fn list_staff_past_term(ctx: &mut Context<'_>, community_id: &str) -> Result<Vec
             }
         }
     } else if let Some(previous) = terms.next() {
-        let accounts = previous.members.into_iter().filter_map(|member| member.account);
+        let accounts = previous.members.into_iter().filter_map(|member| member.account.map(AccountId::new));
         outlived.extend(accounts.filter(|account| current.find_seat(account).is_none()));
     }
 

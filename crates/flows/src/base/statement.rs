@@ -6,6 +6,7 @@
 //! phone numbers, so both parts are encrypted and only a summary is published.
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{IdentityCheckId, OwnerId};
 use yepiao_assembly::spelling::mention::{Detail, Person};
 use yepiao_election::roll::{UnitAddress, masked_name};
 use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
@@ -46,12 +47,12 @@ pub struct Objector {
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SignIn {
     /// The owner's lookup key.
-    pub(crate) holder: String,
+    pub(crate) holder: OwnerId,
     /// The lookup key of the right holder whose phone received the code.
-    pub(crate) phone_holder: String,
+    pub(crate) phone_holder: OwnerId,
     /// The browser in which the owner was checked in person, if they did not use a code.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) device: Option<String>,
+    pub(crate) device: Option<IdentityCheckId>,
 }
 
 impl Objector {

@@ -9,6 +9,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use yepiao_store::ids::{CommunityId, OwnerId};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use chacha20::ChaCha20Rng;
@@ -227,7 +228,7 @@ impl Vault {
     /// Converts an ID number to its stored form. The digest is keyed, because an attacker could
     /// otherwise try all ID numbers. It includes the community, so that a person cannot be traced
     /// across communities.
-    pub(crate) fn digest_id_number(&self, community: &str, number: &str) -> StoredIdNumber {
+    pub(crate) fn digest_id_number(&self, community: &CommunityId, number: &str) -> StoredIdNumber {
         let number = Zeroizing::new(number.trim().to_uppercase());
         let text = Zeroizing::new(format!("yepiao/id/v1|{community}|{}", *number));
         let tag = hmac::sign(&self.lookup.1, text.as_bytes());
@@ -244,16 +245,17 @@ impl Vault {
     /// holder without an ID number.
     pub(crate) fn holder_key_by_name(
         &self,
-        community: &str,
+        community: &CommunityId,
         unit: [&str; 3],
         name: &str,
-    ) -> String {
+    ) -> OwnerId {
         let [building, stair, room] = unit;
         let mut text = Zeroizing::new(String::from("yepiao/holder/v1"));
-        for part in [community, building, stair, room, name] {
+        for part in [community.as_str(), building, stair, room, name] {
             text.push_str(&format!("|{}:{part}", part.len()));
         }
-        format!("{}.{}", self.lookup.0, hex::encode(hmac::sign(&self.lookup.1, text.as_bytes())))
+        let tag = hmac::sign(&self.lookup.1, text.as_bytes());
+        OwnerId::new(format!("{}.{}", self.lookup.0, hex::encode(tag)))
     }
 }
 
@@ -347,10 +349,10 @@ mod tests {
     #[test]
     fn an_id_number_digest_matches_only_within_its_community() {
         let vault = vault();
-        let stored = vault.digest_id_number("c1", "22010419500101123x");
-        assert_eq!(stored, vault.digest_id_number("c1", " 22010419500101123X "));
+        let stored = vault.digest_id_number(&CommunityId::new("c1"), "22010419500101123x");
+        assert_eq!(stored, vault.digest_id_number(&CommunityId::new("c1"), " 22010419500101123X "));
         assert_eq!(stored.last_four, "123X");
         assert!(!stored.digest.contains("220104"));
-        assert_ne!(stored.digest, vault.digest_id_number("c2", "22010419500101123X").digest);
+        assert_ne!(stored.digest, vault.digest_id_number(&CommunityId::new("c2"), "22010419500101123X").digest);
     }
 }

@@ -1,6 +1,7 @@
 //! Matches the name and unit that a visitor entered to an owner on the roll, and finds the phone
 //! number to send their code to.
 
+use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::{flat, name};
 use yepiao_election::roll::UnitAddress;
@@ -45,11 +46,11 @@ impl ClaimedIdentity {
         Ok(Self { unit: claims::validate_unit(&self.unit)?, name })
     }
 
-    /// The string that binds a one-time code to this poll, unit and name. It does not depend on the
-    /// roll, because the visitor is told when its limit is reached.
-    pub fn subject(&self, poll: &str) -> String {
+    /// The string that binds a one-time code to this poll or community, unit and name. It does not
+    /// depend on the roll, because the visitor is told when its limit is reached.
+    pub fn subject(&self, scope: &str) -> String {
         format!(
-            "{poll}|{}|{}",
+            "{scope}|{}|{}",
             flat::to_key(&self.unit),
             name::to_first_key(&typed::name(&self.name))
         )
@@ -59,7 +60,7 @@ impl ClaimedIdentity {
     pub(crate) fn list_named_owners(
         &self,
         ctx: &Context<'_>,
-        community: &str,
+        community: &CommunityId,
         unit: &Unit,
     ) -> Vec<Owner> {
         let names: Vec<String> =
@@ -93,10 +94,10 @@ impl ClaimedIdentity {
     pub(crate) fn find_in_unit(
         &self,
         ctx: &mut Context<'_>,
-        community: &str,
+        community: &CommunityId,
         unit: &Unit,
         fallback: Fallback,
-        find_phone: impl Fn(&mut Context<'_>, &str) -> Result<Option<Zeroizing<String>>>,
+        find_phone: impl Fn(&mut Context<'_>, &OwnerId) -> Result<Option<Zeroizing<String>>>,
     ) -> Result<Option<OwnerContact>> {
         let mut first = None;
         for owner in self.list_named_owners(ctx, community, unit) {
@@ -127,11 +128,11 @@ impl ClaimedIdentity {
     pub(crate) fn find_on_roll(
         &self,
         ctx: &mut Context<'_>,
-        community: &str,
+        community: &CommunityId,
         purpose: Purpose,
     ) -> Result<Option<OwnerContact>> {
         let find_phone =
-            |ctx: &mut Context<'_>, holder: &str| rolls::find_sms_number(ctx, community, holder);
+            |ctx: &mut Context<'_>, holder: &OwnerId| rolls::find_sms_number(ctx, community, holder);
         // A nomination is about the person, not about the flat.
         let fallback =
             if purpose == Purpose::SelfNomination { Fallback::Nobody } else { Fallback::CoOwner };

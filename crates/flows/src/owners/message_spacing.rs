@@ -59,7 +59,7 @@ pub(crate) fn reserve_send_slot(
         None => SendHistory::default(),
     };
 
-    if turns.last_message == message.id {
+    if turns.last_message == message.id.as_str() {
         turns.times.pop();
     }
     let turn = next_turn(&turns.times, ctx.now);
@@ -69,7 +69,7 @@ pub(crate) fn reserve_send_slot(
 
     turns.times.push(turn);
     turns.times.drain(..turns.times.len().saturating_sub(MAX_STORED_SEND_TIMES));
-    turns.last_message.clone_from(&message.id);
+    turns.last_message = message.id.to_string();
     let stored = column::to_json(TURNS_COLUMN, &turns)?;
     code::reserve_slot(ctx.conn, &key, previous.as_ref(), turn, &stored)?;
     Ok(None)

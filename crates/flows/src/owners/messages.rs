@@ -13,6 +13,7 @@
 
 use std::collections::BTreeMap;
 
+use yepiao_store::ids::{CommunityId, MessageId};
 use yepiao_assembly::message::delivery::{Delivery, Failure};
 use yepiao_assembly::message::kind::Kind;
 use yepiao_assembly::message::phone::takes_sms;
@@ -144,7 +145,7 @@ impl<'m> NewMessage<'m> {
 
 /// Queues a message and returns its id. It is sent immediately, except that non-urgent messages are
 /// not sent at night. A message that the provider cannot send is refused.
-pub fn queue(ctx: &mut Context<'_>, community_id: &str, new: &NewMessage<'_>) -> Result<String> {
+pub fn queue(ctx: &mut Context<'_>, community_id: &CommunityId, new: &NewMessage<'_>) -> Result<MessageId> {
     // API clients may ask for a message before a provider is configured. It waits until it expires.
     let coverage = if ctx.sms.is_available() { ctx.sms } else { Coverage::Notices };
 
@@ -157,7 +158,7 @@ pub fn queue(ctx: &mut Context<'_>, community_id: &str, new: &NewMessage<'_>) ->
 /// mobile number, nothing is queued, because the person prefers to be contacted another way.
 pub(crate) fn notify_of_decision(
     ctx: &mut Context<'_>,
-    community_id: &str,
+    community_id: &CommunityId,
     decision: Decision,
     contact: &str,
     values: &[(&'static str, &str)],
@@ -181,19 +182,19 @@ pub(crate) fn notify_of_decision(
 /// that cannot be sent for another reason are stored as failed.
 pub(crate) fn queue_all(
     ctx: &mut Context<'_>,
-    community_id: &str,
+    community_id: &CommunityId,
     new: &[NewMessage<'_>],
-) -> Result<Vec<String>> {
+) -> Result<Vec<MessageId>> {
     let coverage = ctx.sms;
     queue_covered(ctx, community_id, new, coverage)
 }
 
 fn queue_covered(
     ctx: &mut Context<'_>,
-    community_id: &str,
+    community_id: &CommunityId,
     new: &[NewMessage<'_>],
     coverage: Coverage,
-) -> Result<Vec<String>> {
+) -> Result<Vec<MessageId>> {
     let community = community::by_id(ctx.conn, community_id)?.ok_or(Error::NotFound)?;
     let covered = new.iter().filter(|new| coverage.includes(new.kind));
     let rows: Vec<_> = covered.map(|new| build_row(ctx, &community, new)).collect();
@@ -214,7 +215,7 @@ fn queue_covered(
 /// timestamp alone could reveal who signed.
 pub(crate) fn queue_unlisted(
     ctx: &mut Context<'_>,
-    community_id: &str,
+    community_id: &CommunityId,
     new: &NewMessage<'_>,
 ) -> Result<()> {
     let community = community::by_id(ctx.conn, community_id)?.ok_or(Error::NotFound)?;
@@ -251,7 +252,7 @@ pub(crate) fn earliest_send_time(
 
 /// Cancels an unsent message. Returns true only if the message will certainly not arrive. (A
 /// running or failed attempt may still have delivered it.)
-pub fn cancel(ctx: &mut Context<'_>, id: &str) -> Result<bool> {
+pub fn cancel(ctx: &mut Context<'_>, id: &MessageId) -> Result<bool> {
     message::cancel(ctx.conn, &[id], ctx.now)?;
     let row =
         message::by_id(ctx.conn, id)?.ok_or(Fault::Impossible("a message that was forgotten"))?;
@@ -303,7 +304,7 @@ fn build_row(
 /// Encrypts a new message's phone number and values, or returns why it cannot be sent.
 fn seal_message(
     ctx: &mut Context<'_>,
-    id: &str,
+    id: &MessageId,
     new: &NewMessage<'_>,
 ) -> Result<(String, String), Failure> {
     let phone = new.phone.and_then(|phone| fields::phone(phone).ok()).map(Zeroizing::new);
@@ -340,10 +341,10 @@ fn seal_message(
 }
 
 /// Logs that a message has failed permanently. The phone number and text are not logged.
-pub(super) fn log_failure(id: &str, topic: Topic, delivery: Delivery) {
+pub(super) fn log_failure(id: &MessageId, topic: Topic, delivery: Delivery) {
     if let Some(reason) = to_stored_state(delivery).reason {
         tracing::warn!(
-            id,
+            id = id.as_str(),
             template = topic.as_str(),
             reason = reason.as_str(),
             "a message to a phone failed"

@@ -13,6 +13,7 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq as _;
+use yepiao_store::ids::{CommunityId, IdentityCheckId, OwnerId};
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::Millis;
 use yepiao_store::accounts::community;
@@ -31,7 +32,7 @@ pub(crate) const PASS_TTL_MS: Millis = 60 * 60 * 1000;
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Owner {
     /// The right holder's lookup key.
-    pub(crate) holder: String,
+    pub(crate) holder: OwnerId,
     /// The flat that the owner named, as the roll spells it.
     pub unit: UnitAddress,
     /// The name as it appears on the roll.
@@ -39,13 +40,13 @@ pub struct Owner {
     /// The key of the co-owner who received the code, if this owner has no phone number. Such a
     /// sign-in is valid only for the shared flat.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) phone_lender: Option<String>,
+    pub(crate) phone_lender: Option<OwnerId>,
     /// The id of the in-person check that identified the owner instead of a code.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) check: Option<String>,
+    pub(crate) check: Option<IdentityCheckId>,
     /// The id of the owner's first check in this browser, if `check` is a later one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(crate) device: Option<String>,
+    pub(crate) device: Option<IdentityCheckId>,
     /// Whether the token was issued from the cookie. This is derived from the token's scope, so
     /// that older releases cannot mistake it for a token issued for a code.
     #[serde(skip)]
@@ -54,18 +55,18 @@ pub struct Owner {
 
 impl Owner {
     /// The key of the right holder whose number got the code.
-    pub(crate) fn phone_holder(&self) -> &str {
-        self.phone_lender.as_deref().unwrap_or(&self.holder)
+    pub(crate) fn phone_holder(&self) -> &OwnerId {
+        self.phone_lender.as_ref().unwrap_or(&self.holder)
     }
 
     /// Identifies the browser in which the owner was checked. It stays the same when they are
     /// checked again there. Returns `None` if they signed in with a code.
-    pub(crate) fn checked_device(&self) -> Option<&str> {
-        self.device.as_deref().or(self.check.as_deref())
+    pub(crate) fn checked_device(&self) -> Option<&IdentityCheckId> {
+        self.device.as_ref().or(self.check.as_ref())
     }
 
     /// Whether this sign-in may undo an act. `device` is the [`Self::checked_device`] of that act.
-    pub(crate) fn may_undo(&self, device: Option<&str>) -> bool {
+    pub(crate) fn may_undo(&self, device: Option<&IdentityCheckId>) -> bool {
         self.check.is_none() || self.checked_device() == device
     }
 
@@ -75,7 +76,7 @@ impl Owner {
     }
 
     /// Returns a counter that increases when the owner's or the lending co-owner's number changes.
-    fn find_number_version(&self, ctx: &mut Context<'_>, community: &str) -> Result<i64> {
+    fn find_number_version(&self, ctx: &mut Context<'_>, community: &CommunityId) -> Result<i64> {
         let own = phone_changes::find_number_version(ctx, community, &self.holder)?;
         let Some(lender) = &self.phone_lender else { return Ok(own) };
         Ok(own.saturating_add(phone_changes::find_number_version(ctx, community, lender)?))
@@ -83,18 +84,18 @@ impl Owner {
 
     /// Whether the newest roll lists this owner for the flat, along with any co-owner whose phone
     /// they used.
-    pub fn is_on_roll(&self, ctx: &mut Context<'_>, community: &str) -> Result<bool> {
+    pub fn is_on_roll(&self, ctx: &mut Context<'_>, community: &CommunityId) -> Result<bool> {
         Ok(self.find_current_key(ctx, community)?.is_some())
     }
 
     /// The key that this owner has, or had, without an ID number.
-    pub(super) fn derive_name_key(&self, ctx: &Context<'_>, community: &str) -> String {
+    pub(super) fn derive_name_key(&self, ctx: &Context<'_>, community: &CommunityId) -> OwnerId {
         let UnitAddress { building, stair, room } = &self.unit;
         ctx.vault.holder_key_by_name(community, [building, stair, room], &self.name)
     }
 
     /// Returns the owner's key on the newest roll, if it lists them for the flat.
-    fn find_current_key(&self, ctx: &mut Context<'_>, community: &str) -> Result<Option<String>> {
+    fn find_current_key(&self, ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<OwnerId>> {
         let unit = rolls::version::find_typed_unit(ctx, community, &self.unit)?;
         Ok(unit.and_then(|unit| self.find_key_in(ctx, community, &unit)))
     }
@@ -103,9 +104,9 @@ impl Owner {
     pub(super) fn find_key_in(
         &self,
         ctx: &Context<'_>,
-        community: &str,
+        community: &CommunityId,
         unit: &rolls::Unit,
-    ) -> Option<String> {
+    ) -> Option<OwnerId> {
         let holders = unit.list_holder_keys(ctx.vault, community);
         if holders.contains(&self.holder) {
             let has_lender = self.phone_lender.iter().all(|lender| holders.contains(lender));
@@ -134,7 +135,7 @@ pub(super) struct Claims {
 
 impl Claims {
     /// Whether the owner's check is still valid or, after a code, their number is unchanged.
-    pub(super) fn is_current(&self, ctx: &mut Context<'_>, community: &str) -> Result<bool> {
+    pub(super) fn is_current(&self, ctx: &mut Context<'_>, community: &CommunityId) -> Result<bool> {
         if self.owner.check.is_some() {
             let check = identity_checks::find_for_sign_in(ctx, community, &self.owner)?;
             return Ok(check.is_some_and(|check| check.is_valid()));
@@ -161,12 +162,12 @@ impl IssuedPass {
     }
 }
 
-pub(super) fn remembered_scope(community: &str) -> String {
+pub(super) fn remembered_scope(community: &CommunityId) -> String {
     format!("remembered|{community}")
 }
 
 /// Checks that the community exists. Rehearsals count, because owners sign in on their poll page.
-pub(super) fn check_community_exists(ctx: &mut Context<'_>, id: &str) -> Result<()> {
+pub(super) fn check_community_exists(ctx: &mut Context<'_>, id: &CommunityId) -> Result<()> {
     community::by_id(ctx.conn, id)?.map(drop).ok_or(Error::NotFound)
 }
 
@@ -181,7 +182,7 @@ pub struct RequestedCode {
 /// request, sends its second code. `cookie` lists the owners whom the browser remembers.
 pub fn send_code(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     identity: &ClaimedIdentity,
     challenge: Option<&str>,
     cookie: &str,
@@ -214,7 +215,7 @@ pub fn send_code(
 /// commits and the attempt is counted.
 pub fn issue_pass(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     identity: &ClaimedIdentity,
     challenge: &str,
     code: &str,
@@ -242,7 +243,7 @@ pub fn issue_pass(
 /// collecting it again does not extend it.
 pub(super) fn issue_checked_pass(
     ctx: &Context<'_>,
-    community: &str,
+    community: &CommunityId,
     owner: Owner,
     checked_at: Millis,
 ) -> Result<IssuedPass> {
@@ -255,7 +256,7 @@ pub(super) fn issue_checked_pass(
 /// Returns a pass without a code. Only the demo may call this.
 pub fn issue_demo_pass(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     identity: &ClaimedIdentity,
 ) -> Result<IssuedPass> {
     check_community_exists(ctx, community)?;
@@ -267,7 +268,7 @@ pub fn issue_demo_pass(
 }
 
 /// Returns the owner who has entered a code or been checked in person within the hour.
-pub fn authenticate(ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<Owner> {
+pub fn authenticate(ctx: &mut Context<'_>, community: &CommunityId, pass: &str) -> Result<Owner> {
     let owner = authenticate_remembered(ctx, community, pass)?;
     if owner.is_remembered { Err(Refusal::OwnerCodeNeeded.into()) } else { Ok(owner) }
 }
@@ -276,7 +277,7 @@ pub fn authenticate(ctx: &mut Context<'_>, community: &str, pass: &str) -> Resul
 /// this, because a teller must not be able to enter or withdraw a candidate alone.
 pub(crate) fn authenticate_by_code(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     pass: &str,
 ) -> Result<Owner> {
     let owner = authenticate(ctx, community, pass)?;
@@ -287,7 +288,7 @@ pub(crate) fn authenticate_by_code(
 /// may belong to a former owner.
 pub fn authenticate_remembered(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     pass: &str,
 ) -> Result<Owner> {
     let (claims, is_remembered): (Claims, _) = match read_pass(ctx, community, pass) {
@@ -309,7 +310,7 @@ pub fn authenticate_remembered(
 }
 
 /// Rejects former owners, who may only view their earlier responses to consultations.
-pub(crate) fn check_on_roll(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<()> {
+pub(crate) fn check_on_roll(ctx: &mut Context<'_>, community: &CommunityId, owner: &Owner) -> Result<()> {
     if owner.is_remembered || owner.is_on_roll(ctx, community)? {
         Ok(())
     } else {

@@ -6,6 +6,7 @@
 //! both. This way, anonymous submissions never query the roll, and a flat's buyer cannot see the
 //! seller's submissions.
 
+use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::phone_search::find_mobile;
@@ -38,7 +39,7 @@ impl Addition {
     pub fn authenticate(
         &self,
         ctx: &mut Context<'_>,
-        community: &str,
+        community: &CommunityId,
         pass: &str,
     ) -> Result<Owner> {
         if self.withdraws {
@@ -53,7 +54,7 @@ impl Addition {
     pub(crate) fn append_to(
         &self,
         ctx: &mut Context<'_>,
-        community: &str,
+        community: &CommunityId,
         owner: &Owner,
         statement: &mut Statement,
     ) -> Result<()> {
@@ -87,12 +88,12 @@ impl Addition {
 /// could otherwise withdraw it by changing the number, or by confirming a check on their own phone.
 fn uses_same_phone(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     owner: &Owner,
     sender: &Objector,
 ) -> Result<bool> {
     if owner.check.is_some() {
-        let device = sender.sign_in.as_ref().and_then(|sign_in| sign_in.device.as_deref());
+        let device = sender.sign_in.as_ref().and_then(|sign_in| sign_in.device.as_ref());
         return Ok(owner.may_undo(device));
     }
 
@@ -101,7 +102,7 @@ fn uses_same_phone(
 
 fn find_number(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     owner: &Owner,
 ) -> Result<Option<Zeroizing<String>>> {
     rolls::find_sms_number(ctx, community, owner.phone_holder())
@@ -111,7 +112,7 @@ fn find_number(
 /// empty.
 pub fn sign_statement(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     pass: &str,
     statement: &mut Statement,
 ) -> Result<()> {
@@ -135,18 +136,18 @@ pub fn sign_statement(
     person.sign_in = Some(SignIn {
         holder: owner.holder.clone(),
         phone_holder: owner.phone_holder().to_owned(),
-        device: owner.checked_device().map(str::to_owned),
+        device: owner.checked_device().cloned(),
     });
     Ok(())
 }
 
 /// The digest includes the holder whose phone received the code, so that a co-owner's phone gives
 /// no access to statements that the owner made with their own.
-fn digest_holder(ctx: &Context<'_>, community: &str, holder: &str, phone_holder: &str) -> String {
+fn digest_holder(ctx: &Context<'_>, community: &CommunityId, holder: &OwnerId, phone_holder: &OwnerId) -> String {
     ctx.vault.keyed_digest("raiser", &[community, holder, phone_holder])
 }
 
-fn digest_name_and_number(ctx: &Context<'_>, community: &str, name: &str, number: &str) -> String {
+fn digest_name_and_number(ctx: &Context<'_>, community: &CommunityId, name: &str, number: &str) -> String {
     let name = Zeroizing::new(typed::name(&name.chars().take(40).collect::<String>()));
     ctx.vault.keyed_digest("typed_raiser", &[community, name.as_str(), number])
 }
@@ -154,7 +155,7 @@ fn digest_name_and_number(ctx: &Context<'_>, community: &str, name: &str, number
 /// Links a new statement to its sender, unless they were not signed in and gave no mobile number.
 pub(crate) fn link_statement(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     kind: StatementKind,
     id: &str,
     sender: &Objector,
@@ -167,7 +168,7 @@ pub(crate) fn link_statement(
     Ok(raiser::add(ctx.conn, community, kind, id, &digest)?)
 }
 
-fn list_digests(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Vec<String>> {
+fn list_digests(ctx: &mut Context<'_>, community: &CommunityId, owner: &Owner) -> Result<Vec<String>> {
     let typed = find_number(ctx, community, owner)?
         .map(|number| digest_name_and_number(ctx, community, &owner.name, &number));
     let mut digests = Vec::from_iter(typed);
@@ -184,7 +185,7 @@ fn list_digests(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result
 /// The ids of the owner's newest statements of this kind.
 pub(crate) fn list_own_ids(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     owner: &Owner,
     kind: StatementKind,
 ) -> Result<Vec<String>> {
@@ -198,7 +199,7 @@ pub(crate) fn list_own_ids(
 /// Fails with [`Error::NotFound`] unless the statement with this id is the owner's.
 pub(crate) fn check_is_own(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     owner: &Owner,
     id: &str,
 ) -> Result<()> {
@@ -214,7 +215,7 @@ pub(crate) fn check_is_own(
 /// used.
 pub(crate) fn notify_sender(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     decision: Decision,
     sender: &Objector,
     values: &[(&'static str, &str)],

@@ -5,6 +5,7 @@
 use std::cmp::Reverse;
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{CommunityId, IdentityCheckId};
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::accounts::community;
@@ -59,12 +60,12 @@ pub struct NewCookie {
     pub until: Millis,
 }
 
-fn cookie_scope(community: &str) -> String {
+fn cookie_scope(community: &CommunityId) -> String {
     format!("cookie|{community}")
 }
 
 /// Derives the id by which a browser refers to a remembered owner. It is not secret or stored.
-pub fn derive_id(ctx: &Context<'_>, community: &str, owner: &Owner) -> String {
+pub fn derive_id(ctx: &Context<'_>, community: &CommunityId, owner: &Owner) -> String {
     ctx.vault
         .keyed_digest("remembered_owner", &[community, &owner.code_subject()])
         .chars()
@@ -73,7 +74,7 @@ pub fn derive_id(ctx: &Context<'_>, community: &str, owner: &Owner) -> String {
 }
 
 /// Parses a cookie, skipping entries that are forged, expired or from another community.
-fn read_cookie(ctx: &Context<'_>, community: &str, cookie: &str) -> Vec<SignIn> {
+fn read_cookie(ctx: &Context<'_>, community: &CommunityId, cookie: &str) -> Vec<SignIn> {
     let scope = cookie_scope(community);
     cookie
         .split(SEPARATOR)
@@ -84,7 +85,7 @@ fn read_cookie(ctx: &Context<'_>, community: &str, cookie: &str) -> Vec<SignIn> 
 
 fn write_cookie(
     ctx: &Context<'_>,
-    community: &str,
+    community: &CommunityId,
     mut sign_ins: Vec<SignIn>,
 ) -> Result<NewCookie> {
     sign_ins.sort_by_key(|sign_in| Reverse(sign_in.at));
@@ -107,7 +108,7 @@ fn write_cookie(
 
 fn find_end_reason(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     SignIn { claims, at }: &SignIn,
 ) -> Result<Option<End>> {
     if !claims.owner.is_on_roll(ctx, community)? {
@@ -133,7 +134,7 @@ fn find_end_reason(
 /// A former owner is not added.
 pub fn remember(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     cookie: &str,
     issued: &IssuedPass,
 ) -> Result<NewCookie> {
@@ -154,7 +155,7 @@ pub fn remember(
 }
 
 /// Exchanges a cookie for tokens. This writes nothing, so an owner's visits leave no trace.
-pub fn resume(ctx: &mut Context<'_>, community: &str, cookie: &str) -> Result<Resumed> {
+pub fn resume(ctx: &mut Context<'_>, community: &CommunityId, cookie: &str) -> Result<Resumed> {
     pass::check_community_exists(ctx, community)?;
 
     let mut resumed = Resumed::default();
@@ -172,7 +173,7 @@ pub fn resume(ctx: &mut Context<'_>, community: &str, cookie: &str) -> Result<Re
 /// The number that gets this person's codes, if the cookie remembers a sign-in with that number.
 pub(super) fn find_phone(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     cookie: &str,
     identity: &ClaimedIdentity,
 ) -> Result<Option<Zeroizing<String>>> {
@@ -200,10 +201,10 @@ pub(super) fn find_phone(
 /// Returns the device id from this owner's earlier check in the browser, even if it has ended.
 pub(super) fn find_checked_device(
     ctx: &Context<'_>,
-    community: &str,
+    community: &CommunityId,
     cookie: &str,
     owner: &Owner,
-) -> Option<String> {
+) -> Option<IdentityCheckId> {
     read_cookie(ctx, community, cookie)
         .iter()
         .map(|sign_in| &sign_in.claims.owner)
@@ -212,13 +213,13 @@ pub(super) fn find_checked_device(
             known.holder == owner.holder || (known.unit == owner.unit && known.name == owner.name)
         })
         .find_map(Owner::checked_device)
-        .map(str::to_owned)
+        .cloned()
 }
 
 /// Removes the owner with this id from a cookie, or all owners if `id` is `None`.
 pub fn forget(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     cookie: &str,
     id: Option<&str>,
 ) -> Result<NewCookie> {
@@ -232,7 +233,7 @@ pub fn forget(
 
 /// Ends the owner's in-person check and all sign-ins made with their number. This requires a fresh
 /// pass, so that someone who finds a signed-in phone cannot lock the owner out.
-pub fn sign_out_everywhere(ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<()> {
+pub fn sign_out_everywhere(ctx: &mut Context<'_>, community: &CommunityId, pass: &str) -> Result<()> {
     let owner = pass::authenticate(ctx, community, pass)?;
     // Without the lock, a concurrent roll change could overwrite the incremented version.
     community::lock(ctx.conn, community)?;

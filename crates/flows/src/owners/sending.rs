@@ -6,6 +6,7 @@
 //! a service that was killed between sending and recording sends the message again. The id stays
 //! the same, so the gateway can detect the duplicate.
 
+use yepiao_store::ids::MessageId;
 use yepiao_assembly::message::delivery::{Delivery, Event};
 use yepiao_assembly::message::quiet;
 use yepiao_assembly::message::text::Values;
@@ -36,7 +37,7 @@ const BATCH_SIZE: i64 = 50;
 /// A message that is reserved for one send attempt.
 pub struct OutgoingMessage {
     /// The message's id. It stays the same in every attempt.
-    pub id: String,
+    pub id: MessageId,
     attempt: String,
     /// Whether it is a one-time code, which is sent before all other messages.
     pub urgent: bool,
@@ -152,7 +153,7 @@ pub fn claim_due(
 /// missing is retried later.
 fn claim(
     ctx: &mut Context<'_>,
-    id: &str,
+    id: &MessageId,
     observes_quiet_hours: bool,
 ) -> Result<Option<OutgoingMessage>> {
     let attempt = token::generate(ctx.rng);
@@ -173,7 +174,7 @@ fn claim(
             Some(at) => Delivery::Waiting { failed: u32::try_from(row.failures)?, at },
         },
         Err(error) => {
-            tracing::error!(%error, id, "a message cannot be read");
+            tracing::error!(%error, id = id.as_str(), "a message cannot be read");
             retry(&row, ctx.now)?
         }
     };
@@ -239,10 +240,10 @@ pub fn record_result(
     }
 
     let (id, outcome) = match result.outcome {
-        SendOutcome::Accepted | SendOutcome::Submitted { .. } => (row.id, LegOutcome::Passed),
-        SendOutcome::Refused | SendOutcome::NumberRefused => (ctx.new_id(), LegOutcome::Failed),
+        SendOutcome::Accepted | SendOutcome::Submitted { .. } => (row.id.into(), LegOutcome::Passed),
+        SendOutcome::Refused | SendOutcome::NumberRefused => (ctx.new_uuid(), LegOutcome::Failed),
         SendOutcome::Unreachable { .. } | SendOutcome::Unknown { .. } => {
-            (ctx.new_id(), LegOutcome::Unanswered)
+            (ctx.new_uuid(), LegOutcome::Unanswered)
         }
         SendOutcome::InProgress | SendOutcome::Postponed { .. } | SendOutcome::Held(_) => {
             return Ok(());
@@ -262,7 +263,7 @@ pub fn record_result(
 }
 
 /// Returns the message if this attempt is still under way.
-fn find_attempt(ctx: &mut Context<'_>, id: &str, attempt: &str) -> Result<Option<Message>> {
+fn find_attempt(ctx: &mut Context<'_>, id: &MessageId, attempt: &str) -> Result<Option<Message>> {
     Ok(message::by_id(ctx.conn, id)?.filter(|row| row.attempt.as_deref() == Some(attempt)))
 }
 
@@ -301,7 +302,7 @@ fn apply_outcome(ctx: &mut Context<'_>, row: &Message, outcome: &SendOutcome) ->
 /// message was deleted.
 pub fn record_delivery_report(
     ctx: &mut Context<'_>,
-    id: &str,
+    id: &MessageId,
     is_delivered: bool,
     code: &str,
 ) -> Result<()> {
@@ -320,7 +321,7 @@ pub fn record_delivery_report(
 
     transition(ctx, &row, next)?;
     let stored = SmsResult {
-        id: ctx.new_id(),
+        id: ctx.new_uuid(),
         leg: Leg::Delivery,
         // Use the send time. Failures are reported hours later than deliveries, so ordering by
         // report time would always make them look the most recent.

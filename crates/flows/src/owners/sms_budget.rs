@@ -8,6 +8,7 @@
 
 use std::net::IpAddr;
 
+use yepiao_store::ids::{CommunityId, MessageId};
 use yepiao_assembly::message::delivery::{Delivery, Failure};
 use yepiao_election::time::{BEIJING_OFFSET_MS, DAY_MS, HOUR_MS};
 use yepiao_store::Millis;
@@ -47,11 +48,11 @@ pub(crate) fn allowance(share: Share, limit: i64) -> Option<i64> {
 
 /// Returns the community and share to charge for a message. A rehearsal is always charged to its
 /// real community's notice share, because staff can invent its voters.
-fn choose_payer(community: &Community, share: Share) -> (&str, Share) {
+fn choose_payer(community: &Community, share: Share) -> (&CommunityId, Share) {
     community
         .rehearsal_of
-        .as_deref()
-        .map_or((community.id.as_str(), share), |community_id| (community_id, Share::Notices))
+        .as_ref()
+        .map_or((&community.id, share), |community_id| (community_id, Share::Notices))
 }
 
 /// Records which quota these messages are charged to. Call this after queuing them.
@@ -61,7 +62,7 @@ pub(super) fn assign(
     messages: &[Message],
     share: Share,
 ) -> Result<()> {
-    let ids: Vec<&str> = messages.iter().map(|message| message.id.as_str()).collect();
+    let ids: Vec<&MessageId> = messages.iter().map(|message| &message.id).collect();
     let (payer, share) = choose_payer(community, share);
     Ok(message_payer::set(ctx.conn, &ids, payer, share)?)
 }
@@ -85,7 +86,7 @@ fn load_sent_today(ctx: &mut Context<'_>, scope: &str, share: Share) -> Result<i
 /// The result is the lower of the community's and the service's remaining quota.
 fn count_remaining(
     ctx: &mut Context<'_>,
-    community_id: &str,
+    community_id: &CommunityId,
     share: Share,
     unsent: &[MessageStatus],
 ) -> Result<i64> {
@@ -93,7 +94,7 @@ fn count_remaining(
     let mut fewest = i64::MAX;
     for (payer, limit) in [(Some(community_id), limits.sms_per_estate), (None, limits.sms_per_day)]
     {
-        let sent = load_sent_today(ctx, payer.unwrap_or(SERVICE_SCOPE), share)?;
+        let sent = load_sent_today(ctx, payer.map_or(SERVICE_SCOPE, CommunityId::as_str), share)?;
         let mut left = allowance(share, limit).unwrap_or(i64::MAX).saturating_sub(sent);
         if left <= NEAR_LIMIT {
             left = left.saturating_sub(message_payer::count_unsent(

@@ -4,6 +4,7 @@
 //! arrives, for at most a day. The provider's message id is stored for the whole day, to
 //! distinguish known messages from one whose response was lost.
 
+use yepiao_store::ids::MessageId;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::owners::message::Message;
 use yepiao_store::owners::sms_report::{self, Report};
@@ -22,7 +23,7 @@ const RETENTION_MS: Millis = DAY_MS;
 
 /// A message whose delivery report is due to be fetched.
 pub struct ReportQuery {
-    pub id: String,
+    pub id: MessageId,
     pub phone: Zeroizing<String>,
     /// The provider's own id of the message. It can be empty.
     pub reference: String,

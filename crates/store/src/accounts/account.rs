@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use crate::ids::AccountId;
 use crate::base::prelude::*;
 use crate::base::schema::accounts;
 use crate::{BATCH_SIZE, Connection, Millis, Result, plus_one};
@@ -11,7 +12,7 @@ use crate::{BATCH_SIZE, Connection, Millis, Result, plus_one};
 #[diesel(table_name = accounts, treat_none_as_default_value = false)]
 pub struct Account {
     /// UUIDv7.
-    pub id: String,
+    pub id: AccountId,
     /// Row version, incremented on every update.
     pub version: i64,
     /// The login name. It is unique and in lower case.
@@ -33,7 +34,7 @@ pub fn add(conn: &mut Connection, account: &Account) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Account>> {
+pub fn by_id(conn: &mut Connection, id: &AccountId) -> Result<Option<Account>> {
     Ok(accounts::table.find(id).select(Account::as_select()).first(conn).optional()?)
 }
 
@@ -54,7 +55,7 @@ pub fn by_login(conn: &mut Connection, login: &str) -> Result<Option<Account>> {
         .optional()?)
 }
 
-pub fn names(conn: &mut Connection, ids: &[&str]) -> Result<Vec<(String, String)>> {
+pub fn names(conn: &mut Connection, ids: &[&AccountId]) -> Result<Vec<(AccountId, String)>> {
     let mut names = Vec::new();
     for ids in ids.chunks(BATCH_SIZE) {
         names.extend(
@@ -68,13 +69,13 @@ pub fn names(conn: &mut Connection, ids: &[&str]) -> Result<Vec<(String, String)
 }
 
 /// The logins of these accounts, by id.
-pub fn logins(conn: &mut Connection, ids: &[&str]) -> Result<HashMap<String, String>> {
+pub fn logins(conn: &mut Connection, ids: &[&AccountId]) -> Result<HashMap<AccountId, String>> {
     let mut logins = HashMap::new();
     for ids in ids.chunks(BATCH_SIZE) {
         let rows = accounts::table
             .filter(accounts::id.eq_any(ids))
             .select((accounts::id, accounts::login));
-        logins.extend(rows.load::<(String, String)>(conn)?);
+        logins.extend(rows.load::<(AccountId, String)>(conn)?);
     }
     Ok(logins)
 }
@@ -90,14 +91,14 @@ pub fn count_without_phone(conn: &mut Connection) -> Result<i64> {
 
 /// Locks an account, so that its password cannot change until the transaction ends. Returns the
 /// password hash.
-pub fn lock(conn: &mut Connection, id: &str) -> Result<Option<String>> {
+pub fn lock(conn: &mut Connection, id: &AccountId) -> Result<Option<String>> {
     // A no-op update takes the same lock as `SELECT … FOR UPDATE`, which is not available on both
     // engines.
     let row = diesel::update(accounts::table.find(id)).set(accounts::version.eq(accounts::version));
     Ok(row.returning(accounts::password).get_result(conn).optional()?)
 }
 
-pub fn set_password_hash(conn: &mut Connection, id: &str, password: &str) -> Result<()> {
+pub fn set_password_hash(conn: &mut Connection, id: &AccountId, password: &str) -> Result<()> {
     let change =
         (accounts::password.eq(password), accounts::version.eq(plus_one(accounts::version)));
     diesel::update(accounts::table.find(id)).set(change).execute(conn)?;
@@ -108,7 +109,7 @@ pub fn set_password_hash(conn: &mut Connection, id: &str, password: &str) -> Res
 /// whether it was updated.
 pub fn set_profile(
     conn: &mut Connection,
-    id: &str,
+    id: &AccountId,
     version: i64,
     name: &str,
     phone: Option<&str>,
@@ -123,7 +124,7 @@ pub fn set_profile(
 }
 
 /// Gives the account the operator role.
-pub fn make_operator(conn: &mut Connection, id: &str) -> Result<()> {
+pub fn make_operator(conn: &mut Connection, id: &AccountId) -> Result<()> {
     let change = (accounts::operator.eq(true), accounts::version.eq(plus_one(accounts::version)));
     diesel::update(accounts::table.find(id)).set(change).execute(conn)?;
     Ok(())
@@ -131,7 +132,7 @@ pub fn make_operator(conn: &mut Connection, id: &str) -> Result<()> {
 
 /// Erases login, name, phone number and password. The row stays, because the service's audit log
 /// refers to its id.
-pub fn erase(conn: &mut Connection, id: &str) -> Result<()> {
+pub fn erase(conn: &mut Connection, id: &AccountId) -> Result<()> {
     super::event::delete_all(conn, id)?;
 
     // The new login contains a space, so nobody can sign in with it.

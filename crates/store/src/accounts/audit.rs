@@ -2,6 +2,7 @@
 
 use std::ops::RangeInclusive;
 
+use crate::ids::AccountId;
 use crate::base::prelude::*;
 use crate::base::schema::{audit_entries, chains};
 use crate::{BATCH_SIZE, Connection, Millis, Result, plus_one, write};
@@ -16,7 +17,7 @@ pub struct Entry {
     pub seq: i64,
     pub at: Millis,
     /// The account that acted; `None` for the command line and for callers without an account.
-    pub account_id: Option<String>,
+    pub account_id: Option<AccountId>,
     /// The name of the action.
     pub action: String,
     /// The id of the object that the action applies to.
@@ -135,7 +136,7 @@ pub fn save_checked(conn: &mut Connection, checked: &[(String, i64, String)]) ->
 }
 
 /// Returns the accounts that have entries in this chain.
-pub fn accounts(conn: &mut Connection, chain: &str) -> Result<Vec<String>> {
+pub fn accounts(conn: &mut Connection, chain: &str) -> Result<Vec<AccountId>> {
     let rows = audit_entries::table
         .filter(audit_entries::chain.eq(chain))
         .filter(audit_entries::account_id.is_not_null());
@@ -143,7 +144,7 @@ pub fn accounts(conn: &mut Connection, chain: &str) -> Result<Vec<String>> {
 }
 
 /// Returns the chains that contain entries by this account.
-pub fn chains_by_account(conn: &mut Connection, account: &str) -> Result<Vec<String>> {
+pub fn chains_by_account(conn: &mut Connection, account: &AccountId) -> Result<Vec<String>> {
     Ok(audit_entries::table
         .filter(audit_entries::account_id.eq(account))
         .select(audit_entries::chain)
@@ -155,7 +156,7 @@ pub fn chains_by_account(conn: &mut Connection, account: &str) -> Result<Vec<Str
 pub fn has_acted(
     conn: &mut Connection,
     chain: &str,
-    account: &str,
+    account: &AccountId,
     period: RangeInclusive<Millis>,
     ignored_action: &str,
 ) -> Result<bool> {

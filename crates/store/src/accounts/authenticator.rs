@@ -1,26 +1,27 @@
 //! The encrypted state of each account's authenticator app.
 
+use crate::ids::AccountId;
 use crate::base::prelude::*;
 use crate::base::schema::authenticators::{self, dsl};
 use crate::{Connection, Result};
 
-pub fn add(conn: &mut Connection, account: &str, sealed: &str) -> Result<()> {
+pub fn add(conn: &mut Connection, account: &AccountId, sealed: &str) -> Result<()> {
     diesel::insert_into(authenticators::table)
         .values((dsl::id.eq(account), dsl::sealed.eq(sealed)))
         .execute(conn)?;
     Ok(())
 }
 
-pub fn find(conn: &mut Connection, account: &str) -> Result<Option<String>> {
+pub fn find(conn: &mut Connection, account: &AccountId) -> Result<Option<String>> {
     Ok(authenticators::table.find(account).select(dsl::sealed).first(conn).optional()?)
 }
 
 /// The IDs of the accounts that have an authenticator.
-pub fn list_account_ids(conn: &mut Connection) -> Result<Vec<String>> {
+pub fn list_account_ids(conn: &mut Connection) -> Result<Vec<AccountId>> {
     Ok(authenticators::table.order(dsl::id).select(dsl::id).load(conn)?)
 }
 
-pub fn update(conn: &mut Connection, account: &str, sealed: &str) -> Result<()> {
+pub fn update(conn: &mut Connection, account: &AccountId, sealed: &str) -> Result<()> {
     diesel::update(authenticators::table.find(account))
         .set(dsl::sealed.eq(sealed))
         .execute(conn)?;
@@ -28,6 +29,6 @@ pub fn update(conn: &mut Connection, account: &str, sealed: &str) -> Result<()> 
 }
 
 /// Returns whether the account had an authenticator.
-pub fn delete(conn: &mut Connection, account: &str) -> Result<bool> {
+pub fn delete(conn: &mut Connection, account: &AccountId) -> Result<bool> {
     Ok(diesel::delete(authenticators::table.find(account)).execute(conn)? > 0)
 }

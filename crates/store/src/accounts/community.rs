@@ -2,17 +2,18 @@
 
 use yepiao_assembly::unsupported_place::UnsupportedPlace;
 
+use crate::ids::{AccountId, CommunityId, OfficeId};
 use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
 use crate::base::schema::{communities, memberships};
 use crate::base::search::{Pattern, matches_pattern};
-use crate::{Connection, Millis, Result, plus_one};
+use crate::{Connection, Millis, Result, StoredDate, plus_one};
 
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = communities, treat_none_as_default_value = false)]
 pub struct Community {
     /// UUIDv7.
-    pub id: String,
+    pub id: CommunityId,
     /// Row version, incremented on every update.
     pub version: i64,
     pub name: String,
@@ -22,14 +23,14 @@ pub struct Community {
     /// IANA name of the time zone.
     pub time_zone: String,
     pub created_at: Millis,
-    /// The date on which the preparatory group was formed, such as `2027-03-01`.
-    pub group_formed_on: Option<String>,
+    /// The date on which the preparatory group was formed.
+    pub group_formed_on: Option<StoredDate>,
     /// For a rehearsal, the id of the real community; `None` for a real community.
-    pub rehearsal_of: Option<String>,
+    pub rehearsal_of: Option<CommunityId>,
     /// For a rehearsal, the time at which it will be deleted.
     pub wipe_at: Option<Millis>,
     /// The subdistrict office whose staff supervise it.
-    pub office_id: Option<String>,
+    pub office_id: Option<OfficeId>,
     /// Set if the community uses the national rules only because its place has no rule set.
     pub unsupported_place: Option<UnsupportedPlace>,
 }
@@ -38,11 +39,11 @@ pub struct Community {
 #[derive(Default)]
 pub struct Filter {
     /// Matches communities in which the account has a role, or that belong to one of the offices.
-    pub seen_by: Option<(String, Vec<String>)>,
+    pub seen_by: Option<(AccountId, Vec<OfficeId>)>,
     /// Matches the communities of these subdistrict offices.
-    pub offices: Option<Vec<String>>,
+    pub offices: Option<Vec<OfficeId>>,
     /// The community with this id, and its rehearsal.
-    pub id: Option<String>,
+    pub id: Option<CommunityId>,
     /// Matches on the name or address.
     pub search: Option<Pattern>,
     pub without_rehearsals: bool,
@@ -53,11 +54,11 @@ pub fn add(conn: &mut Connection, community: &Community) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Community>> {
+pub fn by_id(conn: &mut Connection, id: &CommunityId) -> Result<Option<Community>> {
     Ok(communities::table.find(id).select(Community::as_select()).first(conn).optional()?)
 }
 
-pub fn rehearsal(conn: &mut Connection, id: &str) -> Result<Option<Community>> {
+pub fn rehearsal(conn: &mut Connection, id: &CommunityId) -> Result<Option<Community>> {
     let rows =
         communities::table.filter(communities::rehearsal_of.eq(id)).select(Community::as_select());
     Ok(rows.first(conn).optional()?)
@@ -72,7 +73,7 @@ pub fn expired_rehearsals(conn: &mut Connection, now: Millis) -> Result<Vec<Comm
 
 /// Locks the community until the transaction ends, so that only one transaction at a time assigns
 /// sequence numbers in it. Returns whether the community exists.
-pub fn lock(conn: &mut Connection, id: &str) -> Result<bool> {
+pub fn lock(conn: &mut Connection, id: &CommunityId) -> Result<bool> {
     // A no-op update takes the same lock as `SELECT … FOR UPDATE`, which diesel does not support on
     // both engines.
     let row = diesel::update(communities::table.find(id));
@@ -116,7 +117,7 @@ pub fn page(
 }
 
 /// Whether a community belongs to one of these offices.
-pub fn belongs_to(conn: &mut Connection, id: &str, offices: &[String]) -> Result<bool> {
+pub fn belongs_to(conn: &mut Connection, id: &CommunityId, offices: &[OfficeId]) -> Result<bool> {
     Ok(communities::table
         .find(id)
         .filter(communities::office_id.eq_any(offices))
@@ -125,7 +126,7 @@ pub fn belongs_to(conn: &mut Connection, id: &str, offices: &[String]) -> Result
         > 0)
 }
 
-pub fn set_office(conn: &mut Connection, id: &str, office: Option<&str>) -> Result<()> {
+pub fn set_office(conn: &mut Connection, id: &CommunityId, office: Option<&OfficeId>) -> Result<()> {
     let change = (
         communities::office_id.eq(office),
         communities::version.eq(plus_one(communities::version)),
@@ -145,7 +146,7 @@ pub fn update(conn: &mut Connection, community: &Community) -> Result<bool> {
         communities::rules.eq(&community.rules),
         communities::unsupported_place.eq(community.unsupported_place),
         communities::time_zone.eq(&community.time_zone),
-        communities::group_formed_on.eq(&community.group_formed_on),
+        communities::group_formed_on.eq(community.group_formed_on),
         communities::version.eq(plus_one(communities::version)),
     );
     Ok(diesel::update(row).set(change).execute(conn)? == 1)

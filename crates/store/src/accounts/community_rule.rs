@@ -1,11 +1,12 @@
 //! The rules that a community has adopted.
 
+use crate::ids::CommunityId;
 use crate::base::prelude::*;
 use crate::base::schema::community_rules;
 use crate::{Connection, Result};
 
 /// The saved changes as JSON; `None` if the community never saved any.
-pub fn find(conn: &mut Connection, community: &str) -> Result<Option<String>> {
+pub fn find(conn: &mut Connection, community: &CommunityId) -> Result<Option<String>> {
     Ok(community_rules::table
         .find(community)
         .select(community_rules::changes)
@@ -14,7 +15,7 @@ pub fn find(conn: &mut Connection, community: &str) -> Result<Option<String>> {
 }
 
 /// Sets or replaces the changes. The caller must have locked the community.
-pub fn set(conn: &mut Connection, community: &str, changes: &str) -> Result<()> {
+pub fn set(conn: &mut Connection, community: &CommunityId, changes: &str) -> Result<()> {
     diesel::delete(community_rules::table.find(community)).execute(conn)?;
     let row = (community_rules::community_id.eq(community), community_rules::changes.eq(changes));
     diesel::insert_into(community_rules::table).values(row).execute(conn)?;

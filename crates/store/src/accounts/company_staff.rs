@@ -1,5 +1,6 @@
 //! The accounts that represent a community's property company (物业).
 
+use crate::ids::{AccountId, CommunityId};
 use crate::base::prelude::*;
 use crate::base::schema::{accounts, company_staff};
 use crate::{Connection, Millis, Result};
@@ -7,13 +8,13 @@ use crate::{Connection, Millis, Result};
 /// An account of the property company.
 #[derive(Queryable)]
 pub struct CompanyAccount {
-    pub id: String,
+    pub id: AccountId,
     pub login: String,
     pub name: String,
 }
 
 /// Returns `StoreError::Duplicate` if the account already represents this community's company.
-pub fn add(conn: &mut Connection, community: &str, account: &str, now: Millis) -> Result<()> {
+pub fn add(conn: &mut Connection, community: &CommunityId, account: &AccountId, now: Millis) -> Result<()> {
     let row = (
         company_staff::community_id.eq(community),
         company_staff::account_id.eq(account),
@@ -23,12 +24,12 @@ pub fn add(conn: &mut Connection, community: &str, account: &str, now: Millis) -
     Ok(())
 }
 
-pub fn contains(conn: &mut Connection, community: &str, account: &str) -> Result<bool> {
+pub fn contains(conn: &mut Connection, community: &CommunityId, account: &AccountId) -> Result<bool> {
     Ok(company_staff::table.find((community, account)).count().get_result::<i64>(conn)? > 0)
 }
 
 /// Returns the ids of the communities in which the account represents the property company.
-pub fn list_communities(conn: &mut Connection, account: &str) -> Result<Vec<String>> {
+pub fn list_communities(conn: &mut Connection, account: &AccountId) -> Result<Vec<CommunityId>> {
     let rows = company_staff::table.filter(company_staff::account_id.eq(account));
     Ok(rows.order(company_staff::community_id).select(company_staff::community_id).load(conn)?)
 }
@@ -36,7 +37,7 @@ pub fn list_communities(conn: &mut Connection, account: &str) -> Result<Vec<Stri
 /// A page of a community's company accounts, ordered by id.
 pub fn page(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     after: &str,
     limit: i64,
 ) -> Result<Vec<CompanyAccount>> {
@@ -51,6 +52,6 @@ pub fn page(
 }
 
 /// Removes the account from the company's staff. Returns whether it was a member.
-pub fn remove(conn: &mut Connection, community: &str, account: &str) -> Result<bool> {
+pub fn remove(conn: &mut Connection, community: &CommunityId, account: &AccountId) -> Result<bool> {
     Ok(diesel::delete(company_staff::table.find((community, account))).execute(conn)? == 1)
 }

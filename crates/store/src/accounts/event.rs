@@ -1,5 +1,6 @@
 //! The history of staff accounts: who could have used them, and under which names.
 
+use crate::ids::{AccountId, CommunityId};
 use crate::base::prelude::*;
 use crate::base::schema::account_events;
 use crate::{Connection, Millis, Result, column_enum};
@@ -35,13 +36,13 @@ column_enum! {
 pub struct Event {
     /// UUIDv7.
     pub id: String,
-    pub account_id: String,
+    pub account_id: AccountId,
     pub kind: EventKind,
     /// When the event takes effect.
     pub at: Millis,
     /// `None` if the event applies in every community.
-    pub community_id: Option<String>,
-    pub by_id: Option<String>,
+    pub community_id: Option<CommunityId>,
+    pub by_id: Option<AccountId>,
     pub as_of: Millis,
     pub subject: Option<String>,
     pub name: Option<String>,
@@ -53,7 +54,7 @@ pub fn add(conn: &mut Connection, event: &Event) -> Result<()> {
 }
 
 /// Lists an account's events, oldest first.
-pub fn list(conn: &mut Connection, account: &str) -> Result<Vec<Event>> {
+pub fn list(conn: &mut Connection, account: &AccountId) -> Result<Vec<Event>> {
     let rows = account_events::table
         .filter(account_events::account_id.eq(account))
         .order((account_events::at, account_events::id));
@@ -61,14 +62,14 @@ pub fn list(conn: &mut Connection, account: &str) -> Result<Vec<Event>> {
 }
 
 /// Lists the events that apply only in this community, oldest first.
-pub fn list_in_community(conn: &mut Connection, community: &str) -> Result<Vec<Event>> {
+pub fn list_in_community(conn: &mut Connection, community: &CommunityId) -> Result<Vec<Event>> {
     let rows = account_events::table
         .filter(account_events::community_id.eq(community))
         .order((account_events::at, account_events::id));
     Ok(rows.select(Event::as_select()).load(conn)?)
 }
 
-pub(super) fn delete_all(conn: &mut Connection, account: &str) -> Result<()> {
+pub(super) fn delete_all(conn: &mut Connection, account: &AccountId) -> Result<()> {
     let rows = account_events::table.filter(account_events::account_id.eq(account));
     diesel::delete(rows).execute(conn)?;
     Ok(())

@@ -1,5 +1,6 @@
 //! Invitations and password resets, as one-time links.
 
+use crate::ids::{AccountId, CommunityId, InvitationId, OfficeId};
 use crate::accounts::membership::Role;
 use crate::base::prelude::*;
 use crate::base::schema::invitations;
@@ -56,29 +57,29 @@ text_column!(Grant);
 #[diesel(table_name = invitations, treat_none_as_default_value = false)]
 pub struct Invitation {
     /// UUIDv7.
-    pub id: String,
+    pub id: InvitationId,
     /// SHA-256 of the secret in the invitation link, hexadecimal.
     pub digest: String,
     /// The community in which the role is granted. `None` for operators, offices and password
     /// resets.
-    pub community_id: Option<String>,
+    pub community_id: Option<CommunityId>,
     /// The right that the link grants.
     pub role: Grant,
     /// The account whose password is reset.
-    pub account_id: Option<String>,
+    pub account_id: Option<AccountId>,
     /// The names of the buildings assigned to an invited canvasser, as a JSON array.
     pub buildings: String,
     /// See [`super::membership::Membership::property_staff`].
     pub property_staff: bool,
     /// The account that created the invitation; `None` if it was created on the command line.
-    pub invited_by: Option<String>,
+    pub invited_by: Option<AccountId>,
     pub created_at: Millis,
     pub expires_at: Millis,
     pub ended: Option<InvitationEndReason>,
     /// The invitee's name, if the inviter entered one.
     pub name: Option<String>,
     /// The office whose staff the invitee joins.
-    pub office_id: Option<String>,
+    pub office_id: Option<OfficeId>,
 }
 
 pub fn add(conn: &mut Connection, invitation: &Invitation) -> Result<()> {
@@ -115,7 +116,7 @@ pub fn consume(conn: &mut Connection, digest: &str, now: Millis) -> Result<Optio
 }
 
 /// Withdraws an unused invitation of a community. Returns whether there was one.
-pub fn withdraw(conn: &mut Connection, community: &str, id: &str) -> Result<bool> {
+pub fn withdraw(conn: &mut Connection, community: &CommunityId, id: &InvitationId) -> Result<bool> {
     let row = invitations::table
         .find(id)
         .filter(invitations::community_id.eq(community))
@@ -127,7 +128,7 @@ pub fn withdraw(conn: &mut Connection, community: &str, id: &str) -> Result<bool
 }
 
 /// Withdraws an unused invitation of an office. Returns whether there was one.
-pub fn withdraw_from_office(conn: &mut Connection, office: &str, id: &str) -> Result<bool> {
+pub fn withdraw_from_office(conn: &mut Connection, office: &OfficeId, id: &InvitationId) -> Result<bool> {
     let row = invitations::table
         .find(id)
         .filter(invitations::office_id.eq(office))
@@ -139,7 +140,7 @@ pub fn withdraw_from_office(conn: &mut Connection, office: &str, id: &str) -> Re
 }
 
 /// What an invitation of a community grants.
-pub fn find_grant(conn: &mut Connection, community: &str, id: &str) -> Result<Option<Grant>> {
+pub fn find_grant(conn: &mut Connection, community: &CommunityId, id: &InvitationId) -> Result<Option<Grant>> {
     let row = invitations::table.find(id).filter(invitations::community_id.eq(community));
     Ok(row.select(invitations::role).first(conn).optional()?)
 }
@@ -156,7 +157,7 @@ pub fn withdraw_operator_links(conn: &mut Connection) -> Result<()> {
 }
 
 /// Withdraws all unused password reset links of an account.
-pub fn withdraw_reset_links(conn: &mut Connection, account: &str) -> Result<()> {
+pub fn withdraw_reset_links(conn: &mut Connection, account: &AccountId) -> Result<()> {
     let row = invitations::table
         .filter(invitations::account_id.eq(account))
         .filter(invitations::ended.is_null());
@@ -167,7 +168,7 @@ pub fn withdraw_reset_links(conn: &mut Connection, account: &str) -> Result<()> 
 /// Up to `limit` invitations of a community with an id greater than `after`, ordered by id.
 pub fn page(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     after: &str,
     limit: i64,
 ) -> Result<Vec<Invitation>> {
@@ -180,7 +181,7 @@ pub fn page(
 /// Like [`page`], for an office.
 pub fn office_page(
     conn: &mut Connection,
-    office: &str,
+    office: &OfficeId,
     after: &str,
     limit: i64,
 ) -> Result<Vec<Invitation>> {

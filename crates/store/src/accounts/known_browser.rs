@@ -1,5 +1,6 @@
 //! Browsers in which an account has passed two-factor authentication.
 
+use crate::ids::AccountId;
 use crate::base::prelude::*;
 use crate::base::schema::known_browsers::{self, dsl};
 use crate::{Connection, Millis, Result};
@@ -9,7 +10,7 @@ use crate::{Connection, Millis, Result};
 pub struct KnownBrowser {
     /// SHA-256 of the secret in the browser's cookie, hexadecimal.
     pub id: String,
-    pub account_id: String,
+    pub account_id: AccountId,
     pub expires_at: Millis,
 }
 
@@ -18,7 +19,7 @@ pub fn add(conn: &mut Connection, browser: &KnownBrowser) -> Result<()> {
     Ok(())
 }
 
-pub fn contains(conn: &mut Connection, id: &str, account: &str, now: Millis) -> Result<bool> {
+pub fn contains(conn: &mut Connection, id: &str, account: &AccountId, now: Millis) -> Result<bool> {
     let row = known_browsers::table
         .find(id)
         .filter(dsl::account_id.eq(account))
@@ -27,7 +28,7 @@ pub fn contains(conn: &mut Connection, id: &str, account: &str, now: Millis) -> 
 }
 
 /// Forgets all browsers of an account, except the one with the given id.
-pub fn delete_all_except(conn: &mut Connection, account: &str, except_id: &str) -> Result<()> {
+pub fn delete_all_except(conn: &mut Connection, account: &AccountId, except_id: &str) -> Result<()> {
     diesel::delete(
         known_browsers::table.filter(dsl::account_id.eq(account)).filter(dsl::id.ne(except_id)),
     )

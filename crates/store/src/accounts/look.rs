@@ -2,6 +2,7 @@
 
 use diesel::dsl::count_star;
 
+use crate::ids::AccountId;
 use crate::base::prelude::*;
 use crate::base::schema::audit_entries::{self, dsl};
 use crate::{Connection, Millis, Result};
@@ -12,7 +13,7 @@ pub fn count_by_account(
     chain: &str,
     actions: &[&str],
     since: Millis,
-) -> Result<Vec<(Option<String>, i64)>> {
+) -> Result<Vec<(Option<AccountId>, i64)>> {
     let rows = audit_entries::table
         .filter(dsl::chain.eq(chain))
         .filter(dsl::action.eq_any(actions))
@@ -24,7 +25,7 @@ pub fn count_by_account(
 pub fn list_times(
     conn: &mut Connection,
     chain: &str,
-    account: &str,
+    account: &AccountId,
     actions: &[&str],
     since: Millis,
     limit: i64,

@@ -2,6 +2,7 @@
 
 use yepiao_assembly::role::Role as Office;
 
+use crate::ids::{AccountId, CommunityId};
 use crate::base::cursor::StaffCursor;
 use crate::base::prelude::*;
 use crate::base::schema::{accounts, memberships};
@@ -43,8 +44,8 @@ impl Role {
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = memberships, treat_none_as_default_value = false)]
 pub struct Membership {
-    pub community_id: String,
-    pub account_id: String,
+    pub community_id: CommunityId,
+    pub account_id: AccountId,
     pub role: Role,
     /// Row version, incremented on every update.
     pub version: i64,
@@ -53,7 +54,7 @@ pub struct Membership {
     /// Whether the person works for the property management company.
     pub property_staff: bool,
     /// The account that granted the role; `None` if it was granted on the command line.
-    pub granted_by: Option<String>,
+    pub granted_by: Option<AccountId>,
     pub granted_at: Millis,
 }
 
@@ -71,7 +72,7 @@ pub fn add(conn: &mut Connection, membership: &Membership) -> Result<()> {
     Ok(())
 }
 
-pub fn list_by_account(conn: &mut Connection, account: &str) -> Result<Vec<Membership>> {
+pub fn list_by_account(conn: &mut Connection, account: &AccountId) -> Result<Vec<Membership>> {
     let rows = memberships::table.filter(memberships::account_id.eq(account));
     Ok(rows
         .order((memberships::community_id, memberships::role))
@@ -81,8 +82,8 @@ pub fn list_by_account(conn: &mut Connection, account: &str) -> Result<Vec<Membe
 
 pub fn list_in_community(
     conn: &mut Connection,
-    community: &str,
-    account: &str,
+    community: &CommunityId,
+    account: &AccountId,
 ) -> Result<Vec<Membership>> {
     let rows = memberships::table
         .filter(memberships::community_id.eq(community))
@@ -93,7 +94,7 @@ pub fn list_in_community(
 /// A page of a community's staff, ordered by account and role.
 pub fn page(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     after: StaffCursor<'_>,
     limit: i64,
 ) -> Result<Vec<StaffRow>> {
@@ -123,8 +124,8 @@ pub fn all(conn: &mut Connection, limit: i64) -> Result<Vec<StaffRow>> {
 /// updated.
 pub fn assign_buildings(
     conn: &mut Connection,
-    community: &str,
-    account: &str,
+    community: &CommunityId,
+    account: &AccountId,
     role: Role,
     version: i64,
     buildings: &str,
@@ -142,8 +143,8 @@ pub fn assign_buildings(
 /// Removes a role, unless the row was changed since `version`. Returns whether it was removed.
 pub fn remove(
     conn: &mut Connection,
-    community: &str,
-    account: &str,
+    community: &CommunityId,
+    account: &AccountId,
     role: Role,
     version: i64,
 ) -> Result<bool> {
@@ -154,7 +155,7 @@ pub fn remove(
 }
 
 /// Number of accounts that have the given role in a community.
-pub fn count(conn: &mut Connection, community: &str, role: Role) -> Result<i64> {
+pub fn count(conn: &mut Connection, community: &CommunityId, role: Role) -> Result<i64> {
     let rows = memberships::table
         .filter(memberships::community_id.eq(community))
         .filter(memberships::role.eq(role));

@@ -1,5 +1,6 @@
 //! Subdistrict offices (街道) and districts (区), and their staff.
 
+use crate::ids::{AccountId, OfficeId};
 use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
 use crate::base::schema::{accounts, communities, office_staff, offices};
@@ -18,13 +19,13 @@ column_enum! {
 #[diesel(table_name = offices, treat_none_as_default_value = false)]
 pub struct Office {
     /// UUIDv7.
-    pub id: String,
+    pub id: OfficeId,
     /// Row version, incremented on every update.
     pub version: i64,
     pub kind: OfficeKind,
     pub name: String,
     /// The district of a subdistrict office.
-    pub district_id: Option<String>,
+    pub district_id: Option<OfficeId>,
     pub created_at: Millis,
     /// The address that owners can visit. Empty if unknown.
     pub address: String,
@@ -33,7 +34,7 @@ pub struct Office {
 /// An account of an office's staff.
 #[derive(Queryable)]
 pub struct OfficeAccount {
-    pub id: String,
+    pub id: AccountId,
     pub login: String,
     pub name: String,
 }
@@ -43,14 +44,14 @@ pub fn add(conn: &mut Connection, office: &Office) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Office>> {
+pub fn by_id(conn: &mut Connection, id: &OfficeId) -> Result<Option<Office>> {
     Ok(offices::table.find(id).select(Office::as_select()).first(conn).optional()?)
 }
 
 /// A page of offices after the id `after`. `only` limits it to those with these ids.
 pub fn page(
     conn: &mut Connection,
-    only: Option<&[String]>,
+    only: Option<&[OfficeId]>,
     after: &str,
     limit: i64,
 ) -> Result<Vec<Office>> {
@@ -75,12 +76,12 @@ pub fn update(conn: &mut Connection, office: &Office) -> Result<bool> {
 }
 
 /// Returns a district's subdistrict offices. For a subdistrict office, returns just that office.
-pub fn list_streets(conn: &mut Connection, id: &str) -> Result<Vec<Office>> {
+pub fn list_streets(conn: &mut Connection, id: &OfficeId) -> Result<Vec<Office>> {
     let rows = offices::table.filter(offices::id.eq(id).or(offices::district_id.eq(id)));
     Ok(rows.filter(offices::kind.eq(OfficeKind::Street)).select(Office::as_select()).load(conn)?)
 }
 
-pub fn count_communities(conn: &mut Connection, streets: &[String]) -> Result<i64> {
+pub fn count_communities(conn: &mut Connection, streets: &[OfficeId]) -> Result<i64> {
     Ok(communities::table
         .filter(communities::office_id.eq_any(streets))
         .count()
@@ -88,7 +89,7 @@ pub fn count_communities(conn: &mut Connection, streets: &[String]) -> Result<i6
 }
 
 /// Returns the offices that an account works for.
-pub fn list_by_account(conn: &mut Connection, account: &str) -> Result<Vec<Office>> {
+pub fn list_by_account(conn: &mut Connection, account: &AccountId) -> Result<Vec<Office>> {
     let own_office_ids = office_staff::table
         .filter(office_staff::account_id.eq(account))
         .select(office_staff::office_id);
@@ -100,23 +101,23 @@ pub fn list_by_account(conn: &mut Connection, account: &str) -> Result<Vec<Offic
 }
 
 /// Returns the ids of the offices that an account works for, and of the offices below them.
-pub fn list_supervised(conn: &mut Connection, account: &str) -> Result<Vec<String>> {
+pub fn list_supervised(conn: &mut Connection, account: &AccountId) -> Result<Vec<OfficeId>> {
     let own_office_ids = office_staff::table
         .filter(office_staff::account_id.eq(account))
         .select(office_staff::office_id);
-    let mut ids: Vec<String> = own_office_ids.load(conn)?;
+    let mut ids: Vec<OfficeId> = own_office_ids.load(conn)?;
     if !ids.is_empty() {
         let streets = offices::table
             .filter(offices::district_id.eq_any(&ids))
             .select(offices::id)
-            .load::<String>(conn)?;
+            .load::<OfficeId>(conn)?;
         ids.extend(streets);
     }
     Ok(ids)
 }
 
 /// Returns `StoreError::Duplicate` if the account is already on the office's staff.
-pub fn add_staff(conn: &mut Connection, office: &str, account: &str, now: Millis) -> Result<()> {
+pub fn add_staff(conn: &mut Connection, office: &OfficeId, account: &AccountId, now: Millis) -> Result<()> {
     let row = (
         office_staff::office_id.eq(office),
         office_staff::account_id.eq(account),
@@ -129,7 +130,7 @@ pub fn add_staff(conn: &mut Connection, office: &str, account: &str, now: Millis
 /// A page of an office's staff, ordered by id.
 pub fn staff_page(
     conn: &mut Connection,
-    office: &str,
+    office: &OfficeId,
     after: &str,
     limit: i64,
 ) -> Result<Vec<OfficeAccount>> {
@@ -145,6 +146,6 @@ pub fn staff_page(
 }
 
 /// Returns whether the account was on the office's staff.
-pub fn remove_staff(conn: &mut Connection, office: &str, account: &str) -> Result<bool> {
+pub fn remove_staff(conn: &mut Connection, office: &OfficeId, account: &AccountId) -> Result<bool> {
     Ok(diesel::delete(office_staff::table.find((office, account))).execute(conn)? == 1)
 }

@@ -1,5 +1,6 @@
 //! API tokens.
 
+use crate::ids::{AccountId, ProgramTokenId};
 use crate::base::prelude::*;
 use crate::base::schema::program_tokens::{self, dsl};
 use crate::{Connection, Millis, Result, column_enum};
@@ -20,8 +21,8 @@ column_enum! {
 #[diesel(table_name = program_tokens, treat_none_as_default_value = false)]
 pub struct ProgramToken {
     /// UUIDv7.
-    pub id: String,
-    pub account_id: String,
+    pub id: ProgramTokenId,
+    pub account_id: AccountId,
     /// SHA-256 of the token, hexadecimal.
     pub digest: String,
     /// A label for the client that uses the token.
@@ -39,7 +40,7 @@ pub fn add(conn: &mut Connection, token: &ProgramToken) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<ProgramToken>> {
+pub fn by_id(conn: &mut Connection, id: &ProgramTokenId) -> Result<Option<ProgramToken>> {
     Ok(program_tokens::table.find(id).select(ProgramToken::as_select()).first(conn).optional()?)
 }
 
@@ -55,7 +56,7 @@ pub fn by_digest(conn: &mut Connection, digest: &str) -> Result<Option<ProgramTo
 /// or all.
 pub fn page(
     conn: &mut Connection,
-    account: Option<&str>,
+    account: Option<&AccountId>,
     after: &str,
     limit: i64,
     now: Millis,
@@ -70,18 +71,18 @@ pub fn page(
 }
 
 /// Records a use. It locks the row, so that a concurrent revocation cannot miss a new session.
-pub fn mark_used(conn: &mut Connection, id: &str, now: Millis) -> Result<()> {
+pub fn mark_used(conn: &mut Connection, id: &ProgramTokenId, now: Millis) -> Result<()> {
     diesel::update(program_tokens::table.find(id)).set(dsl::used_at.eq(now)).execute(conn)?;
     Ok(())
 }
 
 /// Returns false if the token was revoked already.
-pub fn revoke(conn: &mut Connection, id: &str, now: Millis) -> Result<bool> {
+pub fn revoke(conn: &mut Connection, id: &ProgramTokenId, now: Millis) -> Result<bool> {
     let row = program_tokens::table.find(id).filter(dsl::revoked_at.is_null());
     Ok(diesel::update(row).set(dsl::revoked_at.eq(now)).execute(conn)? == 1)
 }
 
-pub fn revoke_all(conn: &mut Connection, account: &str, now: Millis) -> Result<()> {
+pub fn revoke_all(conn: &mut Connection, account: &AccountId, now: Millis) -> Result<()> {
     let rows =
         program_tokens::table.filter(dsl::account_id.eq(account)).filter(dsl::revoked_at.is_null());
     diesel::update(rows).set(dsl::revoked_at.eq(now)).execute(conn)?;

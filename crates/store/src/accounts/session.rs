@@ -1,5 +1,6 @@
 //! Staff sessions and their refresh tokens.
 
+use crate::ids::{AccountId, SessionId};
 use crate::base::prelude::*;
 use crate::base::schema::{refresh_tokens, sessions};
 use crate::{Connection, Millis, Result, column_enum};
@@ -13,8 +14,8 @@ column_enum! {
 #[diesel(table_name = sessions, treat_none_as_default_value = false)]
 pub struct Session {
     /// UUIDv7.
-    pub id: String,
-    pub account_id: String,
+    pub id: SessionId,
+    pub account_id: AccountId,
     /// When it began.
     pub created_at: Millis,
     /// When the session expires. Refreshing it does not extend this time.
@@ -31,7 +32,7 @@ pub struct Session {
 pub struct RefreshToken {
     /// SHA-256 of the token, hexadecimal.
     pub digest: String,
-    pub session_id: String,
+    pub session_id: SessionId,
     pub expires_at: Millis,
 }
 
@@ -47,7 +48,7 @@ pub fn add_token(conn: &mut Connection, token: &RefreshToken) -> Result<()> {
 
 /// Marks a token as used and returns its session's id. If calls run concurrently, only one gets the
 /// id.
-pub fn consume_token(conn: &mut Connection, digest: &str, now: Millis) -> Result<Option<String>> {
+pub fn consume_token(conn: &mut Connection, digest: &str, now: Millis) -> Result<Option<SessionId>> {
     let row = refresh_tokens::table
         .find(digest)
         .filter(refresh_tokens::used_at.is_null())
@@ -63,7 +64,7 @@ pub fn consume_token(conn: &mut Connection, digest: &str, now: Millis) -> Result
 pub fn find_session_and_expiry(
     conn: &mut Connection,
     digest: &str,
-) -> Result<Option<(String, Millis)>> {
+) -> Result<Option<(SessionId, Millis)>> {
     let row = refresh_tokens::table
         .find(digest)
         .select((refresh_tokens::session_id, refresh_tokens::expires_at));
@@ -71,17 +72,17 @@ pub fn find_session_and_expiry(
 }
 
 /// Finds the session id for a refresh token that was already used.
-pub fn id_by_used_token(conn: &mut Connection, digest: &str) -> Result<Option<String>> {
+pub fn id_by_used_token(conn: &mut Connection, digest: &str) -> Result<Option<SessionId>> {
     let row = refresh_tokens::table.find(digest).filter(refresh_tokens::used_at.is_not_null());
     Ok(row.select(refresh_tokens::session_id).first(conn).optional()?)
 }
 
-pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Session>> {
+pub fn by_id(conn: &mut Connection, id: &SessionId) -> Result<Option<Session>> {
     Ok(sessions::table.find(id).select(Session::as_select()).first(conn).optional()?)
 }
 
 /// Ends a session. Returns false if it had ended already.
-pub fn end(conn: &mut Connection, id: &str, reason: SessionEndReason) -> Result<bool> {
+pub fn end(conn: &mut Connection, id: &SessionId, reason: SessionEndReason) -> Result<bool> {
     let row = sessions::table.find(id).filter(sessions::ended.is_null());
     Ok(diesel::update(row).set(sessions::ended.eq(reason)).execute(conn)? == 1)
 }
@@ -89,20 +90,20 @@ pub fn end(conn: &mut Connection, id: &str, reason: SessionEndReason) -> Result<
 /// Ends all sessions of an account, except the one with the given id.
 pub fn end_all_except(
     conn: &mut Connection,
-    account: &str,
-    except_id: &str,
+    account: &AccountId,
+    except_id: Option<&SessionId>,
     reason: SessionEndReason,
 ) -> Result<()> {
     let rows = sessions::table
         .filter(sessions::account_id.eq(account))
-        .filter(sessions::id.ne(except_id))
+        .filter(sessions::id.ne(except_id.map_or("", SessionId::as_str)))
         .filter(sessions::ended.is_null());
     diesel::update(rows).set(sessions::ended.eq(reason)).execute(conn)?;
     Ok(())
 }
 
 /// Ends the sessions of an account that were opened with this token.
-pub fn end_by_credential(conn: &mut Connection, account: &str, credential: &str) -> Result<()> {
+pub fn end_by_credential(conn: &mut Connection, account: &AccountId, credential: &str) -> Result<()> {
     let rows = sessions::table
         .filter(sessions::account_id.eq(account))
         .filter(sessions::credential_id.eq(credential))
@@ -114,13 +115,13 @@ pub fn end_by_credential(conn: &mut Connection, account: &str, credential: &str)
 /// Counts the sessions of an account that can still be refreshed, except the one with the given id.
 pub fn count_others(
     conn: &mut Connection,
-    account: &str,
-    except_id: &str,
+    account: &AccountId,
+    except_id: Option<&SessionId>,
     now: Millis,
 ) -> Result<i64> {
     let open = sessions::table
         .filter(sessions::account_id.eq(account))
-        .filter(sessions::id.ne(except_id))
+        .filter(sessions::id.ne(except_id.map_or("", SessionId::as_str)))
         .filter(sessions::ended.is_null());
     // A session has one unused token.
     let tokens = refresh_tokens::table

@@ -1,5 +1,6 @@
 //! The log of sign-ins.
 
+use crate::ids::{AccountId, SessionId};
 use crate::base::prelude::*;
 use crate::base::schema::sign_ins::{self, dsl};
 use crate::{Connection, Millis, Result, column_enum};
@@ -36,7 +37,7 @@ pub struct SignIn {
     /// UUIDv7.
     pub id: String,
     /// `None` if the login does not exist. The input is not stored, because it might be a password.
-    pub account_id: Option<String>,
+    pub account_id: Option<AccountId>,
     pub at: Millis,
     pub event: SignInEvent,
     /// Whether the client identified itself as a browser.
@@ -44,7 +45,7 @@ pub struct SignIn {
     /// JSON with the network address and the client's name, encrypted.
     pub origin: String,
     /// The session that was opened.
-    pub session_id: Option<String>,
+    pub session_id: Option<SessionId>,
 }
 
 pub fn add(conn: &mut Connection, row: &SignIn) -> Result<()> {
@@ -55,7 +56,7 @@ pub fn add(conn: &mut Connection, row: &SignIn) -> Result<()> {
 /// Returns up to `limit` sign-ins before the id `before`, newest first, optionally for one account.
 pub fn page(
     conn: &mut Connection,
-    account: Option<&str>,
+    account: Option<&AccountId>,
     before: &str,
     limit: i64,
 ) -> Result<Vec<SignIn>> {
@@ -70,7 +71,7 @@ pub fn page(
     })
 }
 
-pub fn has_event(conn: &mut Connection, account: &str, event: SignInEvent) -> Result<bool> {
+pub fn has_event(conn: &mut Connection, account: &AccountId, event: SignInEvent) -> Result<bool> {
     let rows = sign_ins::table.filter(dsl::account_id.eq(account)).filter(dsl::event.eq(event));
     Ok(rows.select(dsl::id).first::<String>(conn).optional()?.is_some())
 }
@@ -81,7 +82,7 @@ pub fn list_program_accounts(
     conn: &mut Connection,
     since: Millis,
     limit: i64,
-) -> Result<Vec<String>> {
+) -> Result<Vec<AccountId>> {
     let rows =
         sign_ins::table.filter(dsl::at.ge(since)).filter(dsl::event.eq(SignInEvent::Password));
     let rows = rows.filter(dsl::from_browser.eq(false)).filter(dsl::account_id.is_not_null());

@@ -1,5 +1,6 @@
 //! Stored photos and scans.
 
+use crate::ids::{CommunityId, FileId};
 use crate::base::prelude::*;
 use crate::base::schema::{file_contents, files};
 use crate::base::stored_bytes;
@@ -30,8 +31,8 @@ impl StoredMediaType {
 #[diesel(table_name = files, treat_none_as_default_value = false)]
 pub struct File {
     /// UUIDv7.
-    pub id: String,
-    pub community_id: String,
+    pub id: FileId,
+    pub community_id: CommunityId,
     /// The kind of object that the file belongs to. The migration lists the allowed values.
     pub owner_kind: OwnerKind,
     /// The id of the object that the file belongs to.
@@ -64,16 +65,16 @@ pub fn list(conn: &mut Connection, kind: OwnerKind, owner: &str) -> Result<Vec<F
 }
 
 /// Returns the encrypted content of a file.
-pub fn content(conn: &mut Connection, id: &str) -> Result<Option<String>> {
+pub fn content(conn: &mut Connection, id: &FileId) -> Result<Option<String>> {
     Ok(file_contents::table.find(id).select(file_contents::sealed).first(conn).optional()?)
 }
 
 /// Deletes files with their contents.
-pub fn remove(conn: &mut Connection, ids: &[String]) -> Result<()> {
+pub fn remove(conn: &mut Connection, ids: &[FileId]) -> Result<()> {
     diesel::delete(file_contents::table.filter(file_contents::id.eq_any(ids))).execute(conn)?;
     let delete = diesel::delete(files::table.filter(files::id.eq_any(ids)))
         .returning((files::community_id, files::bytes));
-    for (community, bytes) in delete.load::<(String, i64)>(conn)? {
+    for (community, bytes) in delete.load::<(CommunityId, i64)>(conn)? {
         stored_bytes::add(conn, &community, bytes.saturating_neg())?;
     }
     Ok(())
@@ -92,7 +93,7 @@ pub fn set_expiry(
 }
 
 /// Records that a file was uploaded again.
-pub fn set_created_at(conn: &mut Connection, id: &str, at: Millis) -> Result<()> {
+pub fn set_created_at(conn: &mut Connection, id: &FileId, at: Millis) -> Result<()> {
     diesel::update(files::table.find(id)).set(files::created_at.eq(at)).execute(conn)?;
     Ok(())
 }

@@ -159,6 +159,7 @@ pub fn pending_names(conn: &mut Connection) -> Result<Vec<&'static str>, Migrati
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::ids::PollId;
 
     #[test]
     fn objections_survive_the_migration_that_adds_a_kind() {
@@ -193,7 +194,7 @@ mod tests {
         conn.batch_execute(&insert("bb", "ballot")).unwrap();
         assert!(conn.batch_execute(&insert("ccc", "weather")).is_err());
 
-        let rows = crate::voting::objection::page(&mut conn, "p", None, 0, 10).unwrap();
+        let rows = crate::voting::objection::page(&mut conn, &PollId::new("p"), None, 0, 10).unwrap();
         let actual: Vec<(i64, &str, &str)> =
             rows.iter().map(|row| (row.number, row.about.as_str(), row.text.as_str())).collect();
         assert_eq!(actual, [(1, "notice", "sealed text"), (2, "ballot", "sealed text")]);

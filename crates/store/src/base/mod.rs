@@ -6,6 +6,7 @@ pub mod clock;
 pub(super) mod connection;
 pub(super) mod copy;
 pub mod cursor;
+pub(super) mod date;
 pub mod disk;
 pub(super) mod error;
 pub mod file;

@@ -1,5 +1,6 @@
 //! Searches unencrypted names, with the same results on both engines.
 
+use crate::ids::CommunityId;
 use diesel::sql_types::Text;
 
 /// The escape character of a [`Pattern`].
@@ -17,7 +18,7 @@ pub struct Pattern {
     /// Names are stored as they were typed, and a Chinese keyboard may give `Ａ区` and `１号院`.
     pub(crate) full_width: String,
     /// The ids of additional communities that match under a different spelling.
-    pub(crate) communities: Vec<String>,
+    pub(crate) communities: Vec<CommunityId>,
 }
 
 fn widen_character(character: char) -> char {
@@ -35,7 +36,7 @@ impl Pattern {
         (!words.is_empty()).then_some(Self { half_width, full_width, communities: Vec::new() })
     }
 
-    pub fn with_communities(self, communities: Vec<String>) -> Self {
+    pub fn with_communities(self, communities: Vec<CommunityId>) -> Self {
         Self { communities, ..self }
     }
 }

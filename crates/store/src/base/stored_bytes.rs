@@ -5,6 +5,7 @@
 use diesel::dsl::sql;
 use diesel::sql_types::BigInt;
 
+use crate::ids::{CommunityId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::stored_bytes::{self, dsl};
 use crate::base::schema::{communities, door_photos, files, roll_imports, roll_units};
@@ -22,15 +23,15 @@ pub const UNIT_BYTES: usize = 512;
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = stored_bytes)]
 pub struct StoredBytes {
-    pub community_id: String,
+    pub community_id: CommunityId,
     pub bytes: i64,
     /// The community's usage when quotas were introduced.
     pub initial_bytes: i64,
 }
 
 /// Returns the community whose quotas apply. For a rehearsal, this is the real community.
-pub fn find_payer(conn: &mut Connection, community: &str) -> Result<String> {
-    let original: Option<Option<String>> = communities::table
+pub fn find_payer(conn: &mut Connection, community: &CommunityId) -> Result<CommunityId> {
+    let original: Option<Option<CommunityId>> = communities::table
         .find(community)
         .select(communities::rehearsal_of)
         .first(conn)
@@ -40,7 +41,7 @@ pub fn find_payer(conn: &mut Connection, community: &str) -> Result<String> {
 
 /// Adjusts a community's total. Returns `StoreError::Duplicate` if two transactions create the row
 /// at once.
-pub fn add(conn: &mut Connection, community: &str, bytes: i64) -> Result<()> {
+pub fn add(conn: &mut Connection, community: &CommunityId, bytes: i64) -> Result<()> {
     if bytes == 0 {
         return Ok(());
     }
@@ -58,7 +59,7 @@ pub fn add(conn: &mut Connection, community: &str, bytes: i64) -> Result<()> {
 /// Adjusts a community's total for added and deleted roll rows.
 pub(crate) fn add_units(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     added: usize,
     deleted: usize,
 ) -> Result<()> {
@@ -67,7 +68,7 @@ pub(crate) fn add_units(
 }
 
 /// Returns the totals of these communities, omitting those that have never stored anything.
-pub fn list(conn: &mut Connection, community_ids: &[&str]) -> Result<Vec<StoredBytes>> {
+pub fn list(conn: &mut Connection, community_ids: &[&CommunityId]) -> Result<Vec<StoredBytes>> {
     Ok(stored_bytes::table
         .filter(dsl::community_id.eq_any(community_ids))
         .select(StoredBytes::as_select())
@@ -84,7 +85,7 @@ pub fn list_large(conn: &mut Connection, min_bytes: i64) -> Result<Vec<StoredByt
 
 /// Returns the community and size of each open import. Imports are few, so they are measured on
 /// demand instead of being included in the total.
-pub fn list_import_bytes(conn: &mut Connection, ids: &[&str]) -> Result<Vec<(String, i64)>> {
+pub fn list_import_bytes(conn: &mut Connection, ids: &[&CommunityId]) -> Result<Vec<(CommunityId, i64)>> {
     let rows = roll_imports::table.filter(roll_imports::community_id.eq_any(ids));
     let rows = rows.filter(roll_imports::state.eq(ImportStatus::Open));
     Ok(rows.select((roll_imports::community_id, sql::<BigInt>(IMPORT_BYTES_SQL))).load(conn)?)
@@ -93,8 +94,8 @@ pub fn list_import_bytes(conn: &mut Connection, ids: &[&str]) -> Result<Vec<(Str
 /// Subtracts these polls' visit photos from the total. Call it before deleting them.
 pub(crate) fn release_door_photos(
     conn: &mut Connection,
-    community: &str,
-    polls: &[String],
+    community: &CommunityId,
+    polls: &[PollId],
 ) -> Result<()> {
     let rows = door_photos::table.filter(door_photos::poll_id.eq_any(polls));
     let bytes: i64 = rows.select(sql::<BigInt>(PHOTO_BYTES_SQL)).get_result(conn)?;
@@ -102,7 +103,7 @@ pub(crate) fn release_door_photos(
 }
 
 /// Subtracts a community's files and rolls from the total. Call it before deleting them.
-pub(crate) fn release_community(conn: &mut Connection, community: &str) -> Result<()> {
+pub(crate) fn release_community(conn: &mut Connection, community: &CommunityId) -> Result<()> {
     let units: i64 = roll_units::table
         .filter(roll_units::community_id.eq(community))
         .count()

@@ -29,6 +29,7 @@ mod tests {
     use crate::Connection;
     use crate::accounts::membership::Role;
     use crate::base::prelude::*;
+    use crate::ids::PollId;
 
     fn words<T: TextEnum>(except: &[T]) -> BTreeSet<String> {
         let is_stored = |word: &&str| except.iter().all(|value| value.as_str() != *word);
@@ -145,7 +146,7 @@ mod tests {
         let sql = "PRAGMA foreign_keys = OFF; INSERT INTO photo_rules (poll_id, demand) VALUES ('p', 'sometimes')";
         conn.batch_execute(sql).unwrap();
 
-        let error = crate::voting::visit::photo_rule(&mut conn, "p").unwrap_err().to_string();
+        let error = crate::voting::visit::photo_rule(&mut conn, &PollId::new("p")).unwrap_err().to_string();
         assert!(error.contains("demand") && error.contains("sometimes"), "{error}");
     }
 }

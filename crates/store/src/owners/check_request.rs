@@ -1,5 +1,6 @@
 //! Requests for an in-person identity check.
 
+use crate::ids::{CommunityId, IdentityCheckId};
 use crate::base::prelude::*;
 use crate::base::schema::check_requests;
 use crate::{Connection, Millis, Result};
@@ -7,8 +8,8 @@ use crate::{Connection, Millis, Result};
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = check_requests)]
 pub struct CheckRequest {
-    pub id: String,
-    pub community_id: String,
+    pub id: IdentityCheckId,
+    pub community_id: CommunityId,
     /// A keyed digest of the community and the serial.
     pub serial_digest: String,
     /// The flat and name as typed, encrypted.
@@ -26,12 +27,12 @@ pub fn by_serial(conn: &mut Connection, digest: &str) -> Result<Option<CheckRequ
     Ok(row.select(CheckRequest::as_select()).first(conn).optional()?)
 }
 
-pub fn is_waiting(conn: &mut Connection, id: &str, now: Millis) -> Result<bool> {
+pub fn is_waiting(conn: &mut Connection, id: &IdentityCheckId, now: Millis) -> Result<bool> {
     let row = check_requests::table.find(id).filter(check_requests::expires_at.gt(now));
     Ok(row.count().get_result::<i64>(conn)? > 0)
 }
 
-pub fn delete(conn: &mut Connection, id: &str) -> Result<()> {
+pub fn delete(conn: &mut Connection, id: &IdentityCheckId) -> Result<()> {
     diesel::delete(check_requests::table.find(id)).execute(conn)?;
     Ok(())
 }

@@ -1,5 +1,6 @@
 //! Claims of ownership (业主登记).
 
+use crate::ids::{ClaimId, CommunityId, OwnerId, RollId};
 use crate::base::file::OwnerKind;
 use crate::base::prelude::*;
 use crate::base::schema::{claims, filed_claims, files};
@@ -47,8 +48,8 @@ column_enum! {
 #[diesel(table_name = claims)]
 pub struct Claim {
     /// UUIDv7.
-    pub id: String,
-    pub community_id: String,
+    pub id: ClaimId,
+    pub community_id: CommunityId,
     /// Row version, incremented on every update.
     pub version: i64,
     /// The claim number. It has 8 characters, and the last one is a check character.
@@ -71,7 +72,7 @@ pub struct Claim {
     /// Why it was rejected.
     pub reason: Option<RejectionReason>,
     /// The version of the roll that contains the confirmed claim.
-    pub roll_id: Option<String>,
+    pub roll_id: Option<RollId>,
     /// When the personal data will be erased.
     pub erase_at: Option<Millis>,
     /// Whether the claim only requests a change of phone number.
@@ -81,8 +82,8 @@ pub struct Claim {
 #[derive(Insertable)]
 #[diesel(table_name = filed_claims, treat_none_as_default_value = false)]
 pub struct NewClaim {
-    pub id: String,
-    pub community_id: String,
+    pub id: ClaimId,
+    pub community_id: CommunityId,
     pub version: i64,
     pub number: String,
     /// SHA-256 of the secret that gives access to the claim, hexadecimal.
@@ -97,7 +98,7 @@ pub struct NewClaim {
     /// Keyed digest of the claimant's phone.
     pub phone_key: Option<String>,
     /// The right holder who is signed in.
-    pub holder: Option<String>,
+    pub holder: Option<OwnerId>,
     pub is_phone_change: bool,
 }
 
@@ -111,7 +112,7 @@ pub struct Decision {
     /// The personal data, re-encrypted after the answer to the claim was added.
     pub person: Option<String>,
     /// The version of the roll that contains the confirmed claim.
-    pub roll_id: Option<String>,
+    pub roll_id: Option<RollId>,
     /// When the personal data will be erased.
     pub erase_at: Option<Millis>,
 }
@@ -122,7 +123,7 @@ pub fn add(conn: &mut Connection, claim: &NewClaim) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<Claim>> {
+pub fn by_id(conn: &mut Connection, community: &CommunityId, id: &ClaimId) -> Result<Option<Claim>> {
     let row = claims::table.find(id).filter(claims::community_id.eq(community));
     Ok(row.select(Claim::as_select()).first(conn).optional()?)
 }
@@ -135,19 +136,19 @@ pub fn by_number(conn: &mut Connection, number: &str) -> Result<Option<Claim>> {
         .optional()?)
 }
 
-pub fn has_secret(conn: &mut Connection, id: &str, digest: &str) -> Result<bool> {
+pub fn has_secret(conn: &mut Connection, id: &ClaimId, digest: &str) -> Result<bool> {
     let row = filed_claims::table.find(id).filter(filed_claims::secret_digest.eq(digest));
     Ok(row.count().get_result::<i64>(conn)? == 1)
 }
 
 /// Returns the right holder who filed the claim while signed in, or for whom it was confirmed.
-pub fn find_holder(conn: &mut Connection, id: &str) -> Result<Option<String>> {
-    let holder: Option<Option<String>> =
+pub fn find_holder(conn: &mut Connection, id: &ClaimId) -> Result<Option<OwnerId>> {
+    let holder: Option<Option<OwnerId>> =
         filed_claims::table.find(id).select(filed_claims::holder).first(conn).optional()?;
     Ok(holder.flatten())
 }
 
-pub fn set_holder(conn: &mut Connection, id: &str, holder: &str) -> Result<()> {
+pub fn set_holder(conn: &mut Connection, id: &ClaimId, holder: &OwnerId) -> Result<()> {
     diesel::update(filed_claims::table.find(id))
         .set(filed_claims::holder.eq(holder))
         .execute(conn)?;
@@ -155,12 +156,12 @@ pub fn set_holder(conn: &mut Connection, id: &str, holder: &str) -> Result<()> {
 }
 
 /// Claims by id, each with its right holder.
-pub type Holders = Vec<(String, Option<String>)>;
+pub type Holders = Vec<(ClaimId, Option<OwnerId>)>;
 
 /// Returns the newest claims with the given phone digest.
 pub fn list_by_phone(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     key: &str,
     limit: i64,
 ) -> Result<Holders> {
@@ -177,8 +178,8 @@ pub fn list_by_phone(
 /// The newest claims of a right holder.
 pub fn list_by_holder(
     conn: &mut Connection,
-    community: &str,
-    holder: &str,
+    community: &CommunityId,
+    holder: &OwnerId,
     limit: i64,
 ) -> Result<Holders> {
     let rows = filed_claims::table
@@ -192,7 +193,7 @@ pub fn list_by_holder(
 }
 
 /// Returns the unerased claims from older releases, which stored no phone digest.
-pub fn list_without_phone_key(conn: &mut Connection, community: &str) -> Result<Holders> {
+pub fn list_without_phone_key(conn: &mut Connection, community: &CommunityId) -> Result<Holders> {
     let rows = filed_claims::table
         .filter(filed_claims::community_id.eq(community))
         .filter(filed_claims::phone_key.is_null());
@@ -202,7 +203,7 @@ pub fn list_without_phone_key(conn: &mut Connection, community: &str) -> Result<
         .load(conn)?)
 }
 
-pub fn by_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<Claim>> {
+pub fn by_ids(conn: &mut Connection, ids: &[&ClaimId]) -> Result<Vec<Claim>> {
     let mut rows = Vec::new();
     for ids in ids.chunks(BATCH_SIZE) {
         rows.extend(
@@ -215,7 +216,7 @@ pub fn by_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<Claim>> {
 /// Returns when the oldest pending phone number change was submitted.
 pub fn find_oldest_open_phone_change(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
 ) -> Result<Option<Millis>> {
     let rows = claims::table
         .filter(claims::community_id.eq(community))
@@ -227,14 +228,14 @@ pub fn find_oldest_open_phone_change(
 }
 
 /// Locks a claim until the transaction ends. Returns whether it is undecided.
-pub fn lock(conn: &mut Connection, id: &str) -> Result<bool> {
+pub fn lock(conn: &mut Connection, id: &ClaimId) -> Result<bool> {
     let row = claims::table.find(id).filter(claims::state.eq(ClaimStatus::Open));
     Ok(diesel::update(row).set(claims::version.eq(plus_one(claims::version))).execute(conn)? == 1)
 }
 
 /// Stores a decision, unless the claim was changed since `version`. Returns whether the row was
 /// updated.
-pub fn decide(conn: &mut Connection, id: &str, version: i64, decision: &Decision) -> Result<bool> {
+pub fn decide(conn: &mut Connection, id: &ClaimId, version: i64, decision: &Decision) -> Result<bool> {
     let row = claims::table
         .find(id)
         .filter(claims::version.eq(version))
@@ -246,7 +247,7 @@ pub fn decide(conn: &mut Connection, id: &str, version: i64, decision: &Decision
 }
 
 /// Erases the personal data of a claim.
-pub fn erase(conn: &mut Connection, id: &str) -> Result<()> {
+pub fn erase(conn: &mut Connection, id: &ClaimId) -> Result<()> {
     let keys = (filed_claims::phone_key.eq(None::<&str>), filed_claims::holder.eq(None::<&str>));
     diesel::update(filed_claims::table.find(id)).set(keys).execute(conn)?;
     let change = (claims::person.eq(None::<&str>), claims::erase_at.eq(None::<Millis>));
@@ -257,9 +258,9 @@ pub fn erase(conn: &mut Connection, id: &str) -> Result<()> {
 /// Ids of a community's claims whose personal data must be erased by `cutoff`.
 pub fn ids_due_for_erasure(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     cutoff: Millis,
-) -> Result<Vec<String>> {
+) -> Result<Vec<ClaimId>> {
     let rows = claims::table
         .filter(claims::community_id.eq(community))
         .filter(claims::erase_at.le(cutoff));
@@ -267,13 +268,13 @@ pub fn ids_due_for_erasure(
 }
 
 /// Sets when a claim's personal data are erased.
-pub fn postpone_erasure(conn: &mut Connection, id: &str, until: Millis) -> Result<()> {
+pub fn postpone_erasure(conn: &mut Connection, id: &ClaimId, until: Millis) -> Result<()> {
     diesel::update(claims::table.find(id)).set(claims::erase_at.eq(until)).execute(conn)?;
     Ok(())
 }
 
 /// Number of undecided claims of a community.
-pub fn count_open_claims(conn: &mut Connection, community: &str) -> Result<i64> {
+pub fn count_open_claims(conn: &mut Connection, community: &CommunityId) -> Result<i64> {
     let rows = claims::table
         .filter(claims::community_id.eq(community))
         .filter(claims::state.eq(ClaimStatus::Open));
@@ -284,9 +285,9 @@ pub fn count_open_claims(conn: &mut Connection, community: &str) -> Result<i64> 
 /// communities.
 pub fn addresses(
     conn: &mut Connection,
-    community: &str,
-    ids: &[&str],
-) -> Result<Vec<(String, String, String, String)>> {
+    community: &CommunityId,
+    ids: &[&ClaimId],
+) -> Result<Vec<(ClaimId, String, String, String)>> {
     let mut addresses = Vec::new();
     for ids in ids.chunks(BATCH_SIZE) {
         let rows =
@@ -301,7 +302,7 @@ pub fn addresses(
 /// All claims of a unit, oldest first.
 pub fn list_by_unit(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     building: &str,
     stair: &str,
     room: &str,
@@ -314,14 +315,14 @@ pub fn list_by_unit(
 }
 
 /// Up to `limit` claims of a community with an id greater than `after`, ordered by id.
-pub fn page(conn: &mut Connection, community: &str, after: &str, limit: i64) -> Result<Vec<Claim>> {
+pub fn page(conn: &mut Connection, community: &CommunityId, after: &str, limit: i64) -> Result<Vec<Claim>> {
     let rows =
         claims::table.filter(claims::community_id.eq(community)).filter(claims::id.gt(after));
     Ok(rows.order(claims::id).limit(limit).select(Claim::as_select()).load(conn)?)
 }
 
 /// Returns the size in bytes of each file attached to a community's undecided claims.
-pub fn undecided_file_sizes(conn: &mut Connection, community: &str) -> Result<Vec<i64>> {
+pub fn undecided_file_sizes(conn: &mut Connection, community: &CommunityId) -> Result<Vec<i64>> {
     let open_ids = claims::table
         .filter(claims::community_id.eq(community))
         .filter(claims::state.eq(ClaimStatus::Open))

@@ -1,5 +1,6 @@
 //! One-time codes, and counters that limit how many are sent.
 
+use crate::ids::CommunityId;
 use crate::base::prelude::*;
 use crate::base::schema::code_limits::dsl as limits;
 use crate::base::schema::codes::{self, dsl};
@@ -32,7 +33,7 @@ pub struct OneTimeCode {
     /// Digest of the secret that identifies this request. The secret is returned to the client that
     /// asked for the code.
     pub id: String,
-    pub community_id: String,
+    pub community_id: CommunityId,
     /// The action that the code authorises.
     pub purpose: Purpose,
     /// Digest that identifies the person or object that the code is for.

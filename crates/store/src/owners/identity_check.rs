@@ -1,5 +1,6 @@
 //! In-person identity checks of owners.
 
+use crate::ids::{AccountId, CastSessionId, CommunityId, IdentityCheckId, OwnerId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::{cast_sessions, erasure_holds, identity_checks, polls_without_checks};
 use crate::{Connection, Millis, Result, column_enum};
@@ -12,21 +13,21 @@ column_enum! {
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = identity_checks, treat_none_as_default_value = false)]
 pub struct CheckRow {
-    pub id: String,
-    pub community_id: String,
+    pub id: IdentityCheckId,
+    pub community_id: CommunityId,
     /// Consecutive within the community.
     pub number: i64,
     /// The owner's key on the roll.
-    pub holder: String,
+    pub holder: OwnerId,
     /// The flat and name that the witness saw, encrypted.
     pub person: String,
-    pub witness_id: String,
+    pub witness_id: AccountId,
     /// The account that had last reset the witness's password at the time of the check. Only
     /// version 0.5.0 wrote this, because later versions keep each account's history.
-    pub reset_by: Option<String>,
+    pub reset_by: Option<AccountId>,
     pub checked_at: Millis,
     pub ended: Option<CheckEnd>,
-    pub ended_by: Option<String>,
+    pub ended_by: Option<AccountId>,
     pub ended_at: Option<Millis>,
 }
 
@@ -35,7 +36,7 @@ pub fn add(conn: &mut Connection, row: &CheckRow) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<CheckRow>> {
+pub fn by_id(conn: &mut Connection, community: &CommunityId, id: &IdentityCheckId) -> Result<Option<CheckRow>> {
     let row = identity_checks::table.find(id).filter(identity_checks::community_id.eq(community));
     Ok(row.select(CheckRow::as_select()).first(conn).optional()?)
 }
@@ -43,7 +44,7 @@ pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<
 /// Lists the checks with a number below `before`, newest first.
 pub fn page(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     before: i64,
     limit: i64,
 ) -> Result<Vec<CheckRow>> {
@@ -57,8 +58,8 @@ pub fn page(
 /// Lists an owner's checks, newest first.
 pub fn list_by_holder(
     conn: &mut Connection,
-    community: &str,
-    holder: &str,
+    community: &CommunityId,
+    holder: &OwnerId,
     limit: i64,
 ) -> Result<Vec<CheckRow>> {
     let rows = identity_checks::table
@@ -71,10 +72,10 @@ pub fn list_by_holder(
 /// Lists the ids of the checks that a witness has made after `since`.
 pub fn list_ids_by_witness(
     conn: &mut Connection,
-    community: &str,
-    witness: &str,
+    community: &CommunityId,
+    witness: &AccountId,
     since: Millis,
-) -> Result<Vec<String>> {
+) -> Result<Vec<IdentityCheckId>> {
     let rows = identity_checks::table
         .filter(identity_checks::community_id.eq(community))
         .filter(identity_checks::checked_at.gt(since))
@@ -85,7 +86,7 @@ pub fn list_ids_by_witness(
 /// Lists each witness's oldest and newest check among those made after `since` and not ended.
 pub fn list_first_and_last(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     since: Millis,
 ) -> Result<Vec<CheckRow>> {
     let ranges: Vec<(Option<i64>, Option<i64>)> = identity_checks::table
@@ -110,7 +111,7 @@ pub fn list_first_and_last(
 /// Counts the checks made in a period, including ended ones, from the first and last number.
 pub fn count_between(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     from: Millis,
     until: Millis,
 ) -> Result<i64> {
@@ -133,9 +134,9 @@ pub fn count_between(
 /// Ends a check and the voting sessions that rely on it. Returns false if it was ended before.
 pub fn end(
     conn: &mut Connection,
-    id: &str,
+    id: &IdentityCheckId,
     reason: CheckEnd,
-    account: Option<&str>,
+    account: Option<&AccountId>,
     now: Millis,
 ) -> Result<bool> {
     let row = identity_checks::table.find(id).filter(identity_checks::ended.is_null());
@@ -151,7 +152,7 @@ pub fn end(
 }
 
 /// Records that a voting session relies on a check. Returns false if the check was ended.
-pub fn attach_session(conn: &mut Connection, id: &str, session: &str) -> Result<bool> {
+pub fn attach_session(conn: &mut Connection, id: &IdentityCheckId, session: &CastSessionId) -> Result<bool> {
     // This update only locks the row, so that a concurrent revocation cannot miss the session.
     let row = identity_checks::table.find(id).filter(identity_checks::ended.is_null());
     if diesel::update(row).set(identity_checks::ended_at.eq(None::<Millis>)).execute(conn)? == 0 {
@@ -165,7 +166,7 @@ pub fn attach_session(conn: &mut Connection, id: &str, session: &str) -> Result<
 }
 
 /// Whether a poll was announced by a release that had no such checks.
-pub fn predates_checks(conn: &mut Connection, poll: &str) -> Result<bool> {
+pub fn predates_checks(conn: &mut Connection, poll: &PollId) -> Result<bool> {
     Ok(polls_without_checks::table.find(poll).count().get_result::<i64>(conn)? > 0)
 }
 
@@ -180,7 +181,7 @@ pub fn delete_older(conn: &mut Connection, cutoff: Millis) -> Result<()> {
 }
 
 /// Lists the witnesses of a community's checks that have not been ended.
-pub fn list_witness_ids(conn: &mut Connection, community: &str) -> Result<Vec<String>> {
+pub fn list_witness_ids(conn: &mut Connection, community: &CommunityId) -> Result<Vec<AccountId>> {
     let rows = identity_checks::table
         .filter(identity_checks::community_id.eq(community))
         .filter(identity_checks::ended.is_null());
@@ -188,7 +189,7 @@ pub fn list_witness_ids(conn: &mut Connection, community: &str) -> Result<Vec<St
 }
 
 /// Whether an account has ever checked an owner of this community.
-pub fn has_witnessed(conn: &mut Connection, community: &str, account: &str) -> Result<bool> {
+pub fn has_witnessed(conn: &mut Connection, community: &CommunityId, account: &AccountId) -> Result<bool> {
     let rows = identity_checks::table
         .filter(identity_checks::community_id.eq(community))
         .filter(identity_checks::witness_id.eq(account));

@@ -7,6 +7,7 @@ use yepiao_assembly::message::quiet;
 use yepiao_assembly::message::set::{Alert, Decision};
 use yepiao_assembly::message::text::Text;
 
+use crate::ids::{CommunityId, MessageId};
 use crate::base::prelude::*;
 use crate::base::schema::messages::{self, dsl};
 use crate::{
@@ -88,9 +89,9 @@ text_column!(Topic);
 #[diesel(table_name = messages, treat_none_as_default_value = false)]
 pub struct Message {
     /// UUIDv7. It is sent to the SMS gateway with every attempt.
-    pub id: String,
+    pub id: MessageId,
     /// The id of the community that sends it.
-    pub community_id: String,
+    pub community_id: CommunityId,
     /// What the message is about. This selects the template.
     pub kind: Topic,
     /// Whether the message is sent before all non-urgent messages.
@@ -137,7 +138,7 @@ pub fn add(conn: &mut Connection, messages: &[Message]) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Message>> {
+pub fn by_id(conn: &mut Connection, id: &MessageId) -> Result<Option<Message>> {
     Ok(messages::table.find(id).select(Message::as_select()).first(conn).optional()?)
 }
 
@@ -149,7 +150,7 @@ pub fn due_ids(
     is_urgent: bool,
     now: Millis,
     limit: i64,
-) -> Result<Vec<String>> {
+) -> Result<Vec<MessageId>> {
     if topics.is_empty() || limit == 0 {
         return Ok(Vec::new());
     }
@@ -185,7 +186,7 @@ pub fn bring_forward(conn: &mut Connection, at: Millis, latest: Millis) -> Resul
 /// would scan all of them through the index on the state.
 pub fn claim(
     conn: &mut Connection,
-    id: &str,
+    id: &MessageId,
     now: Millis,
     attempt: &str,
 ) -> Result<Option<Message>> {
@@ -207,7 +208,7 @@ pub fn list_abandoned_attempts(
     conn: &mut Connection,
     cutoff: Millis,
     limit: i64,
-) -> Result<Vec<(String, Option<String>)>> {
+) -> Result<Vec<(MessageId, Option<String>)>> {
     let rows = dsl::messages
         .filter(dsl::state.eq(MessageStatus::Sending))
         .filter(dsl::at.le(cutoff))
@@ -244,7 +245,7 @@ pub fn update_state(conn: &mut Connection, old: &Message, new: &State) -> Result
 }
 
 /// Notes that the attempt that began at `since` may have been accepted.
-pub fn mark_unsure(conn: &mut Connection, id: &str, since: Millis) -> Result<()> {
+pub fn mark_unsure(conn: &mut Connection, id: &MessageId, since: Millis) -> Result<()> {
     diesel::update(dsl::messages.find(id)).set(dsl::unsure_since.eq(since)).execute(conn)?;
     Ok(())
 }
@@ -265,19 +266,19 @@ pub fn mark_expired_as_failed(conn: &mut Connection, now: Millis) -> Result<usiz
 }
 
 /// Takes message ids and returns those of the messages that failed.
-pub fn failed_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<String>> {
+pub fn failed_ids(conn: &mut Connection, ids: &[&MessageId]) -> Result<Vec<MessageId>> {
     let mut failed = Vec::new();
     for ids in ids.chunks(BATCH_SIZE) {
         let rows = dsl::messages
             .filter(dsl::id.eq_any(ids.iter().copied()))
             .filter(dsl::state.concat("").eq(MessageStatus::Failed));
-        failed.extend(rows.select(dsl::id).load::<String>(conn)?);
+        failed.extend(rows.select(dsl::id).load::<MessageId>(conn)?);
     }
     Ok(failed)
 }
 
 /// Sets the expiry time of unsent messages to `now`. The next cleanup marks them as failed.
-pub fn cancel(conn: &mut Connection, ids: &[&str], now: Millis) -> Result<()> {
+pub fn cancel(conn: &mut Connection, ids: &[&MessageId], now: Millis) -> Result<()> {
     for ids in ids.chunks(BATCH_SIZE) {
         let rows = dsl::messages
             .filter(dsl::id.eq_any(ids.iter().copied()))
@@ -318,7 +319,7 @@ pub fn backlog(conn: &mut Connection, now: Millis) -> Result<(i64, Option<Millis
 /// Up to `limit` listed messages of a community with an id greater than `after`, ordered by id.
 pub fn page(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     after: &str,
     limit: i64,
 ) -> Result<Vec<Message>> {
@@ -333,7 +334,7 @@ pub fn page(
 }
 
 /// Counts the rows across all pages of [`page`].
-pub fn count_listed(conn: &mut Connection, community: &str) -> Result<i64> {
+pub fn count_listed(conn: &mut Connection, community: &CommunityId) -> Result<i64> {
     Ok(messages::table
         .filter(dsl::community_id.eq(community))
         .filter(dsl::unlisted.eq(false))

@@ -1,5 +1,6 @@
 //! The budget from which each queued message is paid.
 
+use crate::ids::{CommunityId, MessageId};
 use crate::base::prelude::*;
 use crate::base::schema::message_payers::{self, dsl};
 use crate::owners::message::MessageStatus;
@@ -7,7 +8,7 @@ use crate::owners::sms_count::Share;
 use crate::{BATCH_SIZE, Connection, Millis, Result};
 
 /// Sets the community and the share that pay for these messages.
-pub fn set(conn: &mut Connection, ids: &[&str], community: &str, share: Share) -> Result<()> {
+pub fn set(conn: &mut Connection, ids: &[&MessageId], community: &CommunityId, share: Share) -> Result<()> {
     for ids in ids.chunks(BATCH_SIZE) {
         let rows = message_payers::table.filter(dsl::id.eq_any(ids.iter().copied()));
         diesel::update(rows)
@@ -18,7 +19,7 @@ pub fn set(conn: &mut Connection, ids: &[&str], community: &str, share: Share) -
 }
 
 /// The community and the share that pay for a message.
-pub fn find(conn: &mut Connection, id: &str) -> Result<(String, Share)> {
+pub fn find(conn: &mut Connection, id: &MessageId) -> Result<(CommunityId, Share)> {
     Ok(message_payers::table.find(id).select((dsl::payer_id, dsl::share)).first(conn)?)
 }
 
@@ -26,7 +27,7 @@ pub fn find(conn: &mut Connection, id: &str) -> Result<(String, Share)> {
 /// notices are excluded, because codes are sent first.
 pub fn count_unsent(
     conn: &mut Connection,
-    community: Option<&str>,
+    community: Option<&CommunityId>,
     share: Share,
     states: &[MessageStatus],
     now: Millis,

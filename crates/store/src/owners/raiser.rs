@@ -1,5 +1,6 @@
 //! Keyed digests that identify the authors of issues and objections.
 
+use crate::ids::CommunityId;
 use crate::base::prelude::*;
 use crate::base::schema::raisers;
 use crate::{Connection, Result, column_enum};
@@ -15,7 +16,7 @@ column_enum! {
 
 pub fn add(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     kind: StatementKind,
     id: &str,
     digest: &str,
@@ -37,7 +38,7 @@ pub fn find_digest(conn: &mut Connection, id: &str) -> Result<Option<String>> {
 /// The ids of the newest statements of this kind with this digest.
 pub fn list_ids(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     kind: StatementKind,
     digest: &str,
     limit: i64,

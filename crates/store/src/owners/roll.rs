@@ -2,6 +2,7 @@
 
 use yepiao_election::roll::Counting;
 
+use crate::ids::{AccountId, CommunityId, RollId};
 use crate::base::prelude::*;
 use crate::base::schema::rolls;
 use crate::{Connection, Millis, Result, column_enum};
@@ -16,8 +17,8 @@ column_enum! {
 #[diesel(table_name = rolls, treat_none_as_default_value = false)]
 pub struct Version {
     /// UUIDv7.
-    pub id: String,
-    pub community_id: String,
+    pub id: RollId,
+    pub community_id: CommunityId,
     /// The version number. In each community it starts at 1 and has no gaps.
     pub number: i64,
     pub origin: RollOrigin,
@@ -34,7 +35,7 @@ pub struct Version {
     /// Digest of the masked roll, hexadecimal.
     pub masked_digest: String,
     /// The account that created it.
-    pub made_by: String,
+    pub made_by: AccountId,
     /// When it was created.
     pub made_at: Millis,
     /// Whether all of its units are written. Until then the version is hidden.
@@ -60,19 +61,19 @@ pub fn add(conn: &mut Connection, version: &Version) -> Result<()> {
 }
 
 /// Makes a version visible once all its units are written. Returns false if it no longer exists.
-pub fn publish(conn: &mut Connection, id: &str) -> Result<bool> {
+pub fn publish(conn: &mut Connection, id: &RollId) -> Result<bool> {
     let row = rolls::table.find(id).filter(rolls::complete.eq(false));
     Ok(diesel::update(row).set(rolls::complete.eq(true)).execute(conn)? == 1)
 }
 
 /// Records that a version is still being written. Returns false if the version no longer exists.
-pub fn record_heartbeat(conn: &mut Connection, id: &str, now: Millis) -> Result<bool> {
+pub fn record_heartbeat(conn: &mut Connection, id: &RollId, now: Millis) -> Result<bool> {
     let row = rolls::table.find(id).filter(rolls::complete.eq(false));
     Ok(diesel::update(row).set(rolls::made_at.eq(now)).execute(conn)? == 1)
 }
 
 /// Whether a version of this community is being written.
-pub fn is_being_written(conn: &mut Connection, community: &str) -> Result<bool> {
+pub fn is_being_written(conn: &mut Connection, community: &CommunityId) -> Result<bool> {
     let rows =
         rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::complete.eq(false));
     Ok(diesel::select(diesel::dsl::exists(rows)).get_result(conn)?)
@@ -85,24 +86,24 @@ pub fn find_abandoned_version(conn: &mut Connection, since: Millis) -> Result<Op
 }
 
 /// Deletes an incomplete version. Its units must be deleted first.
-pub fn remove(conn: &mut Connection, id: &str) -> Result<()> {
+pub fn remove(conn: &mut Connection, id: &RollId) -> Result<()> {
     diesel::delete(rolls::table.find(id).filter(rolls::complete.eq(false))).execute(conn)?;
     Ok(())
 }
 
 /// The number of the newest version; 0 if there is none.
-pub fn latest_version_number(conn: &mut Connection, community: &str) -> Result<i64> {
+pub fn latest_version_number(conn: &mut Connection, community: &CommunityId) -> Result<i64> {
     let rows = rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::complete);
     Ok(rows.select(diesel::dsl::max(rolls::number)).first::<Option<i64>>(conn)?.unwrap_or_default())
 }
 
-pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<Version>> {
+pub fn by_id(conn: &mut Connection, community: &CommunityId, id: &RollId) -> Result<Option<Version>> {
     let rows =
         rolls::table.find(id).filter(rolls::community_id.eq(community)).filter(rolls::complete);
     Ok(rows.select(Version::as_select()).first(conn).optional()?)
 }
 
-pub fn by_number(conn: &mut Connection, community: &str, number: i64) -> Result<Option<Version>> {
+pub fn by_number(conn: &mut Connection, community: &CommunityId, number: i64) -> Result<Option<Version>> {
     let rows =
         rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::number.eq(number));
     let rows = rows.filter(rolls::complete);
@@ -112,7 +113,7 @@ pub fn by_number(conn: &mut Connection, community: &str, number: i64) -> Result<
 /// Returns up to `limit` versions with a number less than `before_number`, newest first.
 pub fn page(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     before_number: i64,
     limit: i64,
 ) -> Result<Vec<Version>> {
@@ -124,7 +125,7 @@ pub fn page(
 }
 
 /// Erases the amendment reason of a version.
-pub fn erase_reason(conn: &mut Connection, id: &str) -> Result<()> {
+pub fn erase_reason(conn: &mut Connection, id: &RollId) -> Result<()> {
     diesel::update(rolls::table.find(id)).set(rolls::reason.eq(None::<String>)).execute(conn)?;
     Ok(())
 }
@@ -132,7 +133,7 @@ pub fn erase_reason(conn: &mut Connection, id: &str) -> Result<()> {
 /// The newest version that was made before `before`.
 pub fn find_latest_before(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     before: Millis,
 ) -> Result<Option<Version>> {
     let rows = rolls::table

@@ -1,5 +1,6 @@
 //! Phone numbers of right holders.
 
+use crate::ids::{CommunityId, OwnerId};
 use crate::base::prelude::*;
 use crate::base::schema::roll_contacts;
 use crate::{BATCH_SIZE, Connection, Millis, Result, insert_many};
@@ -10,9 +11,9 @@ use crate::{BATCH_SIZE, Connection, Millis, Result, insert_many};
 pub struct Contact {
     /// UUIDv7.
     pub id: String,
-    pub community_id: String,
+    pub community_id: CommunityId,
     /// The lookup key that identifies the right holder.
-    pub holder: String,
+    pub holder: OwnerId,
     /// The encrypted phone numbers.
     pub phones: String,
     /// When the contact was last changed.
@@ -40,8 +41,8 @@ pub fn delete(conn: &mut Connection, ids: &[String]) -> Result<()> {
 
 pub fn increment_number_version(
     conn: &mut Connection,
-    community: &str,
-    holder: &str,
+    community: &CommunityId,
+    holder: &OwnerId,
 ) -> Result<()> {
     let Some(Contact { id, number_version, .. }) = find(conn, community, holder)? else {
         return Ok(());
@@ -52,7 +53,7 @@ pub fn increment_number_version(
 }
 
 /// The phone numbers of one right holder.
-pub fn find(conn: &mut Connection, community: &str, holder: &str) -> Result<Option<Contact>> {
+pub fn find(conn: &mut Connection, community: &CommunityId, holder: &OwnerId) -> Result<Option<Contact>> {
     let rows = roll_contacts::table
         .filter(roll_contacts::community_id.eq(community))
         .filter(roll_contacts::holder.eq(holder));
@@ -62,8 +63,8 @@ pub fn find(conn: &mut Connection, community: &str, holder: &str) -> Result<Opti
 /// Returns the phone numbers of the given right holders.
 pub fn list_by_holders(
     conn: &mut Connection,
-    community: &str,
-    holders: &[String],
+    community: &CommunityId,
+    holders: &[OwnerId],
 ) -> Result<Vec<Contact>> {
     let rows = roll_contacts::table.filter(roll_contacts::community_id.eq(community));
     Ok(rows
@@ -73,7 +74,7 @@ pub fn list_by_holders(
 }
 
 /// The id and right holder of each contact of a community.
-pub fn holders(conn: &mut Connection, community: &str) -> Result<Vec<(String, String)>> {
+pub fn holders(conn: &mut Connection, community: &CommunityId) -> Result<Vec<(String, OwnerId)>> {
     let rows = roll_contacts::table.filter(roll_contacts::community_id.eq(community));
     Ok(rows.select((roll_contacts::id, roll_contacts::holder)).load(conn)?)
 }
@@ -82,9 +83,9 @@ pub fn holders(conn: &mut Connection, community: &str) -> Result<Vec<(String, St
 /// last change.
 pub fn list_changed_since(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     since: Millis,
-) -> Result<Vec<(String, Millis)>> {
+) -> Result<Vec<(OwnerId, Millis)>> {
     let rows = roll_contacts::table.filter(roll_contacts::community_id.eq(community));
     let rows = rows.filter(roll_contacts::number_changed_at.ge(since));
     Ok(rows

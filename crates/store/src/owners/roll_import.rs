@@ -1,5 +1,6 @@
 //! Roll imports, and the saved column mapping of each community.
 
+use crate::ids::{AccountId, CommunityId, ImportId, RollId};
 use crate::base::prelude::*;
 use crate::base::schema::{roll_imports, roll_mappings};
 use crate::{Connection, Millis, Result, column_enum, plus_one};
@@ -13,10 +14,10 @@ column_enum! {
 #[diesel(table_name = roll_imports, treat_none_as_default_value = false)]
 pub struct Import {
     /// UUIDv7.
-    pub id: String,
+    pub id: ImportId,
     /// Row version, incremented on every update.
     pub version: i64,
-    pub community_id: String,
+    pub community_id: CommunityId,
     pub state: ImportStatus,
     /// SHA-256 of the file, hexadecimal.
     pub file_digest: String,
@@ -27,25 +28,25 @@ pub struct Import {
     /// The encrypted decisions; `None` once the import has ended.
     pub decisions: Option<String>,
     /// The roll version that the import created.
-    pub roll_id: Option<String>,
+    pub roll_id: Option<RollId>,
     /// The account that started it.
-    pub begun_by: String,
+    pub begun_by: AccountId,
     /// When it was started.
     pub begun_at: Millis,
     /// When it was completed or discarded.
     pub ended_at: Option<Millis>,
     /// The roll version that was the newest when the import was started.
-    pub base_id: Option<String>,
+    pub base_id: Option<RollId>,
 }
 
 /// An import without its cells, which are large.
 #[derive(Queryable, Selectable)]
 #[diesel(table_name = roll_imports)]
 pub struct ImportSummary {
-    pub id: String,
+    pub id: ImportId,
     pub state: ImportStatus,
-    pub roll_id: Option<String>,
-    pub begun_by: String,
+    pub roll_id: Option<RollId>,
+    pub begun_by: AccountId,
     pub begun_at: Millis,
     pub ended_at: Option<Millis>,
 }
@@ -55,20 +56,20 @@ pub fn add(conn: &mut Connection, import: &Import) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<Import>> {
+pub fn by_id(conn: &mut Connection, community: &CommunityId, id: &ImportId) -> Result<Option<Import>> {
     let rows = roll_imports::table.find(id).filter(roll_imports::community_id.eq(community));
     Ok(rows.select(Import::as_select()).first(conn).optional()?)
 }
 
 /// The newest version of the roll when the import was started.
-pub fn base_version_id(conn: &mut Connection, id: &str) -> Result<Option<String>> {
+pub fn base_version_id(conn: &mut Connection, id: &ImportId) -> Result<Option<RollId>> {
     Ok(roll_imports::table.find(id).select(roll_imports::base_id).first(conn)?)
 }
 
 pub fn state_and_version(
     conn: &mut Connection,
-    community: &str,
-    id: &str,
+    community: &CommunityId,
+    id: &ImportId,
 ) -> Result<Option<(ImportStatus, i64)>> {
     let rows = roll_imports::table.find(id).filter(roll_imports::community_id.eq(community));
     Ok(rows.select((roll_imports::state, roll_imports::version)).first(conn).optional()?)
@@ -77,7 +78,7 @@ pub fn state_and_version(
 /// Returns a page of imports with an id greater than `after`, oldest first.
 pub fn page(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     after: &str,
     limit: i64,
 ) -> Result<Vec<ImportSummary>> {
@@ -87,7 +88,7 @@ pub fn page(
     Ok(rows.order(roll_imports::id).limit(limit).select(ImportSummary::as_select()).load(conn)?)
 }
 
-pub fn open_ids(conn: &mut Connection, community: &str) -> Result<Vec<String>> {
+pub fn open_ids(conn: &mut Connection, community: &CommunityId) -> Result<Vec<ImportId>> {
     let rows = roll_imports::table
         .filter(roll_imports::community_id.eq(community))
         .filter(roll_imports::state.eq(ImportStatus::Open));
@@ -95,7 +96,7 @@ pub fn open_ids(conn: &mut Connection, community: &str) -> Result<Vec<String>> {
 }
 
 /// Returns the ids of the open imports that were started before `cutoff`.
-pub fn stale_ids(conn: &mut Connection, community: &str, cutoff: Millis) -> Result<Vec<String>> {
+pub fn stale_ids(conn: &mut Connection, community: &CommunityId, cutoff: Millis) -> Result<Vec<ImportId>> {
     let rows = roll_imports::table
         .filter(roll_imports::community_id.eq(community))
         .filter(roll_imports::state.eq(ImportStatus::Open));
@@ -107,7 +108,7 @@ pub fn stale_ids(conn: &mut Connection, community: &str, cutoff: Millis) -> Resu
 }
 
 /// Discards an open import without checking its row version.
-pub fn discard(conn: &mut Connection, id: &str, at: Millis) -> Result<()> {
+pub fn discard(conn: &mut Connection, id: &ImportId, at: Millis) -> Result<()> {
     let row = roll_imports::table.find(id).filter(roll_imports::state.eq(ImportStatus::Open));
     let change = (
         roll_imports::state.eq(ImportStatus::Discarded),
@@ -122,7 +123,7 @@ pub fn discard(conn: &mut Connection, id: &str, at: Millis) -> Result<()> {
 
 /// Sets the column mapping, unless the import was changed since `version`. Returns whether it was
 /// updated.
-pub fn set_mapping(conn: &mut Connection, id: &str, version: i64, mapping: &str) -> Result<bool> {
+pub fn set_mapping(conn: &mut Connection, id: &ImportId, version: i64, mapping: &str) -> Result<bool> {
     let row = roll_imports::table
         .find(id)
         .filter(roll_imports::version.eq(version))
@@ -138,7 +139,7 @@ pub fn set_mapping(conn: &mut Connection, id: &str, version: i64, mapping: &str)
 /// updated.
 pub fn set_decisions(
     conn: &mut Connection,
-    id: &str,
+    id: &ImportId,
     version: i64,
     decisions: &str,
 ) -> Result<bool> {
@@ -158,9 +159,9 @@ pub fn set_decisions(
 /// was updated.
 pub fn finish(
     conn: &mut Connection,
-    id: &str,
+    id: &ImportId,
     version: i64,
-    roll: Option<&str>,
+    roll: Option<&RollId>,
     at: Millis,
 ) -> Result<bool> {
     let row = roll_imports::table
@@ -182,7 +183,7 @@ pub fn finish(
     Ok(diesel::update(row).set(change).execute(conn)? == 1)
 }
 
-pub fn saved_mapping(conn: &mut Connection, community: &str) -> Result<Option<String>> {
+pub fn saved_mapping(conn: &mut Connection, community: &CommunityId) -> Result<Option<String>> {
     Ok(roll_mappings::table
         .find(community)
         .select(roll_mappings::mapping)
@@ -191,7 +192,7 @@ pub fn saved_mapping(conn: &mut Connection, community: &str) -> Result<Option<St
 }
 
 /// Saves the column mapping, so that the next import can reuse it.
-pub fn save_mapping(conn: &mut Connection, community: &str, mapping: &str) -> Result<()> {
+pub fn save_mapping(conn: &mut Connection, community: &CommunityId, mapping: &str) -> Result<()> {
     let update = diesel::update(roll_mappings::table.find(community))
         .set(roll_mappings::mapping.eq(mapping));
     if update.execute(conn)? == 0 {
@@ -202,7 +203,7 @@ pub fn save_mapping(conn: &mut Connection, community: &str, mapping: &str) -> Re
 }
 
 /// The open imports of a community, with the time at which each began.
-pub fn list_open_imports(conn: &mut Connection, community: &str) -> Result<Vec<(String, Millis)>> {
+pub fn list_open_imports(conn: &mut Connection, community: &CommunityId) -> Result<Vec<(ImportId, Millis)>> {
     let rows = roll_imports::table
         .filter(roll_imports::community_id.eq(community))
         .filter(roll_imports::state.eq(ImportStatus::Open));

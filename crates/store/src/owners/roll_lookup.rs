@@ -1,6 +1,7 @@
 //! The index that finds the units of one voter. `yepiao_flows::owners::rolls::lookup` makes its
 //! digests.
 
+use crate::ids::{CommunityId, RollId, UnitId};
 use crate::base::prelude::*;
 use crate::base::schema::{roll_lookups, roll_units, rolls};
 use crate::owners::roll_unit::UnitRow;
@@ -10,7 +11,7 @@ use crate::{BATCH_SIZE, Connection, Result, insert_many, load_where_in};
 #[derive(Insertable)]
 #[diesel(table_name = roll_lookups, treat_none_as_default_value = false)]
 pub struct Lookup {
-    pub unit_id: String,
+    pub unit_id: UnitId,
     pub digest: String,
 }
 
@@ -19,7 +20,7 @@ pub fn add(conn: &mut Connection, lookups: &[Lookup]) -> Result<()> {
     Ok(())
 }
 
-pub fn delete(conn: &mut Connection, unit_ids: &[&str]) -> Result<()> {
+pub fn delete(conn: &mut Connection, unit_ids: &[&UnitId]) -> Result<()> {
     for ids in unit_ids.chunks(BATCH_SIZE) {
         diesel::delete(roll_lookups::table.filter(roll_lookups::unit_id.eq_any(ids)))
             .execute(conn)?;
@@ -33,7 +34,7 @@ pub fn list_units(conn: &mut Connection, digests: &[String]) -> Result<Vec<UnitR
     let mut ids = Vec::new();
     let mut units = Vec::new();
     for digests in digests.chunks(BATCH_SIZE) {
-        let found: Vec<String> = load_where_in!(
+        let found: Vec<UnitId> = load_where_in!(
             conn,
             roll_lookups::table.select(roll_lookups::unit_id),
             roll_lookups::digest,
@@ -55,7 +56,7 @@ pub fn list_units(conn: &mut Connection, digests: &[String]) -> Result<Vec<UnitR
 }
 
 /// Returns the sort key after which indexing should resume, or `None` if all units are indexed.
-pub fn find_unindexed_place(conn: &mut Connection, community: &str) -> Result<Option<String>> {
+pub fn find_unindexed_place(conn: &mut Connection, community: &CommunityId) -> Result<Option<String>> {
     let rows =
         rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::is_indexed.eq(false));
     // An older release may have added an unindexed version, in which case indexing starts over.
@@ -68,7 +69,7 @@ pub fn find_unindexed_place(conn: &mut Connection, community: &str) -> Result<Op
 /// Saves the indexing progress. `None` means that all units are indexed.
 pub fn save_unindexed_place(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     place: Option<&str>,
 ) -> Result<()> {
     let rows =
@@ -82,13 +83,13 @@ pub fn save_unindexed_place(
 }
 
 /// Records that the units of a new version are written with their digests.
-pub fn mark_indexed(conn: &mut Connection, version: &str) -> Result<()> {
+pub fn mark_indexed(conn: &mut Connection, version: &RollId) -> Result<()> {
     diesel::update(rolls::table.find(version)).set(rolls::is_indexed.eq(true)).execute(conn)?;
     Ok(())
 }
 
 /// Returns the first community after the id `after` that may have unindexed units.
-pub fn find_unindexed_community(conn: &mut Connection, after: &str) -> Result<Option<String>> {
+pub fn find_unindexed_community(conn: &mut Connection, after: &str) -> Result<Option<CommunityId>> {
     let rows =
         rolls::table.filter(rolls::community_id.gt(after)).filter(rolls::is_indexed.eq(false));
     Ok(rows

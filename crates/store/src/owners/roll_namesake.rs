@@ -1,11 +1,12 @@
 //! Records staff answers about whether owners with the same name are the same person.
 
+use crate::ids::{CommunityId, OwnerId};
 use crate::base::prelude::*;
 use crate::base::schema::roll_namesakes;
 use crate::{BATCH_SIZE, Connection, Result};
 
 /// Records that an answer covers this right holder.
-pub fn add(conn: &mut Connection, community: &str, holder: &str, answer: &str) -> Result<()> {
+pub fn add(conn: &mut Connection, community: &CommunityId, holder: &OwnerId, answer: &str) -> Result<()> {
     let row = (
         roll_namesakes::community_id.eq(community),
         roll_namesakes::holder.eq(holder),
@@ -16,13 +17,13 @@ pub fn add(conn: &mut Connection, community: &str, holder: &str, answer: &str) -
 }
 
 /// Returns the key of each right holder whom an answer covers, with the answer's id.
-pub fn list(conn: &mut Connection, community: &str) -> Result<Vec<(String, String)>> {
+pub fn list(conn: &mut Connection, community: &CommunityId) -> Result<Vec<(OwnerId, String)>> {
     let rows = roll_namesakes::table.filter(roll_namesakes::community_id.eq(community));
     Ok(rows.select((roll_namesakes::holder, roll_namesakes::answer_id)).load(conn)?)
 }
 
 /// Forgets the answers about these right holders.
-pub fn delete(conn: &mut Connection, community: &str, holders: &[&str]) -> Result<()> {
+pub fn delete(conn: &mut Connection, community: &CommunityId, holders: &[&OwnerId]) -> Result<()> {
     for batch in holders.chunks(BATCH_SIZE) {
         let rows = roll_namesakes::table
             .filter(roll_namesakes::community_id.eq(community))

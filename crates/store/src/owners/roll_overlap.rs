@@ -1,5 +1,6 @@
 //! Decisions about voters who have some, but not all, of their right holders in common.
 
+use crate::ids::{AccountId, CommunityId};
 use crate::base::prelude::*;
 use crate::base::schema::roll_overlaps;
 use crate::{Connection, Millis, Result};
@@ -11,13 +12,13 @@ use crate::{Connection, Millis, Result};
 pub struct OverlapDecisionRow {
     /// UUIDv7.
     pub id: String,
-    pub community_id: String,
+    pub community_id: CommunityId,
     /// Identifies the pair of voters. It is a digest of the right holders of both voters.
     pub pair: String,
     /// The reason why the two voters stay separate. It is encrypted.
     pub reason: String,
     /// The account that decided it.
-    pub decided_by: String,
+    pub decided_by: AccountId,
     pub decided_at: Millis,
 }
 
@@ -27,7 +28,7 @@ pub fn add(conn: &mut Connection, decision: &OverlapDecisionRow) -> Result<()> {
 }
 
 /// All decisions of a community, oldest first.
-pub fn all(conn: &mut Connection, community: &str) -> Result<Vec<OverlapDecisionRow>> {
+pub fn all(conn: &mut Connection, community: &CommunityId) -> Result<Vec<OverlapDecisionRow>> {
     let rows = roll_overlaps::table
         .filter(roll_overlaps::community_id.eq(community))
         .order(roll_overlaps::id);

@@ -1,5 +1,6 @@
 //! Units (专有部分) of owner rolls, each valid for a range of versions.
 
+use crate::ids::{CommunityId, UnitId};
 use crate::base::prelude::*;
 use crate::base::schema::{roll_units, rolls};
 use crate::base::stored_bytes;
@@ -11,8 +12,8 @@ use crate::{BATCH_SIZE, Connection, Result, StoreError, insert_many, load_where_
 #[diesel(table_name = roll_units, treat_none_as_default_value = false)]
 pub struct UnitRow {
     /// UUIDv7.
-    pub id: String,
-    pub community_id: String,
+    pub id: UnitId,
+    pub community_id: CommunityId,
     /// Sort key.
     pub place: String,
     /// Building (楼栋).
@@ -47,13 +48,13 @@ macro_rules! units {
 
 /// Inserts units in batches. Returns `StoreError::Duplicate` if the newest version already contains
 /// one of them.
-pub fn add(conn: &mut Connection, community: &str, units: &[UnitRow]) -> Result<()> {
+pub fn add(conn: &mut Connection, community: &CommunityId, units: &[UnitRow]) -> Result<()> {
     insert_many!(conn, roll_units::table, units);
     stored_bytes::add_units(conn, community, units.len(), 0)
 }
 
 /// Removes these units from version `until` and all later versions.
-pub fn set_end_version(conn: &mut Connection, ids: &[String], until: i64) -> Result<()> {
+pub fn set_end_version(conn: &mut Connection, ids: &[UnitId], until: i64) -> Result<()> {
     for ids in ids.chunks(BATCH_SIZE) {
         let rows = roll_units::table
             .filter(roll_units::id.eq_any(ids))
@@ -67,12 +68,12 @@ pub fn set_end_version(conn: &mut Connection, ids: &[String], until: i64) -> Res
 /// any.
 pub fn roll_back_version(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     number: i64,
     limit: i64,
 ) -> Result<bool> {
     let rows = roll_units::table.filter(roll_units::community_id.eq(community));
-    let added: Vec<String> =
+    let added: Vec<UnitId> =
         rows.filter(roll_units::since.eq(number)).limit(limit).select(roll_units::id).load(conn)?;
     for ids in added.chunks(BATCH_SIZE) {
         let deleted =
@@ -83,7 +84,7 @@ pub fn roll_back_version(
         return Ok(true);
     }
 
-    let ended: Vec<String> =
+    let ended: Vec<UnitId> =
         rows.filter(roll_units::until.eq(number)).limit(limit).select(roll_units::id).load(conn)?;
     for ids in ended.chunks(BATCH_SIZE) {
         let rows = roll_units::table.filter(roll_units::id.eq_any(ids));
@@ -95,7 +96,7 @@ pub fn roll_back_version(
 /// Returns a page of a version's units with a sort key greater than `after`.
 pub fn page_by_version(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     number: i64,
     after: &str,
     limit: i64,
@@ -111,7 +112,7 @@ pub fn page_by_version(
 /// to those buildings.
 pub fn page(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     buildings: Option<&[String]>,
     after: &str,
     limit: i64,
@@ -132,7 +133,7 @@ pub fn page(
 /// sort keys.
 pub fn list_rooms(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     building: &str,
     after: &str,
     before: &str,
@@ -147,7 +148,7 @@ pub fn list_rooms(
 }
 
 /// Finds a unit by id in the newest version of the roll.
-pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<UnitRow>> {
+pub fn by_id(conn: &mut Connection, community: &CommunityId, id: &UnitId) -> Result<Option<UnitRow>> {
     let number = roll::latest_version_number(conn, community)?;
     let rows = units!(community, number).filter(roll_units::id.eq(id));
     Ok(rows.select(UnitRow::as_select()).first(conn).optional()?)
@@ -157,9 +158,9 @@ pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<
 /// other communities.
 pub fn addresses(
     conn: &mut Connection,
-    community: &str,
-    ids: &[&str],
-) -> Result<Vec<(String, String, String, String)>> {
+    community: &CommunityId,
+    ids: &[&UnitId],
+) -> Result<Vec<(UnitId, String, String, String)>> {
     let mut addresses = Vec::new();
     for ids in ids.chunks(BATCH_SIZE) {
         let rows = roll_units::table
@@ -181,7 +182,7 @@ pub fn addresses(
 /// Finds a unit by sort key in the newest version of the roll.
 pub fn by_sort_key(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     sort_key: &str,
 ) -> Result<Option<UnitRow>> {
     let number = roll::latest_version_number(conn, community)?;
@@ -195,7 +196,7 @@ pub fn by_sort_key(
 /// Returns those `keys` for which the newest version has a unit with that sort key.
 pub fn existing_sort_keys(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     keys: &[String],
 ) -> Result<Vec<String>> {
     let number = roll::latest_version_number(conn, community)?;
@@ -209,7 +210,7 @@ pub fn existing_sort_keys(
 /// the same key are ordered oldest first.
 pub fn list_ended(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     number: i64,
     keys: &[String],
 ) -> Result<Vec<UnitRow>> {
@@ -227,7 +228,7 @@ pub fn list_ended(
 /// Returns up to 500 units of the newest version that have one of these room numbers.
 pub fn list_by_rooms(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     rooms: &[&str],
 ) -> Result<Vec<UnitRow>> {
     let number = roll::latest_version_number(conn, community)?;
@@ -240,7 +241,7 @@ pub fn list_by_rooms(
 
 pub fn find_in_version(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     number: i64,
     sort_key: &str,
 ) -> Result<Option<UnitRow>> {
@@ -249,7 +250,7 @@ pub fn find_in_version(
 }
 
 /// Returns the rows that the version with this number added or ended.
-pub fn list_changed(conn: &mut Connection, community: &str, number: i64) -> Result<Vec<UnitRow>> {
+pub fn list_changed(conn: &mut Connection, community: &CommunityId, number: i64) -> Result<Vec<UnitRow>> {
     let rows = roll_units::table
         .filter(roll_units::community_id.eq(community))
         .filter(roll_units::since.eq(number).or(roll_units::until.eq(number)));
@@ -259,7 +260,7 @@ pub fn list_changed(conn: &mut Connection, community: &str, number: i64) -> Resu
 /// The rows of any version with these sort keys.
 pub fn list_by_places(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     places: &[String],
 ) -> Result<Vec<UnitRow>> {
     let mut units = Vec::new();
@@ -276,7 +277,7 @@ pub fn list_by_places(
 /// Up to `limit` sort keys greater than `after` that any version has, in order.
 pub fn page_places(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     after: &str,
     limit: i64,
 ) -> Result<Vec<String>> {
@@ -292,7 +293,7 @@ pub fn page_places(
 }
 
 /// The buildings of the newest version, with their number of units.
-pub fn buildings(conn: &mut Connection, community: &str) -> Result<Vec<(String, i64)>> {
+pub fn buildings(conn: &mut Connection, community: &CommunityId) -> Result<Vec<(String, i64)>> {
     let versions = rolls::table
         .filter(rolls::community_id.eq(community))
         .filter(rolls::complete)
@@ -311,7 +312,7 @@ pub fn buildings(conn: &mut Connection, community: &str) -> Result<Vec<(String, 
 
 fn count_by_building(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     number: i64,
 ) -> Result<Vec<(String, i64)>> {
     let rows = units!(community, number)
@@ -321,7 +322,7 @@ fn count_by_building(
 }
 
 /// Caches a version's unit counts for [`buildings`]. Call it after writing all the units.
-pub fn cache_building_counts(conn: &mut Connection, community: &str, number: i64) -> Result<()> {
+pub fn cache_building_counts(conn: &mut Connection, community: &CommunityId, number: i64) -> Result<()> {
     let counts = serde_json::json!(count_by_building(conn, community, number)?).to_string();
     let version =
         rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::number.eq(number));
@@ -331,7 +332,7 @@ pub fn cache_building_counts(conn: &mut Connection, community: &str, number: i64
 
 pub fn page_all_versions(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     after: &str,
     limit: i64,
 ) -> Result<Vec<UnitRow>> {

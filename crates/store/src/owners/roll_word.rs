@@ -1,5 +1,6 @@
 //! Saved replacements for words in a community's roll files.
 
+use crate::ids::{CommunityId, ImportId};
 use crate::base::prelude::*;
 use crate::base::schema::roll_words;
 use crate::{Connection, Result};
@@ -10,9 +11,9 @@ use crate::{Connection, Result};
 pub struct WordReplacement {
     /// The id (UUIDv7) of the import decision that created this replacement.
     pub id: String,
-    pub community_id: String,
+    pub community_id: CommunityId,
     /// The import in which the replacement was chosen.
-    pub import_id: String,
+    pub import_id: ImportId,
     /// The name of the roll field to which the replacement applies.
     pub field: String,
     /// The word as written in the file.
@@ -22,7 +23,7 @@ pub struct WordReplacement {
 }
 
 /// The saved replacements of a community, oldest first.
-pub fn all(conn: &mut Connection, community: &str) -> Result<Vec<WordReplacement>> {
+pub fn all(conn: &mut Connection, community: &CommunityId) -> Result<Vec<WordReplacement>> {
     let rows = roll_words::table.filter(roll_words::community_id.eq(community));
     Ok(rows.order(roll_words::id).select(WordReplacement::as_select()).load(conn)?)
 }
@@ -33,7 +34,7 @@ pub fn add(conn: &mut Connection, replacement: &WordReplacement) -> Result<()> {
 }
 
 /// Deletes a replacement. Returns whether it existed.
-pub fn delete(conn: &mut Connection, community: &str, id: &str) -> Result<bool> {
+pub fn delete(conn: &mut Connection, community: &CommunityId, id: &str) -> Result<bool> {
     Ok(diesel::delete(roll_words::table.find(id).filter(roll_words::community_id.eq(community)))
         .execute(conn)?
         == 1)

@@ -3,6 +3,7 @@
 use diesel::dsl::sql;
 use diesel::sql_types::BigInt;
 
+use crate::ids::CommunityId;
 use crate::base::budget_limit::SERVICE_SCOPE;
 use crate::base::prelude::*;
 use crate::base::schema::sms_counts::{self, dsl};
@@ -85,10 +86,10 @@ pub fn sum_service(conn: &mut Connection, first: i64, last: i64) -> Result<i64> 
 /// Counts each community's messages from day `first` to day `last`, excluding petition messages.
 pub fn sum_by_community(
     conn: &mut Connection,
-    communities: &[&str],
+    communities: &[&CommunityId],
     first: i64,
     last: i64,
-) -> Result<Vec<(String, i64)>> {
+) -> Result<Vec<(CommunityId, i64)>> {
     let rows = sms_counts::table
         .filter(dsl::scope.eq_any(communities))
         .filter(dsl::day.ge(first))

@@ -1,5 +1,6 @@
 //! Messages whose delivery report is fetched from the SMS provider.
 
+use crate::ids::{CommunityId, MessageId};
 use crate::base::prelude::*;
 use crate::base::schema::sms_reports;
 use crate::{Connection, Millis, Result};
@@ -9,8 +10,8 @@ use crate::{Connection, Millis, Result};
 #[diesel(table_name = sms_reports, treat_none_as_default_value = false)]
 pub struct Report {
     /// The message's id.
-    pub id: String,
-    pub community_id: String,
+    pub id: MessageId,
+    pub community_id: CommunityId,
     /// The encrypted phone number. It is deleted once the report arrives.
     pub phone: Option<String>,
     /// The provider's own id of the message. It can be empty.
@@ -38,7 +39,7 @@ pub fn postpone(conn: &mut Connection, old: &Report, due_at: Millis) -> Result<b
 }
 
 /// Deletes the phone number. The rest of the row is due for deletion at `due_at`.
-pub fn forget_phone(conn: &mut Connection, id: &str, due_at: Millis) -> Result<()> {
+pub fn forget_phone(conn: &mut Connection, id: &MessageId, due_at: Millis) -> Result<()> {
     let change = (sms_reports::phone.eq(None::<&str>), sms_reports::due_at.eq(due_at));
     diesel::update(sms_reports::table.find(id)).set(change).execute(conn)?;
     Ok(())

@@ -2,6 +2,7 @@
 
 use diesel::dsl::min;
 
+use crate::ids::MessageId;
 use crate::base::prelude::*;
 use crate::base::schema::sms_results;
 use crate::{Connection, Millis, Result, column_enum};
@@ -43,7 +44,7 @@ pub fn add(conn: &mut Connection, result: &SmsResult) -> Result<()> {
     Ok(())
 }
 
-pub fn find_phone_tag(conn: &mut Connection, id: &str) -> Result<Option<String>> {
+pub fn find_phone_tag(conn: &mut Connection, id: &MessageId) -> Result<Option<String>> {
     Ok(sms_results::table.find(id).select(sms_results::phone_tag).first(conn).optional()?)
 }
 

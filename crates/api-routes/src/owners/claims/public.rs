@@ -4,6 +4,7 @@
 use actix_web::web::Payload;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::FileId;
 use yepiao_api::http::reply;
 use yepiao_api::state::limits::Submission;
 use yepiao_api::state::uploads::Uploader;
@@ -33,7 +34,8 @@ struct ClaimFilePath {
     /// The claim's number.
     number: String,
     /// The document's id.
-    file: String,
+    #[param(value_type = String)]
+    file: FileId,
 }
 
 /// A claim by somebody who is missing from the roll or wrongly listed.

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{ClaimId, CommunityId, FileId, RollId};
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::views::claims::SecondReview;
@@ -30,20 +31,25 @@ use crate::owners::claims::StoredFile;
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 pub(super) struct ClaimPath {
     /// The community's id.
-    pub(super) community: String,
+    #[param(value_type = String)]
+    pub(super) community: CommunityId,
     /// The claim's id.
-    pub(super) claim: String,
+    #[param(value_type = String)]
+    pub(super) claim: ClaimId,
 }
 
 /// Path parameters of a claim's document.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct ClaimFilePath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The claim's id.
-    claim: String,
+    #[param(value_type = String)]
+    claim: ClaimId,
     /// The document's id.
-    file: String,
+    #[param(value_type = String)]
+    file: FileId,
 }
 
 /// A person whom the roll lists as a right holder of the unit.
@@ -134,8 +140,8 @@ struct Rejection {
 struct Confirmation {
     /// The version of the roll on which the decision is based: the `base` that was shown with the
     /// claim.
-    #[schema(max_length = 40)]
-    base: String,
+    #[schema(value_type = String, max_length = 40)]
+    base: RollId,
     /// How the roll changes. `contact` changes only the phone number, `joins` adds a right holder,
     /// `replaces` replaces one or all right holders, and `new_unit` adds a unit. `identifies`
     /// names an owner who was unknown, which requires an uploaded file or `certificate`.
@@ -201,7 +207,7 @@ impl ListRow for claim::Claim {
     ];
     const ORDERS: &'static [Order<Self>] = &[
         Order::Natural("oldest"),
-        Order::Desc("newest", |claim| claim.id.clone()),
+        Order::Desc("newest", |claim| claim.id.to_string()),
         Order::Asc("address", |claim| to_unit_address(claim).sort_key()),
     ];
     const COLUMNS: &'static [Column<Self>] = &[
@@ -218,7 +224,7 @@ impl ListRow for claim::Claim {
     ];
 
     fn key(&self) -> Vec<String> {
-        vec![self.id.clone()]
+        vec![self.id.to_string()]
     }
 
     fn state(&self) -> &str {
@@ -359,7 +365,7 @@ fn show_claim(call: Call, path: PathParams<ClaimPath>) -> PendingAnswer {
                 answer: person.answer,
             }),
             files: details.files.into_iter().map(StoredFile::from).collect(),
-            base: details.roll_version,
+            base: details.roll_version.map(String::from),
             on_roll: details
                 .unit
                 .as_ref()

@@ -73,7 +73,7 @@ impl From<FlatPollStatus> for VoterInPoll {
             state: status.poll.phase(),
             title: status.poll.title_with_extent(),
             paper_only: status.poll.is_paper_only(),
-            poll: status.poll.row.id,
+            poll: status.poll.row.id.into(),
             made_by: status.credential_source,
             slip: status.slip.map(SlipListItem::from),
             papers: status

@@ -434,7 +434,7 @@ fn build_decision_item(
         unit: preview.unit(&draft.workbook, at).map(Into::into),
         names: accepted.map(|entry| names.owner_name(&entry.row.name)).collect(),
         reason: first.map(|recorded| recorded.reason.clone()).unwrap_or_default(),
-        by: first.map(|recorded| recorded.by.clone()).unwrap_or_default(),
+        by: first.map(|recorded| recorded.by.to_string()).unwrap_or_default(),
         decided_at: first.map(|recorded| to_rfc3339(recorded.at)).unwrap_or_default(),
     }
 }

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, ImportId};
 use yepiao_api::http::problem::{Code, Problem};
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::serde_name;
@@ -21,9 +22,11 @@ use crate::owners::rolls::views::ColumnMapping;
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct DecisionPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The import's id.
-    import: String,
+    #[param(value_type = String)]
+    import: ImportId,
     /// The decision's id.
     decision: String,
 }
@@ -152,7 +155,7 @@ where
         let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
         let (_, draft) = import::load(ctx, &access, &path.import)?;
         let origin =
-            decide::DecisionOrigin { id: ctx.new_id(), by: caller.account.clone(), at: ctx.now };
+            decide::DecisionOrigin { id: ctx.new_uuid(), by: caller.account.clone(), at: ctx.now };
         Ok((draft, origin))
     });
     let (draft, meta) = loaded_import.await?;

@@ -134,7 +134,7 @@ async fn list_import_changes(
         let key = |(position, _): &(usize, Change)| [position.saturating_add(1).to_string()];
         let page = Page::new(records, limit, key, |(_, change)| RollChange::from(change));
 
-        let base = diff.base.map(|base| base.id);
+        let base = diff.base.map(|base| base.id.into());
         let units_before = diff.units_before;
         reply::json(
             200,

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use actix_web::web;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, ImportId, RollId};
 use yepiao_api::http::problem::{Code, Problem};
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::Weights;
@@ -34,9 +35,11 @@ use crate::owners::rolls::views::{ColumnMapping, Sheet};
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 pub(super) struct ImportPath {
     /// The community's id.
-    pub(super) community: String,
+    #[param(value_type = String)]
+    pub(super) community: CommunityId,
     /// The import's id.
-    pub(super) import: String,
+    #[param(value_type = String)]
+    pub(super) import: ImportId,
 }
 
 /// Query parameters of an upload.
@@ -145,7 +148,7 @@ impl RollImport {
     fn new(row: Import, preview: Option<ImportPreview>) -> Self {
         let begun_at = to_rfc3339(row.begun_at);
         let Import { id, state, file_digest, begun_by, roll_id, base_id, .. } = row;
-        Self { id, state, file_digest, begun_by, begun_at, base: base_id, roll: roll_id, preview }
+        Self { id: id.into(), state, file_digest, begun_by: begun_by.into(), begun_at, base: base_id.map(String::from), roll: roll_id.map(String::from), preview }
     }
 }
 
@@ -209,7 +212,8 @@ struct CompleteImportBody {
     /// The id of the newest roll version. It is required if the roll changed after the upload. By
     /// sending it, the caller confirms that the changes made since the import's `base` version may
     /// be overwritten.
-    over: Option<String>,
+    #[schema(value_type = Option<String>)]
+    over: Option<RollId>,
     /// Whether units that are not in the file stay on the roll unchanged. Use it if the file covers
     /// only part of the community.
     #[serde(default)]
@@ -337,14 +341,14 @@ fn list_imports(
         let records = import::page(ctx, &access, &after, limit)?;
 
         let to_item = |row: ImportSummary| ImportListItem {
-            id: row.id,
+            id: row.id.into(),
             state: row.state,
-            begun_by: row.begun_by,
+            begun_by: row.begun_by.into(),
             begun_at: to_rfc3339(row.begun_at),
             ended_at: row.ended_at.map(to_rfc3339),
-            roll: row.roll_id,
+            roll: row.roll_id.map(String::from),
         };
-        reply::json(200, &Page::new(records, limit, |row| [row.id.clone()], to_item))
+        reply::json(200, &Page::new(records, limit, |row| [row.id.to_string()], to_item))
     })
 }
 

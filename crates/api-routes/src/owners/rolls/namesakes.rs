@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::RollId;
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::Address;
 use yepiao_api::{
@@ -71,8 +72,8 @@ impl From<QuestionDetails> for NamesakeQuestion {
 #[serde(deny_unknown_fields)]
 struct NamesakeAnswers {
     /// The `base` that came with the questions.
-    #[schema(max_length = 40)]
-    base: String,
+    #[schema(value_type = String, max_length = 40)]
+    base: RollId,
     /// At most one answer for each question.
     #[schema(min_items = 1, max_items = 200)]
     answers: Vec<NamesakeAnswer>,
@@ -141,7 +142,7 @@ fn list_namesakes(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
         let access = access::authorize(ctx, caller, &path.community, Right::SeeImports)?;
         let (base, questions) = namesakes::read_questions(ctx, &access)?;
         let items = questions.into_iter().map(NamesakeQuestion::from).collect();
-        reply::json(200, &NamesakeQuestions { base, items })
+        reply::json(200, &NamesakeQuestions { base: base.into(), items })
     })
 }
 
@@ -170,6 +171,6 @@ fn answer_namesakes(
         let answers = answers.collect::<Result<Vec<_>, Error>>()?;
 
         let version = namesakes::save_answers(ctx, &access, &base, &answers)?;
-        reply::json(200, &SavedNamesakeAnswers { version })
+        reply::json(200, &SavedNamesakeAnswers { version: version.into() })
     })
 }

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, UnitId};
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::views::rolls::Address;
@@ -29,9 +30,11 @@ use crate::owners::rolls::views::{LookupPurposeBody, RollEffects};
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct UnitPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The unit's id.
-    unit: String,
+    #[param(value_type = String)]
+    unit: UnitId,
 }
 
 /// Query parameters for filtering units.
@@ -62,7 +65,7 @@ pub(super) struct RollUnit {
 impl From<UnitSummary> for RollUnit {
     fn from(summary: UnitSummary) -> Self {
         Self {
-            id: summary.id,
+            id: summary.id.into(),
             unit: summary.unit.into(),
             purpose: summary.purpose,
             area_centi_m2: summary.area,

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, RollId};
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::{RollChange, RollVoter, Weights};
 use yepiao_api::{
@@ -24,18 +25,22 @@ use crate::owners::rolls::views::RollEffects;
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 pub(super) struct VersionPath {
     /// The community's id.
-    pub(super) community: String,
+    #[param(value_type = String)]
+    pub(super) community: CommunityId,
     /// The version's id.
-    pub(super) version: String,
+    #[param(value_type = String)]
+    pub(super) version: RollId,
 }
 
 /// Path parameters that identify a pair of voters who share some right holders.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct OverlapPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The version's id.
-    version: String,
+    #[param(value_type = String)]
+    version: RollId,
     /// The `pair` id from the list of overlaps.
     pair: String,
 }
@@ -46,8 +51,8 @@ struct OverlapPath {
 #[serde(deny_unknown_fields)]
 struct BaseVersionQuery {
     /// The id of the older version to compare with. Defaults to the previous version.
-    #[param(max_length = 64)]
-    since: Option<String>,
+    #[param(value_type = Option<String>, max_length = 64)]
+    since: Option<RollId>,
     /// The `next` value from the previous page. Omit it for the first page.
     #[param(max_length = 4000)]
     cursor: Option<String>,
@@ -87,7 +92,7 @@ impl RollVersion {
     pub(super) fn from_row(row: &Version) -> Result<Self> {
         let totals = rolls::read_totals(row)?;
         Ok(Self {
-            id: row.id.clone(),
+            id: row.id.to_string(),
             number: row.number,
             origin: row.origin,
             residential: totals.residential,
@@ -99,7 +104,7 @@ impl RollVersion {
             without_parking: totals.without_parking.into(),
             digest: row.digest.clone(),
             masked_digest: row.masked_digest.clone(),
-            made_by: row.made_by.clone(),
+            made_by: row.made_by.to_string(),
             made_at: to_rfc3339(row.made_at),
         })
     }
@@ -166,7 +171,7 @@ impl From<overlaps::Overlap> for Overlap {
     fn from(overlap: overlaps::Overlap) -> Self {
         let to_decision = |stored: overlaps::OverlapDecision| OverlapDecision {
             reason: stored.reason,
-            by: stored.decided_by,
+            by: stored.decided_by.into(),
             at: to_rfc3339(stored.decided_at),
         };
         Self {
@@ -284,7 +289,7 @@ fn list_changes(
         let [after] = page.after_key()?;
         let offset: usize = parse_cursor_key(&after, 0)?;
 
-        let changes = voters::load_changes(ctx, &access, &path.version, query.since.as_deref())?;
+        let changes = voters::load_changes(ctx, &access, &path.version, query.since.as_ref())?;
         let max_rows = usize::try_from(limit).unwrap_or(0);
         let records = changes
             .0
@@ -366,8 +371,8 @@ fn decide_overlap(
 #[schema(as = Restoration)]
 struct RestoreVersionBody {
     /// The id of the newest version that the caller has seen.
-    #[schema(max_length = 40)]
-    base: String,
+    #[schema(value_type = String, max_length = 40)]
+    base: RollId,
     /// The reason for restoring the version. It is stored with the new version.
     #[schema(min_length = 1, max_length = 1000, example = "收错了文件，只有一套房")]
     reason: String,

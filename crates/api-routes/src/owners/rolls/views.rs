@@ -121,7 +121,7 @@ impl From<&RecordedDecision> for DecisionView {
         };
         let id = recorded.id.clone();
         let reason = recorded.reason.clone();
-        let by = recorded.by.clone();
+        let by = recorded.by.to_string();
         Self { id, action, column, code, reason, by, at: to_rfc3339(recorded.at) }
     }
 }

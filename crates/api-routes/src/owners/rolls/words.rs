@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::CommunityId;
 use yepiao_api::http::reply;
 use yepiao_api::{
     Call, Code, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, add_routes,
@@ -14,7 +15,8 @@ use yepiao_flows::owners::rolls::words;
 #[derive(Debug, Deserialize, utoipa::IntoParams)]
 struct ReplacementPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The replacement's id.
     word: String,
 }
@@ -65,7 +67,7 @@ fn list_words(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
         let rows = words::list(ctx, &access)?.into_iter();
         let words = rows.map(|row| WordReplacement {
             id: row.id,
-            import: row.import_id,
+            import: row.import_id.into(),
             column: row.field,
             word: row.word,
             meaning: row.meaning,

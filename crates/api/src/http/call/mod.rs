@@ -22,6 +22,7 @@ use actix_web::http::Method;
 use actix_web::http::header::{self, HeaderMap};
 use actix_web::web::{self, Bytes};
 use actix_web::{FromRequest, HttpRequest, HttpResponse};
+use yepiao_store::ids::PollId;
 use yepiao_flows::Refusal;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::base::submission_limits::Submitter;
@@ -126,7 +127,7 @@ impl Call {
     }
 
     /// Returns the data needed to cast ballots in a poll that is or was open.
-    pub async fn casting_poll(&self, poll: &str) -> Result<Arc<casting::CastingPoll>, Problem> {
+    pub async fn casting_poll(&self, poll: &PollId) -> Result<Arc<casting::CastingPoll>, Problem> {
         let result = match self.ballot_queue() {
             Ok(queue) => queue.get_poll(poll.to_owned()).await,
             Err(failure) => Err(failure),
@@ -135,7 +136,7 @@ impl Call {
     }
 
     /// The claims of the request's voting token, if it is valid for this poll.
-    pub fn voter_claims(&self, poll: &str) -> Option<CastClaims> {
+    pub fn voter_claims(&self, poll: &PollId) -> Option<CastClaims> {
         self.service.tokens().verify_cast_token(
             poll,
             self.bearer_token.as_deref()?,

@@ -16,6 +16,7 @@ pub use actions::Action;
 
 use ring::digest::{SHA256, digest};
 use serde_json::{Map, Value};
+use yepiao_store::ids::AccountId;
 use yepiao_store::accounts::audit::{self, Entry};
 use yepiao_store::{self as store, Connection, StoreError, text_enum};
 
@@ -57,7 +58,7 @@ fn entry_digest(entry: &Entry) -> String {
 pub fn record(
     ctx: &mut Context<'_>,
     chain: &str,
-    account: Option<&str>,
+    account: Option<&AccountId>,
     action: Action,
     object: &str,
     details: &[(&str, Value)],
@@ -75,7 +76,7 @@ pub fn record(
         chain: chain.to_owned(),
         seq,
         at: ctx.now,
-        account_id: account.map(str::to_owned),
+        account_id: account.cloned(),
         action: action.as_str().to_owned(),
         object: object.to_owned(),
         details: Value::Object(details).to_string(),

@@ -8,6 +8,7 @@ mod totp;
 use rand_core::Rng as _;
 use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq as _;
+use yepiao_store::ids::AccountId;
 use yepiao_election::serial::typed_characters;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
@@ -41,12 +42,12 @@ struct Authenticator {
 }
 
 impl Authenticator {
-    fn load(ctx: &mut Context<'_>, account: &str) -> Result<Option<Self>> {
+    fn load(ctx: &mut Context<'_>, account: &AccountId) -> Result<Option<Self>> {
         let Some(sealed) = authenticator::find(ctx.conn, account)? else { return Ok(None) };
         Ok(Some(ctx.vault.open_json(StorageLocation(COLUMN, account), &sealed)?))
     }
 
-    fn seal(&self, ctx: &mut Context<'_>, account: &str) -> Result<String> {
+    fn seal(&self, ctx: &mut Context<'_>, account: &AccountId) -> Result<String> {
         Ok(ctx.vault.seal_json(ctx.rng, StorageLocation(COLUMN, account), self)?)
     }
 
@@ -86,7 +87,7 @@ fn generate_recovery_code(ctx: &mut Context<'_>) -> Zeroizing<String> {
     Zeroizing::new(format!("{a:04} {b:04} {c:04} {d:04}"))
 }
 
-pub(super) fn exists(ctx: &mut Context<'_>, account: &str) -> Result<bool> {
+pub(super) fn exists(ctx: &mut Context<'_>, account: &AccountId) -> Result<bool> {
     Ok(authenticator::find(ctx.conn, account)?.is_some())
 }
 
@@ -99,7 +100,7 @@ pub fn count_recovery_codes(ctx: &mut Context<'_>, caller: &Caller) -> Result<Op
 /// refusal is returned inside `Ok`, so that the attempt is counted.
 pub(super) fn check_code(
     ctx: &mut Context<'_>,
-    account: &str,
+    account: &AccountId,
     code: Option<&str>,
 ) -> Result<Result<(), Refusal>> {
     let Some(code) = code.map(normalize) else {
@@ -132,7 +133,7 @@ pub fn add(
     key: &str,
     app_code: &str,
 ) -> Result<Result<RecoveryCodes, Refusal>> {
-    let account = caller.account.as_str();
+    let account = &caller.account;
     if let Err(refusal) = sign_in::conclude(ctx, credentials.attempt, credentials.password_ok)? {
         return Ok(Err(refusal));
     }
@@ -168,7 +169,7 @@ pub fn remove(
     caller: &Caller,
     credentials: &Credentials<'_>,
 ) -> Result<Result<(), Refusal>> {
-    let account = caller.account.as_str();
+    let account = &caller.account;
     if let Err(refusal) = sign_in::conclude(ctx, credentials.attempt, credentials.password_ok)? {
         return Ok(Err(refusal));
     }
@@ -186,7 +187,7 @@ pub fn remove(
 
 /// Removes an app from the command line, and returns whether there was one. All sessions end,
 /// because the lost phone may be signed in.
-pub fn remove_lost(ctx: &mut Context<'_>, account: &str) -> Result<bool> {
+pub fn remove_lost(ctx: &mut Context<'_>, account: &AccountId) -> Result<bool> {
     account::lock(ctx.conn, account)?;
     if !authenticator::delete(ctx.conn, account)? {
         return Ok(false);
@@ -197,6 +198,6 @@ pub fn remove_lost(ctx: &mut Context<'_>, account: &str) -> Result<bool> {
     Ok(true)
 }
 
-fn log(ctx: &mut Context<'_>, by: Option<&str>, action: Action, account: &str) -> Result<()> {
+fn log(ctx: &mut Context<'_>, by: Option<&AccountId>, action: Action, account: &AccountId) -> Result<()> {
     audit::record(ctx, audit::SERVICE_CHAIN, by, action, account, &[])
 }

@@ -8,6 +8,7 @@
 
 use std::collections::BTreeSet;
 
+use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::spelling::name;
 use yepiao_assembly::term::Member;
@@ -28,7 +29,7 @@ use crate::{CommunityAccess, Context, Refusal, Result, Right};
 pub(crate) fn list_own_seats<'t>(
     ctx: &mut Context<'_>,
     stored_term: &'t StoredTerm,
-    account: &str,
+    account: &AccountId,
 ) -> Result<Vec<&'t Member>> {
     let term = &stored_term.term;
     let linked = stored_term.term.find_seat(account);
@@ -42,7 +43,7 @@ pub(crate) fn list_own_seats<'t>(
     let account_name = account::by_id(ctx.conn, account)?.map(|row| row.name).unwrap_or_default();
     let is_namesake = |member: &Member| {
         name::is_same(&member.name, &account_name)
-            || member.former_namesakes.iter().any(|id| id == account)
+            || member.former_namesakes.iter().any(|id| id == account.as_str())
     };
     Ok(term.sitting().filter(|member| member.account.is_none() && is_namesake(member)).collect())
 }
@@ -51,11 +52,11 @@ pub(crate) fn list_own_seats<'t>(
 fn list_seats_by_name(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
-    account: &str,
+    account: &AccountId,
 ) -> Result<Vec<String>> {
     let mut seats = list_own_seats(ctx, stored_term, account)?;
     seats.retain(|member| {
-        member.account.is_none() && member.former_namesakes.iter().all(|id| id != account)
+        member.account.is_none() && member.former_namesakes.iter().all(|id| id != account.as_str())
     });
     Ok(seats.into_iter().map(|member| member.id.clone()).collect())
 }
@@ -64,7 +65,7 @@ fn list_seats_by_name(
 ///
 /// This stops a member from escaping recall restrictions by changing their name. It locks
 /// communities, so call it before locking the account.
-pub(crate) fn record_former_name(ctx: &mut Context<'_>, account: &str) -> Result<()> {
+pub(crate) fn record_former_name(ctx: &mut Context<'_>, account: &AccountId) -> Result<()> {
     let memberships = membership::list_by_account(ctx.conn, account)?;
     for community in memberships.into_iter().map(|held| held.community_id).collect::<BTreeSet<_>>()
     {
@@ -78,7 +79,7 @@ pub(crate) fn record_former_name(ctx: &mut Context<'_>, account: &str) -> Result
         for member in
             stored_term.term.members.iter_mut().filter(|member| seats.contains(&member.id))
         {
-            member.former_namesakes.push(account.to_owned());
+            member.former_namesakes.push(account.to_string());
         }
         stored_term.save(ctx)?;
     }
@@ -98,7 +99,7 @@ pub(crate) fn is_being_recalled(
 fn list_recalls_against(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
-    account: &str,
+    account: &AccountId,
 ) -> Result<Vec<RunningPoll>> {
     let seats = list_own_seats(ctx, stored_term, account)?;
     if seats.is_empty() {
@@ -114,7 +115,7 @@ fn list_recalls_against(
 pub(crate) fn is_account_being_recalled(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
-    account: &str,
+    account: &AccountId,
 ) -> Result<bool> {
     Ok(!list_recalls_against(ctx, stored_term, account)?.is_empty())
 }
@@ -147,11 +148,11 @@ pub(crate) fn check_may_change_staff(
 pub(crate) fn check_may_displace(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    account: &str,
+    account: &AccountId,
 ) -> Result<()> {
     let Some(stored_term) = find_current(ctx, access.community())? else { return Ok(()) };
     let term = &stored_term.term;
-    let caller = access.caller().account.as_str();
+    let caller = &access.caller().account;
     if account == caller || !term.is_caretaker(caller) || term.find_seat(account).is_none() {
         return Ok(());
     }
@@ -169,8 +170,8 @@ pub(crate) fn check_may_displace(
 /// Whether this is the account of a member whose recall is public, and neither final nor cancelled.
 pub(crate) fn is_under_recall(
     ctx: &mut Context<'_>,
-    community: &str,
-    account: &str,
+    community: &CommunityId,
+    account: &AccountId,
 ) -> Result<bool> {
     let Some(stored_term) = find_current(ctx, community)? else { return Ok(false) };
     Ok(list_recalls_against(ctx, &stored_term, account)?.iter().any(|poll| poll.is_public))
@@ -201,7 +202,7 @@ pub(crate) fn check_right_not_suspended(
     }
 }
 
-fn find_ended_term(ctx: &mut Context<'_>, community: &str) -> Result<Option<StoredTerm>> {
+fn find_ended_term(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<StoredTerm>> {
     let Some(stored_term) = find_current(ctx, community)? else { return Ok(None) };
     let (_, today) = load_law_and_today(ctx, community)?;
     Ok(stored_term.term.has_ended(today).then_some(stored_term))

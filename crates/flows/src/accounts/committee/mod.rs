@@ -23,6 +23,7 @@ pub use roles::{hand_over, invite_member, list_leaving_staff, needs_caretaker};
 pub(crate) use running_polls::note_recall_drafts;
 pub use running_polls::{PollPurpose, RunningPoll, list_running_polls};
 pub(crate) use titles::{Titles, is_link_to_committee, load_titles};
+use yepiao_store::ids::{CommunityId, TermId};
 use yepiao_assembly::duties::Law;
 use yepiao_assembly::term::Term;
 use yepiao_store::Millis;
@@ -38,8 +39,8 @@ const CONTENT_COLUMN: &str = "terms.content";
 /// A term with its content decrypted.
 #[derive(Clone)]
 pub struct StoredTerm {
-    pub id: String,
-    pub community: String,
+    pub id: TermId,
+    pub community: CommunityId,
     /// The term's number among those recorded in this service. The community may have had earlier,
     /// unrecorded terms.
     pub number: i64,
@@ -71,7 +72,7 @@ impl StoredTerm {
 /// The community's law, and the local date at the time `at`.
 pub(crate) fn load_law_and_day(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     at: Millis,
 ) -> Result<(&'static Law, Date)> {
     let community = community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
@@ -79,7 +80,7 @@ pub(crate) fn load_law_and_day(
 }
 
 /// The community's law and today's date.
-pub fn load_law_and_today(ctx: &mut Context<'_>, community: &str) -> Result<(&'static Law, Date)> {
+pub fn load_law_and_today(ctx: &mut Context<'_>, community: &CommunityId) -> Result<(&'static Law, Date)> {
     let now = ctx.now;
     load_law_and_day(ctx, community, now)
 }
@@ -87,7 +88,7 @@ pub fn load_law_and_today(ctx: &mut Context<'_>, community: &str) -> Result<(&'s
 /// The terms whose number is less than `before`, newest first.
 pub fn list_terms(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     before: i64,
     limit: i64,
 ) -> Result<Vec<StoredTerm>> {
@@ -98,34 +99,34 @@ pub fn list_terms(
 }
 
 /// The newest term, even if it has ended.
-pub fn find_current(ctx: &mut Context<'_>, community: &str) -> Result<Option<StoredTerm>> {
+pub fn find_current(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<StoredTerm>> {
     Ok(list_terms(ctx, community, i64::MAX, 1)?.pop())
 }
 
 /// Returns the current term. Refused if there is none or it has ended.
-pub(crate) fn require_current(ctx: &mut Context<'_>, community: &str) -> Result<StoredTerm> {
+pub(crate) fn require_current(ctx: &mut Context<'_>, community: &CommunityId) -> Result<StoredTerm> {
     let stored_term = find_current(ctx, community)?.ok_or(Refusal::NoTerm)?;
     let (_, today) = load_law_and_today(ctx, community)?;
     if stored_term.term.has_ended(today) { Err(Refusal::TermEnded.into()) } else { Ok(stored_term) }
 }
 
-pub fn load_term(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<StoredTerm> {
+pub fn load_term(ctx: &mut Context<'_>, community: &CommunityId, id: &TermId) -> Result<StoredTerm> {
     let row = term::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
     StoredTerm::open(ctx, row)
 }
 
 /// Like [`find_current`], but nobody else can change or add a term until the transaction ends.
-pub(crate) fn lock_current(ctx: &mut Context<'_>, community: &str) -> Result<Option<StoredTerm>> {
+pub(crate) fn lock_current(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<StoredTerm>> {
     community::lock(ctx.conn, community)?;
     find_current(ctx, community)
 }
 
 /// Locks a term that the caller wants to change. Refused if a later one exists, or if the caller's
 /// recall is being voted on.
-pub fn lock_term(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<StoredTerm> {
+pub fn lock_term(ctx: &mut Context<'_>, access: &CommunityAccess, id: &TermId) -> Result<StoredTerm> {
     load_term(ctx, access.community(), id)?;
     let stored_term = lock_current(ctx, access.community())?
-        .filter(|current| current.id == id)
+        .filter(|current| current.id == *id)
         .ok_or(Refusal::TermReplaced)?;
     guards::check_no_own_recall(ctx, access, &stored_term)?;
     Ok(stored_term)
@@ -135,7 +136,7 @@ pub fn lock_term(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> R
 /// members' flats and invitations, which are no longer needed.
 pub(crate) fn insert_term(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     previous: Option<StoredTerm>,
     mut term: Term,
 ) -> Result<StoredTerm> {
@@ -159,7 +160,7 @@ pub(crate) fn insert_term(
         previous.save(ctx)?;
     }
 
-    let id = ctx.new_id();
+    let id: TermId = ctx.new_id();
     let content = ctx.vault.seal_json(ctx.rng, StorageLocation(CONTENT_COLUMN, &id), &term)?;
     let row = TermRow {
         id,

@@ -5,6 +5,7 @@
 //! possible only once a new chair can sign in.
 
 use jiff::civil::Date;
+use yepiao_store::ids::{AccountId, CommunityId, InvitationId};
 use yepiao_assembly::term::proposal::Side;
 use yepiao_assembly::term::{Caretaker, HandOver, Member, Office, Standing, Term};
 use yepiao_store::accounts::invitation::{self, Grant, Invitation};
@@ -45,24 +46,24 @@ pub(crate) fn check_may_replace_account(
 
 pub(super) fn list_roles(
     ctx: &mut Context<'_>,
-    community: &str,
-    account: &str,
+    community: &CommunityId,
+    account: &AccountId,
 ) -> Result<Vec<Membership>> {
     let mut memberships = membership::list_in_community(ctx.conn, community, account)?;
     memberships.retain(|membership| COMMITTEE_ROLES.contains(&membership.role));
     Ok(memberships)
 }
 
-pub(crate) fn is_chair(ctx: &mut Context<'_>, community: &str, account: &str) -> Result<bool> {
+pub(crate) fn is_chair(ctx: &mut Context<'_>, community: &CommunityId, account: &AccountId) -> Result<bool> {
     Ok(list_roles(ctx, community, account)?.iter().any(|membership| membership.role == Role::Chair))
 }
 
 /// Gives an account this committee role and removes its other one. `None` removes both.
 fn set_role(
     ctx: &mut Context<'_>,
-    community: &str,
-    actor: Option<&str>,
-    account: &str,
+    community: &CommunityId,
+    actor: Option<&AccountId>,
+    account: &AccountId,
     role: Option<Role>,
 ) -> Result<()> {
     let current_roles = list_roles(ctx, community, account)?;
@@ -74,7 +75,7 @@ fn set_role(
             version: 1,
             buildings: "[]".to_owned(),
             property_staff: current_roles.iter().any(|other| other.property_staff),
-            granted_by: actor.map(str::to_owned),
+            granted_by: actor.cloned(),
             granted_at: ctx.now,
         };
         membership::add(ctx.conn, &row)?;
@@ -108,26 +109,26 @@ fn set_role(
 pub(crate) fn sync_roles_with_offices(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
-    actor: Option<&str>,
+    actor: Option<&AccountId>,
 ) -> Result<()> {
-    let community = stored_term.community.as_str();
+    let community = &stored_term.community;
     let mut members_with_roles = Vec::new();
     for member in stored_term.term.sitting() {
-        if let Some(account) = member.account.as_deref()
-            && !list_roles(ctx, community, account)?.is_empty()
+        if let Some(account) = member.account.as_ref().map(AccountId::new)
+            && !list_roles(ctx, community, &account)?.is_empty()
         {
             members_with_roles.push((member.office, account));
         }
     }
 
     members_with_roles.sort_by_key(|(office, _)| *office);
-    let Some((&(highest_office, first), others)) = members_with_roles.split_first() else {
+    let Some(((highest_office, first), others)) = members_with_roles.split_first() else {
         return Ok(());
     };
 
     // Without a director, the highest-ranking member becomes chair, but only if the community has
     // no other chair.
-    if highest_office == Office::Director
+    if *highest_office == Office::Director
         || membership::count(ctx.conn, community, Role::Chair)? == 0
     {
         set_role(ctx, community, actor, first, Some(Role::Chair))?;
@@ -140,10 +141,10 @@ pub(crate) fn sync_roles_with_offices(
 
 pub(crate) fn withdraw_invitation(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     member: &mut Member,
 ) -> Result<()> {
-    if let Some(id) = member.invitation.take() {
+    if let Some(id) = member.invitation.take().map(InvitationId::new) {
         invitation::withdraw(ctx.conn, community, &id)?;
     }
     Ok(())
@@ -154,12 +155,12 @@ pub(crate) fn withdraw_invitation(
 fn withdraw_invitations_by(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
-    account: &str,
+    account: &AccountId,
 ) -> Result<()> {
     let mut links = invitation::page(ctx.conn, &stored_term.community, "", i64::MAX)?;
-    links.retain(|link| link.invited_by.as_deref() == Some(account));
+    links.retain(|link| link.invited_by.as_ref() == Some(account));
     for member in &mut stored_term.term.members {
-        if links.iter().any(|link| member.invitation.as_ref() == Some(&link.id)) {
+        if links.iter().any(|link| member.invitation.as_deref() == Some(link.id.as_str())) {
             withdraw_invitation(ctx, &stored_term.community, member)?;
         }
     }
@@ -170,12 +171,12 @@ fn withdraw_invitations_by(
 pub(crate) fn end_access(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
-    actor: Option<&str>,
+    actor: Option<&AccountId>,
     id: &str,
 ) -> Result<()> {
     let Some(member) = stored_term.term.find_member_mut(id) else { return Ok(()) };
     withdraw_invitation(ctx, &stored_term.community, member)?;
-    if let Some(account) = member.account.clone() {
+    if let Some(account) = member.account.as_ref().map(AccountId::new) {
         set_role(ctx, &stored_term.community, actor, &account, None)?;
         withdraw_invitations_by(ctx, stored_term, &account)?;
     }
@@ -186,17 +187,17 @@ pub(crate) fn end_access(
 pub(crate) fn restore_access(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
-    actor: Option<&str>,
+    actor: Option<&AccountId>,
     id: &str,
 ) -> Result<()> {
     if let Some(account) = stored_term
         .term
         .sitting()
         .find(|member| member.id == id)
-        .and_then(|member| member.account.as_deref())
-        && list_roles(ctx, &stored_term.community, account)?.is_empty()
+        .and_then(|member| member.account.as_ref().map(AccountId::new))
+        && list_roles(ctx, &stored_term.community, &account)?.is_empty()
     {
-        set_role(ctx, &stored_term.community, actor, account, Some(Role::Member))?;
+        set_role(ctx, &stored_term.community, actor, &account, Some(Role::Member))?;
     }
     sync_roles_with_offices(ctx, stored_term, actor)
 }
@@ -206,7 +207,7 @@ pub(crate) fn check_linkable(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
     id: &str,
-    account: &str,
+    account: &AccountId,
 ) -> Result<()> {
     if stored_term.term.find_seat(account).is_some()
         || list_roles(ctx, &stored_term.community, account)?.is_empty()
@@ -229,14 +230,14 @@ pub(crate) fn check_linkable(
 pub(crate) fn link_staff_account(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
-    actor: &str,
+    actor: &AccountId,
     id: &str,
-    account: &str,
+    account: &AccountId,
 ) -> Result<()> {
     check_linkable(ctx, stored_term, id, account)?;
     let member = stored_term.term.find_member_mut(id).ok_or(Refusal::NotSitting)?;
     withdraw_invitation(ctx, &stored_term.community, member)?;
-    if let Some(earlier) = member.account.replace(account.to_owned()) {
+    if let Some(earlier) = member.account.replace(account.to_string()).map(AccountId::new) {
         set_role(ctx, &stored_term.community, Some(actor), &earlier, None)?;
     }
     Ok(())
@@ -283,7 +284,7 @@ fn check_may_invite(
     };
 
     let held_roles = match &member.account {
-        Some(account) => list_roles(ctx, access.community(), account)?,
+        Some(account) => list_roles(ctx, access.community(), &AccountId::new(account))?,
         None => Vec::new(),
     };
     // Accepting the link will replace the member's current account.
@@ -336,7 +337,7 @@ pub fn invite_member(
             role,
             Some(member.name.chars().take(crate::base::fields::MAX_NAME_LEN).collect()),
         )?;
-        member.invitation = Some(link.id.clone());
+        member.invitation = Some(link.id.to_string());
         member.is_invited_by_chair = is_by_chair;
         link
     } else {
@@ -345,10 +346,10 @@ pub fn invite_member(
         }
 
         if let Some(earlier) = &stored_term.term.caretaker {
-            invitation::withdraw(ctx.conn, community, &earlier.invitation)?;
+            invitation::withdraw(ctx.conn, community, &InvitationId::new(&earlier.invitation))?;
         }
         let link = create_link(ctx, Role::Chair, None)?;
-        stored_term.term.caretaker = Some(Caretaker { invitation: link.id.clone(), account: None });
+        stored_term.term.caretaker = Some(Caretaker { invitation: link.id.to_string(), account: None });
         link
     };
 
@@ -367,30 +368,30 @@ pub(crate) enum Inviter {
 /// Returns `None` if the invitation does not belong to the current term.
 pub(crate) fn find_inviter(
     ctx: &mut Context<'_>,
-    community: &str,
-    id: &str,
+    community: &CommunityId,
+    id: &InvitationId,
 ) -> Result<Option<Inviter>> {
     let Some(StoredTerm { term, .. }) = find_current(ctx, community)? else { return Ok(None) };
-    if let Some(member) = term.sitting().find(|member| member.invitation.as_deref() == Some(id)) {
+    if let Some(member) = term.sitting().find(|member| member.invitation.as_deref() == Some(id.as_str())) {
         return Ok(Some(if member.is_invited_by_chair {
             Inviter::Chair
         } else {
             Inviter::Supervisor
         }));
     }
-    Ok(term.caretaker.filter(|caretaker| caretaker.invitation == id).map(|_| Inviter::Supervisor))
+    Ok(term.caretaker.filter(|caretaker| caretaker.invitation == id.as_str()).map(|_| Inviter::Supervisor))
 }
 
 /// Records a chair whom an office's staff invited without naming a seat. Such a chair is
 /// effectively a caretaker, invited through a different route.
 fn note_invited_chair(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     link: &Invitation,
-    account: &str,
+    account: &AccountId,
 ) -> Result<()> {
     let Some(inviter) =
-        link.invited_by.as_deref().filter(|_| link.role == Grant::Role(Role::Chair))
+        link.invited_by.as_ref().filter(|_| link.role == Grant::Role(Role::Chair))
     else {
         return Ok(());
     };
@@ -399,19 +400,19 @@ fn note_invited_chair(
     }
 
     let Some(mut stored_term) = lock_current(ctx, community)? else { return Ok(()) };
-    stored_term.term.caretakers.push(account.to_owned());
+    stored_term.term.caretakers.push(account.to_string());
     stored_term.save(ctx)
 }
 
 /// Links the account that accepted an invitation to its member or caretaker.
 pub(crate) fn link_account(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     link: &Invitation,
-    account: &str,
+    account: &AccountId,
 ) -> Result<()> {
     let invitation = link.id.as_str();
-    if find_inviter(ctx, community, invitation)?.is_none() {
+    if find_inviter(ctx, community, &link.id)?.is_none() {
         return note_invited_chair(ctx, community, link, account);
     }
 
@@ -419,8 +420,8 @@ pub(crate) fn link_account(
     if let Some(caretaker) =
         stored_term.term.caretaker.as_mut().filter(|caretaker| caretaker.invitation == invitation)
     {
-        caretaker.account = Some(account.to_owned());
-        stored_term.term.caretakers.push(account.to_owned());
+        caretaker.account = Some(account.to_string());
+        stored_term.term.caretakers.push(account.to_string());
         return stored_term.save(ctx);
     }
 
@@ -428,7 +429,7 @@ pub(crate) fn link_account(
     if stored_term
         .term
         .sitting()
-        .any(|member| !is_invited(member) && member.account.as_deref() == Some(account))
+        .any(|member| !is_invited(member) && member.account.as_deref() == Some(account.as_str()))
     {
         return Err(Refusal::RoleHeld.into());
     }
@@ -440,7 +441,7 @@ pub(crate) fn link_account(
     // Remove the role of the member's previous account. Otherwise it would keep access after the
     // member leaves.
     if let Some(earlier) =
-        member.account.replace(account.to_owned()).filter(|earlier| earlier != account)
+        member.account.replace(account.to_string()).map(AccountId::new).filter(|earlier| earlier != account)
     {
         set_role(ctx, community, Some(account), &earlier, None)?;
     }
@@ -474,19 +475,19 @@ pub fn list_leaving_staff(
 }
 
 /// Whether an account keeps its role in a hand-over.
-fn keeps_role(term: &Term, today: Date, account: &str) -> bool {
+fn keeps_role(term: &Term, today: Date, account: &AccountId) -> bool {
     if term.has_ended(today) {
         term.caretaker
             .as_ref()
-            .is_some_and(|caretaker| caretaker.account.as_deref() == Some(account))
+            .is_some_and(|caretaker| caretaker.account.as_deref() == Some(account.as_str()))
     } else {
-        term.sitting().any(|member| member.account.as_deref() == Some(account))
+        term.sitting().any(|member| member.account.as_deref() == Some(account.as_str()))
     }
 }
 
 /// Whether a chair with this account can take over. During the term, a caretaker who was given a
 /// seat cannot.
-pub(crate) fn is_successor(term: &Term, today: Date, chair: &str) -> bool {
+pub(crate) fn is_successor(term: &Term, today: Date, chair: &AccountId) -> bool {
     keeps_role(term, today, chair) && (term.has_ended(today) || !term.is_caretaker(chair))
 }
 
@@ -497,9 +498,9 @@ pub fn hand_over(
     stored_term: &mut StoredTerm,
 ) -> Result<()> {
     let community = access.community();
-    let actor = Some(access.caller().account.as_str());
+    let actor = Some(&access.caller().account);
     let leaving_staff = list_leaving_staff(ctx, stored_term)?.ok_or(Refusal::NoSuccessor)?;
-    let givers: Vec<String> =
+    let givers: Vec<AccountId> =
         leaving_staff.into_iter().map(|row| row.membership.account_id).collect();
     for account in &givers {
         set_role(ctx, community, actor, account, None)?;
@@ -510,7 +511,8 @@ pub fn hand_over(
         let mut chairs = sides::list_accounts(ctx, community, Role::Chair)?;
         chairs.sort_by_key(|chair| stored_term.term.find_seat(chair).map(|member| member.office));
         let taker = chairs.into_iter().next().ok_or(Refusal::NoSuccessor)?;
-        stored_term.term.hand_overs.push(HandOver { day: today, givers, taker });
+        let givers = givers.into_iter().map(String::from).collect();
+        stored_term.term.hand_overs.push(HandOver { day: today, givers, taker: taker.into() });
     }
 
     if !stored_term.term.has_ended(today) {

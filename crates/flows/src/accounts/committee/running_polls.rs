@@ -1,5 +1,6 @@
 //! Finds the running polls that elect or recall members of the committee.
 
+use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::meaning::PollMeaning;
@@ -43,7 +44,7 @@ impl PollPurpose {
 
 /// A poll about the committee that is neither final nor cancelled.
 pub struct RunningPoll {
-    pub id: String,
+    pub id: PollId,
     pub title: String,
     pub purpose: PollPurpose,
     pub is_public: bool,
@@ -69,7 +70,7 @@ fn list_recalled_members(stored_term: &StoredTerm, recalls: &[RecallItem<'_>]) -
 pub(crate) fn note_recall_drafts(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
+    poll: &PollId,
     recalls: &[RecallItem<'_>],
 ) -> Result<()> {
     if recalls.is_empty() {

@@ -2,6 +2,7 @@
 //! committee is functioning. A change of power needs both sides.
 
 use jiff::ToSpan as _;
+use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_assembly::term::proposal::{Proposal, Side};
 use yepiao_store::accounts::{account, membership};
 use yepiao_store::base::cursor::StaffCursor;
@@ -28,9 +29,9 @@ pub(crate) enum CommitteeStatus {
 
 pub(super) fn list_accounts(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     role: Role,
-) -> Result<Vec<String>> {
+) -> Result<Vec<AccountId>> {
     let staff = membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)?
         .into_iter()
         .map(|row| row.membership);
@@ -80,7 +81,7 @@ pub(crate) fn find_side(access: &CommunityAccess, stored_term: Option<&StoredTer
 }
 
 /// Whether an account supervises the community, by its role or through an office.
-pub(crate) fn supervises(ctx: &mut Context<'_>, community: &str, account: &str) -> Result<bool> {
+pub(crate) fn supervises(ctx: &mut Context<'_>, community: &CommunityId, account: &AccountId) -> Result<bool> {
     Ok(membership::list_in_community(ctx.conn, community, account)?
         .iter()
         .any(|held| held.role == Role::Supervisor)
@@ -90,12 +91,12 @@ pub(crate) fn supervises(ctx: &mut Context<'_>, community: &str, account: &str) 
 /// Whether anybody supervises the community, apart from the account `except`.
 pub(crate) fn has_supervisor(
     ctx: &mut Context<'_>,
-    community: &str,
-    except: Option<&str>,
+    community: &CommunityId,
+    except: Option<&AccountId>,
 ) -> Result<bool> {
     Ok(list_accounts(ctx, community, Role::Supervisor)?
         .iter()
-        .any(|account| Some(account.as_str()) != except)
+        .any(|account| Some(account) != except)
         || offices::has_other_supervising_staff(ctx, community, except)?)
 }
 
@@ -108,7 +109,8 @@ pub(crate) fn is_second_party(
     proposal: &Proposal,
 ) -> Result<bool> {
     let caller = access.caller();
-    if caller.account == proposal.by {
+    let proposer = AccountId::new(&proposal.by);
+    if caller.account == proposer {
         return Ok(false);
     }
 
@@ -120,7 +122,7 @@ pub(crate) fn is_second_party(
         Side::Street => {
             caller.is_operator
                 && !proposal.is_in_force()
-                && !has_supervisor(ctx, access.community(), Some(&proposal.by))?
+                && !has_supervisor(ctx, access.community(), Some(&proposer))?
         }
     })
 }
@@ -130,10 +132,10 @@ pub(crate) fn is_second_party(
 fn is_outside_appointee(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
-    account: &str,
+    account: &AccountId,
 ) -> Result<bool> {
     let term = &stored_term.term;
-    let community = stored_term.community.as_str();
+    let community = &stored_term.community;
     if term.find_seat(account).is_some() {
         return Ok(false);
     }
@@ -164,7 +166,7 @@ pub(super) fn acts_as_caretaker(
     access: &CommunityAccess,
     stored_term: &StoredTerm,
 ) -> Result<bool> {
-    let caller = access.caller().account.as_str();
+    let caller = &access.caller().account;
     if stored_term.term.find_seat(caller).is_some() {
         return Ok(false);
     }

@@ -1,6 +1,7 @@
 //! Chooses the display titles for the roles `chair` and `member`. They are 组长 and 成员 in a
 //! preparatory group, and 主任 and 委员 in a committee.
 
+use yepiao_store::ids::{CommunityId, InvitationId};
 use yepiao_assembly::term::Office;
 
 use crate::accounts::committee::{StoredTerm, find_current, load_law_and_today, sides};
@@ -53,14 +54,14 @@ pub(crate) fn load_titles(ctx: &mut Context<'_>, access: &CommunityAccess) -> Re
 /// Whether the holder of this invitation joins a committee's staff.
 pub(crate) fn is_link_to_committee(
     ctx: &mut Context<'_>,
-    community: &str,
-    invitation: &str,
+    community: &CommunityId,
+    invitation: &InvitationId,
 ) -> Result<bool> {
     let Some(stored_term) = find_current(ctx, community)? else { return Ok(false) };
     let term = &stored_term.term;
-    if term.caretaker.as_ref().is_some_and(|caretaker| caretaker.invitation == invitation) {
+    if term.caretaker.as_ref().is_some_and(|caretaker| caretaker.invitation == invitation.as_str()) {
         return Ok(false);
     }
-    Ok(term.sitting().any(|member| member.invitation.as_deref() == Some(invitation))
+    Ok(term.sitting().any(|member| member.invitation.as_deref() == Some(invitation.as_str()))
         || is_committee_in_charge(ctx, &stored_term)?)
 }

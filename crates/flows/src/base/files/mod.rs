@@ -11,6 +11,7 @@ pub mod room;
 
 pub use media::MediaType;
 use ring::digest::{SHA256, digest};
+use yepiao_store::ids::{CommunityId, FileId};
 use yepiao_store::Millis;
 use yepiao_store::base::file::{self, File, OwnerKind, StoredMediaType};
 use zeroize::Zeroizing;
@@ -196,7 +197,7 @@ pub fn sanitise(
 /// object that owns it.
 pub fn save(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     Owner(kind, owner): Owner<'_>,
     upload: &SanitisedFile,
     expires_at: Option<Millis>,
@@ -239,12 +240,12 @@ pub fn list(ctx: &mut Context<'_>, Owner(kind, owner): Owner<'_>) -> Result<Vec<
 pub fn open(
     ctx: &mut Context<'_>,
     owner: Owner<'_>,
-    id: &str,
+    id: &FileId,
 ) -> Result<(File, Zeroizing<Vec<u8>>)> {
-    let row = list(ctx, owner)?.into_iter().find(|row| row.id == id).ok_or(Error::NotFound)?;
+    let row = list(ctx, owner)?.into_iter().find(|row| row.id == *id).ok_or(Error::NotFound)?;
     let Some(sealed) = file::content(ctx.conn, id)? else {
         // Either the file was deleted between the two queries, or the database is damaged.
-        let is_deleted = list(ctx, owner)?.iter().all(|row| row.id != id);
+        let is_deleted = list(ctx, owner)?.iter().all(|row| row.id != *id);
         return Err(if is_deleted {
             Error::NotFound
         } else {
@@ -277,13 +278,13 @@ pub fn copy(
     Ok(file::add(ctx.conn, &row, &sealed)?)
 }
 
-pub fn delete(ctx: &mut Context<'_>, owner: Owner<'_>, id: &str) -> Result<()> {
-    let row = list(ctx, owner)?.into_iter().find(|row| row.id == id).ok_or(Error::NotFound)?;
+pub fn delete(ctx: &mut Context<'_>, owner: Owner<'_>, id: &FileId) -> Result<()> {
+    let row = list(ctx, owner)?.into_iter().find(|row| row.id == *id).ok_or(Error::NotFound)?;
     Ok(file::remove(ctx.conn, &[row.id])?)
 }
 
 pub(crate) fn delete_all(ctx: &mut Context<'_>, Owner(kind, owner): Owner<'_>) -> Result<()> {
-    let ids: Vec<String> =
+    let ids: Vec<FileId> =
         file::list(ctx.conn, kind.owner_kind(), owner)?.into_iter().map(|row| row.id).collect();
     Ok(file::remove(ctx.conn, &ids)?)
 }

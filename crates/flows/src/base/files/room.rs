@@ -1,6 +1,7 @@
 //! Disk space limits. Every upload must pass [`check`] before it is stored, but ballots are exempt.
 //! Uploads are refused early enough to leave space for the ballots of all announced and open polls.
 
+use yepiao_store::ids::CommunityId;
 use yepiao_store::base::budget_limit::{self, LimitName, SERVICE_SCOPE, StoredLimit};
 use yepiao_store::base::disk::{self, Disk};
 use yepiao_store::base::stored_bytes::{self, StoredBytes};
@@ -47,7 +48,7 @@ impl Storage {
     pub fn new(
         options: Limits,
         stored: &[StoredLimit],
-        estate: &str,
+        estate: &CommunityId,
         count: Option<&StoredBytes>,
         import_bytes: i64,
     ) -> Self {
@@ -55,7 +56,7 @@ impl Storage {
         let initial_bytes = count.map_or(0, |count| count.initial_bytes);
 
         let has_own_quota =
-            stored.iter().any(|limit| limit.scope == estate && limit.name == LimitName::EstateMib);
+            stored.iter().any(|limit| limit.scope == estate.as_str() && limit.name == LimitName::EstateMib);
         let min_quota = if has_own_quota { 0 } else { initial_bytes.saturating_mul(2) };
         let quota_bytes =
             mib_to_bytes(options.with_stored(stored, estate).estate_mib).max(min_quota);
@@ -140,7 +141,7 @@ fn check_reserve(ctx: &mut Context<'_>, bytes: usize, usable_reserve_bytes: u64)
 /// Refuses an upload that does not fit on the disk or in the community's quota.
 pub fn check(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     bytes: usize,
     allowance: Allowance,
 ) -> Result<()> {
@@ -148,8 +149,8 @@ pub fn check(
 
     let estate = stored_bytes::find_payer(ctx.conn, community)?;
     let stored = budget_limit::list_for(ctx.conn, &estate)?;
-    let count = stored_bytes::list(ctx.conn, &[estate.as_str()])?.pop();
-    let imports = stored_bytes::list_import_bytes(ctx.conn, &[community, estate.as_str()])?;
+    let count = stored_bytes::list(ctx.conn, &[&estate])?.pop();
+    let imports = stored_bytes::list_import_bytes(ctx.conn, &[community, &estate])?;
     let import_bytes = imports.iter().map(|(_, bytes)| *bytes).fold(0, i64::saturating_add);
     let Storage { used_bytes, quota_bytes } =
         Storage::new(ctx.budgets, &stored, &estate, count.as_ref(), import_bytes);

@@ -1,6 +1,7 @@
 //! Confirms a claim, which creates the next version of the roll.
 
 use serde_json::Value;
+use yepiao_store::ids::{ClaimId, CommunityId, OwnerId, RollId};
 use yepiao_assembly::message::set::Decision as Notice;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::{AreaBasis, UnitAddress, UnitUse};
@@ -80,9 +81,9 @@ const fn field_error(field: &'static str, reason: FieldFault) -> Refusal {
 pub fn confirm(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &ClaimId,
     version: i64,
-    base: &str,
+    base: &RollId,
     roll_change: &RollChange,
     answer: &str,
 ) -> Result<Claim> {
@@ -117,13 +118,9 @@ pub fn confirm(
         }
         None => {
             let latest = rolls::lock_latest_version(ctx, access.community())?
-                .filter(|latest| latest.id == base)
+                .filter(|latest| latest.id == *base)
                 .ok_or(Refusal::Stale)?;
-            let update = PhoneUpdate {
-                holder: holder.clone(),
-                given: Some(given),
-                ..PhoneUpdate::default()
-            };
+            let update = PhoneUpdate::new(holder.clone(), Some(given));
             phone_changes::save(ctx, access, cause, &[update])?;
             latest.id
         }
@@ -152,7 +149,7 @@ pub fn confirm(
 
     let details: [(&str, Value); 3] = [
         ("becomes", roll_change.as_str().into()),
-        ("roll", roll_id.into()),
+        ("roll", roll_id.as_str().into()),
         ("objections", objection_count.into()),
     ];
     audit::record_in_community(ctx, access, Action::ClaimConfirmed, id, &details)?;
@@ -179,7 +176,7 @@ fn build_unit_content(
     unit: &UnitAddress,
     person: &PersonalData,
     roll_change: &RollChange,
-) -> Result<(Option<UnitContent>, String)> {
+) -> Result<(Option<UnitContent>, OwnerId)> {
     let community = access.community();
     let current = rolls::amend::find_unit(ctx, community, unit)?;
 
@@ -246,7 +243,7 @@ fn build_unit_content(
 
 fn build_owner(
     ctx: &Context<'_>,
-    community: &str,
+    community: &CommunityId,
     person: &PersonalData,
     document: &DocumentData,
 ) -> Result<rolls::Owner> {

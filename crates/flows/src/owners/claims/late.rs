@@ -1,5 +1,6 @@
 //! Handles claims that are confirmed after a poll's roll was frozen.
 
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::spelling::name;
 use yepiao_store::base::cursor::TimeCursor;
@@ -24,7 +25,7 @@ pub(crate) enum LateClaim {
 }
 
 /// Locks the community and its polls with a frozen roll, and returns the ids of those polls.
-pub(super) fn lock_frozen_polls(ctx: &mut Context<'_>, community: &str) -> Result<Vec<String>> {
+pub(super) fn lock_frozen_polls(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<PollId>> {
     rolls::lock_latest_version(ctx, community)?;
 
     let mut ids = Vec::new();
@@ -48,7 +49,7 @@ pub(super) struct Confirmed<'c> {
 pub(super) fn report_to_polls(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    polls: &[String],
+    polls: &[PollId],
     confirmed: &Confirmed<'_>,
 ) -> Result<u64> {
     let claim = confirmed.claim;
@@ -71,7 +72,7 @@ pub(super) fn report_to_polls(
 
 /// Whether the claimant's name is also listed for another unit.
 fn has_other_unit(ctx: &mut Context<'_>, claim: &Claim) -> Result<bool> {
-    let community = claim.community_id.as_str();
+    let community = &claim.community_id;
     let Some(claimant) = claimant_name(ctx, claim)? else { return Ok(false) };
     let Some(version) = rolls::latest(ctx, community)? else { return Ok(false) };
 
@@ -84,7 +85,7 @@ fn has_other_unit(ctx: &mut Context<'_>, claim: &Claim) -> Result<bool> {
 /// Objects to a poll's roll in the claimant's name, stating the weight that is affected.
 pub(crate) fn raise_objection(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     claim: &Claim,
     area: u64,
     reason: LateClaim,

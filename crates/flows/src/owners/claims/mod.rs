@@ -25,6 +25,7 @@ pub use own::{
 pub(crate) use review::address;
 pub use review::{claimant_name, get_details, get_file, page, reject};
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{ClaimId, CommunityId, FileId};
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;
@@ -98,7 +99,7 @@ impl PersonalData {
         Ok(Some(ctx.vault.open_json(StorageLocation(PERSON_COLUMN, &claim.id), sealed)?))
     }
 
-    fn seal(&self, ctx: &mut Context<'_>, id: &str) -> Result<String> {
+    fn seal(&self, ctx: &mut Context<'_>, id: &ClaimId) -> Result<String> {
         Ok(ctx.vault.seal_json(ctx.rng, StorageLocation(PERSON_COLUMN, id), self)?)
     }
 
@@ -138,7 +139,7 @@ pub(crate) fn validate_unit(address: &UnitAddress) -> Result<UnitAddress, Refusa
 
 pub fn submit(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     input: ClaimInput,
     submitter: Submitter,
 ) -> Result<ClaimCredentials> {
@@ -219,7 +220,7 @@ pub fn add_document(
     files::save(ctx, &claim.community_id, Owner(Kind::Claim, &claim.id), document, None)
 }
 
-pub fn remove_document(ctx: &mut Context<'_>, claim: &Claim, document: &str) -> Result<()> {
+pub fn remove_document(ctx: &mut Context<'_>, claim: &Claim, document: &FileId) -> Result<()> {
     if !claim::lock(ctx.conn, &claim.id)? {
         return Err(Refusal::ClaimDecided.into());
     }
@@ -248,13 +249,13 @@ pub fn withdraw(ctx: &mut Context<'_>, claim: &Claim) -> Result<()> {
 }
 
 /// Deletes a claim's personal data and documents.
-pub(crate) fn erase(ctx: &mut Context<'_>, id: &str) -> Result<()> {
+pub(crate) fn erase(ctx: &mut Context<'_>, id: &ClaimId) -> Result<()> {
     files::delete_all(ctx, Owner(Kind::Claim, id))?;
     Ok(claim::erase(ctx.conn, id)?)
 }
 
 /// Postpones the erasure of a decided claim's personal data and documents.
-pub(crate) fn postpone_erasure(ctx: &mut Context<'_>, id: &str, until: Millis) -> Result<()> {
+pub(crate) fn postpone_erasure(ctx: &mut Context<'_>, id: &ClaimId, until: Millis) -> Result<()> {
     claim::postpone_erasure(ctx.conn, id, until)?;
     files::set_expiry(ctx, Owner(Kind::Claim, id), Some(until))
 }

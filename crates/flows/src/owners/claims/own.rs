@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use std::net::IpAddr;
 
 use jiff::civil::{Date, DateTime};
+use yepiao_store::ids::{ClaimId, CommunityId, OwnerId};
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::name;
 use yepiao_election::serial::Serial;
@@ -40,16 +41,16 @@ pub struct PhonePass {
     pub claims: Vec<OwnClaim>,
 }
 
-pub(super) fn digest_phone(ctx: &Context<'_>, community: &str, phone: &str) -> String {
+pub(super) fn digest_phone(ctx: &Context<'_>, community: &CommunityId, phone: &str) -> String {
     ctx.vault.keyed_digest("claim_phone", &[community, phone])
 }
 
-fn phone_pass_scope(community: &str) -> String {
+fn phone_pass_scope(community: &CommunityId) -> String {
     format!("claims|{community}")
 }
 
 /// Whether `secret` is an unexpired token for this phone number.
-pub(super) fn proves_phone(ctx: &Context<'_>, community: &str, secret: &str, phone: &str) -> bool {
+pub(super) fn proves_phone(ctx: &Context<'_>, community: &CommunityId, secret: &str, phone: &str) -> bool {
     pass::read_pass::<String>(ctx, &phone_pass_scope(community), secret)
         .is_ok_and(|key| key == digest_phone(ctx, community, phone))
 }
@@ -57,7 +58,7 @@ pub(super) fn proves_phone(ctx: &Context<'_>, community: &str, secret: &str, pho
 /// Returns the owner that a token identifies, or `None` if the token is invalid or expired.
 pub(super) fn find_pass_owner(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     secret: &str,
 ) -> Result<Option<Owner>> {
     match pass::authenticate_remembered(ctx, community, secret) {
@@ -70,7 +71,7 @@ pub(super) fn find_pass_owner(
 /// Sends a code to the number that a visitor entered, whether or not any claim uses it.
 pub fn send_code(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     phone: &str,
     address: Option<IpAddr>,
 ) -> Result<SentCode> {
@@ -91,7 +92,7 @@ pub fn send_code(
 /// attempt is counted.
 pub fn issue_pass(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     phone: &str,
     challenge: &str,
     code: &str,
@@ -117,7 +118,7 @@ pub fn issue_pass(
 }
 
 /// The owner's claims, newest first.
-pub fn list_own(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Vec<OwnClaim>> {
+pub fn list_own(ctx: &mut Context<'_>, community: &CommunityId, owner: &Owner) -> Result<Vec<OwnClaim>> {
     let phone = rolls::find_sms_number(ctx, community, owner.phone_holder())?;
     let mut rows = claim::list_by_holder(ctx.conn, community, &owner.holder, MAX_LISTED.into())?;
     if let Some(phone) = &phone {
@@ -131,7 +132,7 @@ pub fn list_own(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result
 /// match too. An owner who signed in with a co-owner's phone sees only the claims filed with that
 /// phone.
 fn belongs_to(
-    holder: Option<&str>,
+    holder: Option<&OwnerId>,
     person: &PersonalData,
     owner: &Owner,
     phone: Option<&Zeroizing<String>>,
@@ -142,7 +143,7 @@ fn belongs_to(
                 && name::is_same(&typed::name(&person.name), &typed::name(&owner.name))
         },
         |holder| {
-            holder == owner.holder && (owner.phone_lender.is_none() || phone == Some(&person.phone))
+            *holder == owner.holder && (owner.phone_lender.is_none() || phone == Some(&person.phone))
         },
     )
 }
@@ -151,16 +152,16 @@ fn belongs_to(
 fn select_own(
     ctx: &mut Context<'_>,
     holders: Holders,
-    is_own: impl Fn(Option<&str>, &PersonalData) -> bool,
+    is_own: impl Fn(Option<&OwnerId>, &PersonalData) -> bool,
 ) -> Result<Vec<OwnClaim>> {
-    let holders: BTreeMap<String, Option<String>> = holders.into_iter().collect();
-    let ids: Vec<&str> = holders.keys().map(String::as_str).collect();
+    let holders: BTreeMap<ClaimId, Option<OwnerId>> = holders.into_iter().collect();
+    let ids: Vec<&ClaimId> = holders.keys().collect();
     let mut rows = claim::by_ids(ctx.conn, &ids)?;
     rows.sort_by(|one, other| other.id.cmp(&one.id));
 
     let mut claims = Vec::new();
     for claim in rows {
-        let holder = holders.get(&claim.id).and_then(Option::as_deref);
+        let holder = holders.get(&claim.id).and_then(Option::as_ref);
         if let Some(person) =
             PersonalData::unseal(ctx, &claim)?.filter(|person| is_own(holder, person))
         {
@@ -189,7 +190,7 @@ pub fn find_by_secret(ctx: &mut Context<'_>, number: &str, secret: &str) -> Resu
     let owner = find_pass_owner(ctx, &claim.community_id, secret)?.ok_or(Refusal::ClaimUnknown)?;
     let phone = rolls::find_sms_number(ctx, &claim.community_id, owner.phone_holder())?;
     let holder = claim::find_holder(ctx.conn, &claim.id)?;
-    if belongs_to(holder.as_deref(), &person, &owner, phone.as_ref()) {
+    if belongs_to(holder.as_ref(), &person, &owner, phone.as_ref()) {
         Ok(claim)
     } else {
         Err(Refusal::ClaimUnknown.into())
@@ -221,7 +222,7 @@ pub fn find_due_day(claim: &Claim) -> Option<Date> {
 /// Returns the earliest deadline among a community's pending phone number changes.
 pub(crate) fn find_earliest_due_day(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
 ) -> Result<Option<Date>> {
     Ok(claim::find_oldest_open_phone_change(ctx.conn, community)?.and_then(to_due_day))
 }

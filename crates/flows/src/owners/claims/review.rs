@@ -1,5 +1,6 @@
 //! Lets the preparatory group view and reject claims.
 
+use yepiao_store::ids::{ClaimId, FileId, RollId};
 use yepiao_assembly::message::set::Decision as Notice;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::UnitAddress;
@@ -31,7 +32,7 @@ pub fn claimant_name(ctx: &Context<'_>, claim: &Claim) -> Result<Option<Zeroizin
     Ok(PersonalData::unseal(ctx, claim)?.map(|person| Zeroizing::new(typed::name(&person.name))))
 }
 
-pub(crate) fn get(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<Claim> {
+pub(crate) fn get(ctx: &mut Context<'_>, access: &CommunityAccess, id: &ClaimId) -> Result<Claim> {
     claim::by_id(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)
 }
 
@@ -43,7 +44,7 @@ pub struct ClaimDetails {
     /// The claim's documents.
     pub files: Vec<File>,
     /// The newest version of the roll, which a confirmation would amend.
-    pub roll_version: Option<String>,
+    pub roll_version: Option<RollId>,
     /// The claimed unit in the newest version of the roll.
     pub unit: Option<UnitContent>,
 }
@@ -61,7 +62,7 @@ pub(crate) fn address(claim: &Claim) -> UnitAddress {
 pub fn get_details(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &ClaimId,
 ) -> Result<ClaimDetails> {
     let claim = get(ctx, access, id)?;
     audit::record_in_community(ctx, access, Action::LookedAtClaim, id, &[])?;
@@ -76,12 +77,12 @@ pub fn get_details(
 pub fn get_file(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
-    file: &str,
+    id: &ClaimId,
+    file: &FileId,
 ) -> Result<(File, Zeroizing<Vec<u8>>)> {
     let claim = get(ctx, access, id)?;
     let file_and_bytes = files::open(ctx, Owner(Kind::Claim, &claim.id), file)?;
-    audit::record_in_community(ctx, access, Action::LookedAtClaim, id, &[("file", file.into())])?;
+    audit::record_in_community(ctx, access, Action::LookedAtClaim, id, &[("file", file.as_str().into())])?;
     Ok(file_and_bytes)
 }
 
@@ -90,7 +91,7 @@ pub fn get_file(
 pub(super) fn load_undecided_claim(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &ClaimId,
     version: i64,
 ) -> Result<(Claim, PersonalData)> {
     let claim = get(ctx, access, id)?;
@@ -121,7 +122,7 @@ pub(super) fn save_decision(
 pub fn reject(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &ClaimId,
     version: i64,
     reason: &str,
     answer: &str,

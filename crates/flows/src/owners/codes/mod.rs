@@ -34,6 +34,7 @@ use std::net::IpAddr;
 use chacha20::ChaCha20Rng;
 use rand_core::Rng as _;
 use subtle::ConstantTimeEq as _;
+use yepiao_store::ids::CommunityId;
 use yepiao_assembly::message::kind::Kind;
 use yepiao_assembly::message::phone::takes_sms;
 use yepiao_assembly::message::text::ESTATE_PURPOSE;
@@ -125,7 +126,7 @@ enum Requester {
 /// The action and person that a code is bound to.
 #[derive(Debug, Clone, Copy)]
 pub struct CodeScope<'a> {
-    pub community: &'a str,
+    pub community: &'a CommunityId,
     /// The action that the code authorises.
     pub purpose: Purpose,
     /// The person or object that the code is for. It is built from the caller's input (poll, unit,
@@ -416,7 +417,7 @@ fn derive_entered_key(ctx: &Context<'_>, purpose: Purpose, phone: &str) -> Strin
 }
 
 fn matches_scope(row: &OneTimeCode, scope: CodeScope<'_>, subject_digest: &str) -> bool {
-    row.community_id == scope.community
+    row.community_id == *scope.community
         && row.purpose == scope.purpose
         && row.subject_digest == subject_digest
 }

@@ -6,6 +6,7 @@
 //! a session.
 
 use subtle::ConstantTimeEq as _;
+use yepiao_store::ids::AccountId;
 use yepiao_election::serial::typed_characters;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
@@ -51,7 +52,7 @@ pub struct IssuedCode {
     pub resend_at: Millis,
 }
 
-fn digest_recipient(ctx: &Context<'_>, account: &str, phone: &str) -> String {
+fn digest_recipient(ctx: &Context<'_>, account: &AccountId, phone: &str) -> String {
     ctx.vault.keyed_digest("staff_code_recipient", &[account, phone])
 }
 
@@ -65,7 +66,7 @@ fn store_code(
     recipient_digest: String,
     expires_at: Millis,
 ) -> Result<(String, Zeroizing<String>)> {
-    let id = ctx.new_id();
+    let id = ctx.new_uuid();
     let code = generate_code(ctx.rng);
     let row = StaffCode {
         digest: digest_code(ctx, &id, &code),
@@ -89,21 +90,21 @@ struct Group {
     share: Share,
 }
 
-fn find_group(ctx: &mut Context<'_>, id: &str) -> Result<Group> {
+fn find_group(ctx: &mut Context<'_>, id: &AccountId) -> Result<Group> {
     let roles = membership::list_by_account(ctx.conn, id)?;
     let (kind, scope_id, share) = if account::by_id(ctx.conn, id)?.is_some_and(|row| row.operator) {
         ("operators", String::new(), Share::Operator)
     } else if let Some(office) = office::list_by_account(ctx.conn, id)?.into_iter().next() {
-        ("office", office.id, Share::SignIn)
+        ("office", office.id.into(), Share::SignIn)
     } else if let Some(row) = roles.iter().find(|row| row.role == Role::Supervisor) {
-        ("supervisors", row.community_id.clone(), Share::SignIn)
+        ("supervisors", row.community_id.to_string(), Share::SignIn)
     } else {
         // All accounts without a community share one group.
         let mut communities = roles
             .into_iter()
             .map(|row| row.community_id)
             .chain(company_staff::list_communities(ctx.conn, id)?);
-        ("staff", communities.next().unwrap_or_default(), Share::SignIn)
+        ("staff", communities.next().map(String::from).unwrap_or_default(), Share::SignIn)
     };
 
     let key = ctx.vault.keyed_digest("staff_code_group", &[kind, scope_id.as_str()]);
@@ -112,7 +113,7 @@ fn find_group(ctx: &mut Context<'_>, id: &str) -> Result<Group> {
 }
 
 pub fn create(ctx: &mut Context<'_>, recipient: &CodeRecipient) -> Result<IssuedCode> {
-    let account = recipient.account.as_str();
+    let account = &recipient.account;
     let recipient_digest = digest_recipient(ctx, account, &recipient.phone);
     let Group { key, unverified_key, share } = find_group(ctx, account)?;
 
@@ -163,7 +164,7 @@ pub fn cancel(ctx: &mut Context<'_>, issued: &IssuedCode) -> Result<()> {
 }
 
 /// Creates a code for the operator to give to someone who cannot receive SMS.
-pub fn create_from_cli(ctx: &mut Context<'_>, account: &str) -> Result<Zeroizing<String>> {
+pub fn create_from_cli(ctx: &mut Context<'_>, account: &AccountId) -> Result<Zeroizing<String>> {
     let recipient_digest = digest_recipient(ctx, account, OPERATOR);
     let expires_at = ctx.now.saturating_add(OPERATOR_CODE_MINUTES.saturating_mul(60_000));
     let (_, code) = store_code(ctx, recipient_digest, expires_at)?;
@@ -175,7 +176,7 @@ pub fn create_from_cli(ctx: &mut Context<'_>, account: &str) -> Result<Zeroizing
 /// the attempt is counted.
 pub(crate) fn check(
     ctx: &mut Context<'_>,
-    account: &str,
+    account: &AccountId,
     entered: &[EnteredCode<'_>],
 ) -> Result<Result<(), Refusal>> {
     let mut matched_ids = Vec::new();
@@ -216,7 +217,7 @@ pub(crate) fn check(
 /// account has no number or a daily limit has been reached.
 pub fn reserve_reset_notice(
     ctx: &mut Context<'_>,
-    account: &str,
+    account: &AccountId,
 ) -> Result<Option<Zeroizing<String>>> {
     let Some(phone) = second_factor::find_phone(ctx, account)? else { return Ok(None) };
     let Group { key, unverified_key, share } = find_group(ctx, account)?;

@@ -1,7 +1,10 @@
 //! Tests of codes: limits, expiry and use. The flows that send codes are tested over HTTP and with
 //! both databases in `tests/service`.
 
+use std::sync::LazyLock;
+
 use rand_core::SeedableRng as _;
+use yepiao_store::ids::CommunityId;
 use yepiao_assembly::message::text::Text;
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::{self as store, Connection};
@@ -12,13 +15,13 @@ use crate::base::secrets::Secrets;
 use crate::base::vault::Vault;
 use crate::owners::sending;
 
-const COMMUNITY: &str = "c1";
+static COMMUNITY: LazyLock<CommunityId> = LazyLock::new(|| CommunityId::new("c1"));
 const PHONE: &str = "13804312345";
-const SCOPE: CodeScope<'static> = CodeScope {
-    community: COMMUNITY,
+static SCOPE: LazyLock<CodeScope<'static>> = LazyLock::new(|| CodeScope {
+    community: &COMMUNITY,
     purpose: Purpose::SelfNomination,
     subject: "poll|3栋2单元501|王小明",
-};
+});
 
 /// An in-memory database with two communities, plus a clock and a vault.
 struct Fixture {
@@ -33,9 +36,9 @@ impl Fixture {
     fn new() -> Self {
         let mut conn = Connection::open("sqlite::memory:").unwrap();
         store::migrate(&mut conn).unwrap();
-        for id in [COMMUNITY, "c2"] {
+        for id in [COMMUNITY.as_str(), "c2"] {
             let row = Community {
-                id: id.into(),
+                id: CommunityId::new(id),
                 version: 1,
                 name: "湖光小区".into(),
                 address: "湖光路".into(),
@@ -83,7 +86,7 @@ impl Fixture {
     }
 
     fn resend(&mut self, sent: &SentCode, phone: Option<&str>) -> Result<SentCode, Error> {
-        self.in_transaction(|work| resend(work, SCOPE, &sent.challenge, phone))
+        self.in_transaction(|work| resend(work, *SCOPE, &sent.challenge, phone))
     }
 
     fn check(&mut self, scope: CodeScope<'_>, sent: &SentCode, input: &str) -> Result<(), Refusal> {
@@ -129,51 +132,51 @@ fn wrong_code(code: &str) -> String {
 #[test]
 fn a_code_can_be_used_only_once() {
     let mut fixture = Fixture::new();
-    let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
+    let sent = fixture.send(*SCOPE, Some(PHONE)).unwrap();
     assert_eq!((sent.expires_at - fixture.now, sent.resend_at - fixture.now), (600_000, 60_000));
 
     let code = fixture.codes().remove(0);
     assert!(code.len() == 6 && code.bytes().all(|b| b.is_ascii_digit()), "{code}");
-    assert_eq!(fixture.check(SCOPE, &sent, &wrong_code(&code)), Err(Refusal::CodeWrong));
+    assert_eq!(fixture.check(*SCOPE, &sent, &wrong_code(&code)), Err(Refusal::CodeWrong));
     // People often type the code as two groups of three digits.
-    assert_eq!(fixture.check(SCOPE, &sent, &format!(" {} {} ", &code[..3], &code[3..])), Ok(()));
-    assert_eq!(fixture.check(SCOPE, &sent, &code), Err(Refusal::CodeWorthless));
+    assert_eq!(fixture.check(*SCOPE, &sent, &format!(" {} {} ", &code[..3], &code[3..])), Ok(()));
+    assert_eq!(fixture.check(*SCOPE, &sent, &code), Err(Refusal::CodeWorthless));
 }
 
 #[test]
 fn a_code_is_bound_to_its_community_purpose_subject_and_challenge() {
     for scope in [
-        CodeScope { community: "c2", ..SCOPE },
-        CodeScope { purpose: Purpose::Consent, ..SCOPE },
-        CodeScope { subject: "poll|3栋2单元502|王小明", ..SCOPE },
+        CodeScope { community: &CommunityId::new("c2"), ..*SCOPE },
+        CodeScope { purpose: Purpose::Consent, ..*SCOPE },
+        CodeScope { subject: "poll|3栋2单元502|王小明", ..*SCOPE },
     ] {
         let mut fixture = Fixture::new();
-        let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
+        let sent = fixture.send(*SCOPE, Some(PHONE)).unwrap();
         let code = fixture.codes().remove(0);
         assert_eq!(fixture.check(scope, &sent, &code), Err(Refusal::CodeWorthless), "{scope:?}");
         let unknown = SentCode { challenge: Zeroizing::new("x".repeat(43)), ..sent };
-        assert_eq!(fixture.check(SCOPE, &unknown, &code), Err(Refusal::CodeWorthless));
+        assert_eq!(fixture.check(*SCOPE, &unknown, &code), Err(Refusal::CodeWorthless));
     }
 }
 
 #[test]
 fn a_code_is_bound_to_the_phone_number_it_was_sent_to() {
     let mut fixture = Fixture::new();
-    let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
+    let sent = fixture.send(*SCOPE, Some(PHONE)).unwrap();
     let code = fixture.codes().remove(0);
 
     for phone in [Some("13904310000"), None] {
         let checked = fixture
-            .in_transaction(|work| check_sent_to(work, SCOPE, phone, &sent.challenge, &code));
+            .in_transaction(|work| check_sent_to(work, *SCOPE, phone, &sent.challenge, &code));
         assert_eq!(checked.unwrap(), Err(Refusal::CodeWrong));
     }
-    assert_eq!(fixture.check(SCOPE, &sent, &code), Ok(()));
+    assert_eq!(fixture.check(*SCOPE, &sent, &code), Ok(()));
 }
 
 #[test]
 fn petition_codes_wait_for_other_codes_but_never_delay_them() {
     let mut fixture = Fixture::new();
-    let petition = CodeScope { purpose: Purpose::Petition, ..SCOPE };
+    let petition = CodeScope { purpose: Purpose::Petition, ..*SCOPE };
     fixture.send(petition, Some(PHONE)).unwrap();
     fixture.advance(30);
     assert_eq!(fixture.send(voter("1"), Some(PHONE)).unwrap().delay_ms, 0);
@@ -189,12 +192,12 @@ fn petition_codes_wait_for_other_codes_but_never_delay_them() {
 #[test]
 fn even_the_correct_code_is_refused_after_five_wrong_attempts() {
     let mut fixture = Fixture::new();
-    let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
+    let sent = fixture.send(*SCOPE, Some(PHONE)).unwrap();
     let code = fixture.codes().remove(0);
     for _ in 0..MAX_ATTEMPTS {
-        assert_eq!(fixture.check(SCOPE, &sent, &wrong_code(&code)), Err(Refusal::CodeWrong));
+        assert_eq!(fixture.check(*SCOPE, &sent, &wrong_code(&code)), Err(Refusal::CodeWrong));
     }
-    assert_eq!(fixture.check(SCOPE, &sent, &code), Err(Refusal::CodeWorthless));
+    assert_eq!(fixture.check(*SCOPE, &sent, &code), Err(Refusal::CodeWorthless));
 
     // No second code is sent, because nobody could use it.
     fixture.advance(60);
@@ -233,10 +236,10 @@ fn each_valid_code_is_accepted_once_when_checked_without_a_challenge() {
 #[test]
 fn a_code_expires_after_ten_minutes() {
     let mut fixture = Fixture::new();
-    let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
+    let sent = fixture.send(*SCOPE, Some(PHONE)).unwrap();
     let code = fixture.codes().remove(0);
     fixture.advance(600);
-    assert_eq!(fixture.check(SCOPE, &sent, &code), Err(Refusal::CodeWorthless));
+    assert_eq!(fixture.check(*SCOPE, &sent, &code), Err(Refusal::CodeWorthless));
     assert_eq!(expect_refusal(fixture.resend(&sent, Some(PHONE))), Refusal::CodeWorthless);
 }
 
@@ -244,7 +247,7 @@ fn a_code_expires_after_ten_minutes() {
 fn one_resend_is_allowed_after_a_minute_and_either_code_works() {
     for index in [0, 1] {
         let mut fixture = Fixture::new();
-        let sent = fixture.send(SCOPE, Some(PHONE)).unwrap();
+        let sent = fixture.send(*SCOPE, Some(PHONE)).unwrap();
         let first = fixture.codes().remove(0);
 
         fixture.advance(59);
@@ -266,9 +269,9 @@ fn one_resend_is_allowed_after_a_minute_and_either_code_works() {
         fixture.advance(58);
         assert_eq!(expect_refusal(fixture.resend(&sent, Some(PHONE))), Refusal::CodeSentTwice);
         assert!(fixture.codes().is_empty(), "a refusal sends nothing");
-        assert_eq!(fixture.check(SCOPE, &sent, [&first, &second][index]), Ok(()));
+        assert_eq!(fixture.check(*SCOPE, &sent, [&first, &second][index]), Ok(()));
         assert_eq!(
-            fixture.check(SCOPE, &sent, [&second, &first][index]),
+            fixture.check(*SCOPE, &sent, [&second, &first][index]),
             Err(Refusal::CodeWorthless)
         );
     }
@@ -278,9 +281,9 @@ fn one_resend_is_allowed_after_a_minute_and_either_code_works() {
 fn observe(phone: Option<&str>) -> Vec<String> {
     let mut fixture = Fixture::new();
     let mut observations = Vec::new();
-    let sent = fixture.send(SCOPE, phone).unwrap();
+    let sent = fixture.send(*SCOPE, phone).unwrap();
     observations.push(format!("{} {} {}", sent.challenge.len(), sent.expires_at, sent.resend_at));
-    observations.push(format!("{:?}", expect_refusal(fixture.send(SCOPE, phone))));
+    observations.push(format!("{:?}", expect_refusal(fixture.send(*SCOPE, phone))));
     fixture.advance(60);
     let resent = fixture.resend(&sent, phone).unwrap();
     observations.push(format!("{} {}", resent.expires_at, resent.resend_at));
@@ -288,13 +291,13 @@ fn observe(phone: Option<&str>) -> Vec<String> {
     for guess in 0..6 {
         let guess = format!("{guess:06}");
         assert!(!valid_codes.contains(&guess));
-        observations.push(format!("{:?}", fixture.check(SCOPE, &sent, &guess)));
+        observations.push(format!("{:?}", fixture.check(*SCOPE, &sent, &guess)));
     }
     for _ in 0..12 {
         fixture.advance(60);
         observations.push(
             fixture
-                .send(SCOPE, phone)
+                .send(*SCOPE, phone)
                 .map_or_else(|error| format!("{error:?}"), |sent| sent.expires_at.to_string()),
         );
     }
@@ -310,8 +313,8 @@ fn responses_do_not_reveal_whether_a_phone_number_exists() {
 }
 
 /// The scope of a voting code, which requires a slip.
-const fn voter(subject: &str) -> CodeScope<'_> {
-    CodeScope { community: COMMUNITY, purpose: Purpose::Cast, subject }
+fn voter(subject: &str) -> CodeScope<'_> {
+    CodeScope { community: &COMMUNITY, purpose: Purpose::Cast, subject }
 }
 
 #[test]
@@ -364,7 +367,7 @@ fn requesting_a_code_by_name_does_not_reveal_other_messages_to_the_phone() {
     let mut fixture = Fixture::new();
     for n in 0..12 {
         let subject = format!("subject {n}");
-        let sent = fixture.send(CodeScope { subject: &subject, ..SCOPE }, Some(PHONE)).unwrap();
+        let sent = fixture.send(CodeScope { subject: &subject, ..*SCOPE }, Some(PHONE)).unwrap();
         assert_eq!(
             (sent.delay_ms, sent.sent_at, sent.expires_at),
             (0, fixture.now, fixture.now + 600_000)
@@ -402,6 +405,6 @@ fn each_purpose_selects_its_own_sms_template() {
 fn codes_are_sent_immediately_even_at_night() {
     let mut fixture = Fixture::new();
     fixture.now = "2026-03-17T23:30:00+08:00".parse::<jiff::Timestamp>().unwrap().as_millisecond();
-    fixture.send(SCOPE, Some(PHONE)).unwrap();
+    fixture.send(*SCOPE, Some(PHONE)).unwrap();
     assert_eq!(fixture.codes().len(), 1);
 }

@@ -8,6 +8,7 @@ pub mod requests;
 
 use std::collections::HashMap;
 
+use yepiao_store::ids::{AccountId, CommunityId, IdentityCheckId, PollId};
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
@@ -41,7 +42,7 @@ pub enum CheckState {
 
 /// Whether a check opens the owner's ballot in one poll.
 pub struct BallotAccess {
-    pub poll: String,
+    pub poll: PollId,
     pub hindrance: Option<Refusal>,
 }
 
@@ -96,7 +97,7 @@ impl Check {
 }
 
 /// Decrypts checks and works out their states, without a query for each one.
-fn open_all(ctx: &mut Context<'_>, community: &str, rows: Vec<CheckRow>) -> Result<Vec<Check>> {
+fn open_all(ctx: &mut Context<'_>, community: &CommunityId, rows: Vec<CheckRow>) -> Result<Vec<Check>> {
     let mut owners = Vec::new();
     for row in &rows {
         let location = StorageLocation(CHECKED_PERSON_COLUMN, &row.id);
@@ -120,7 +121,7 @@ fn open_all(ctx: &mut Context<'_>, community: &str, rows: Vec<CheckRow>) -> Resu
     Ok(checks)
 }
 
-fn find(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Option<Check>> {
+fn find(ctx: &mut Context<'_>, community: &CommunityId, id: &IdentityCheckId) -> Result<Option<Check>> {
     let Some(row) = identity_check::by_id(ctx.conn, community, id)? else { return Ok(None) };
     Ok(open_all(ctx, community, vec![row])?.pop())
 }
@@ -128,7 +129,7 @@ fn find(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Option<Check
 /// Finds the check with which an owner signed in, even if it is no longer valid.
 pub fn find_for_sign_in(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     owner: &Owner,
 ) -> Result<Option<Check>> {
     let Some(id) = &owner.check else { return Ok(None) };
@@ -139,11 +140,11 @@ pub fn find_for_sign_in(
 pub(crate) fn add(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    request_id: &str,
+    request_id: &IdentityCheckId,
     owner: &Owner,
 ) -> Result<()> {
     let community = access.community();
-    let witness = access.caller().account.as_str();
+    let witness = &access.caller().account;
     check_request::delete(ctx.conn, request_id)?;
     end_current(ctx, community, owner, CheckEnd::Replaced, Some(witness))?;
 
@@ -167,7 +168,7 @@ pub(crate) fn add(
 }
 
 /// Lists an owner's latest checks, including those made before the roll had their ID number.
-fn list_rows(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Vec<CheckRow>> {
+fn list_rows(ctx: &mut Context<'_>, community: &CommunityId, owner: &Owner) -> Result<Vec<CheckRow>> {
     let mut rows = identity_check::list_by_holder(ctx.conn, community, &owner.holder, MAX_LISTED)?;
 
     let name_key = owner.derive_name_key(ctx, community);
@@ -181,10 +182,10 @@ fn list_rows(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Ve
 /// Ends an owner's current check, if they have one.
 pub(super) fn end_current(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     owner: &Owner,
     reason: CheckEnd,
-    account: Option<&str>,
+    account: Option<&AccountId>,
 ) -> Result<()> {
     for row in list_rows(ctx, community, owner)?.iter().filter(|row| row.ended.is_none()) {
         identity_check::end(ctx.conn, &row.id, reason, account, ctx.now)?;
@@ -195,7 +196,7 @@ pub(super) fn end_current(
 /// Lists the latest checks made in an owner's name, on any phone.
 pub(crate) fn list_own(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     owner: &Owner,
 ) -> Result<Vec<Check>> {
     let rows = list_rows(ctx, community, owner)?;
@@ -225,7 +226,7 @@ pub enum RevocationScope {
 pub fn revoke(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &IdentityCheckId,
     scope: RevocationScope,
 ) -> Result<usize> {
     community::lock(ctx.conn, access.community())?;
@@ -244,7 +245,7 @@ pub fn revoke(
             )?
         }
     };
-    let chair = Some(access.caller().account.as_str());
+    let chair = Some(&access.caller().account);
     let mut count = 0_usize;
     for target in &targets {
         if identity_check::end(ctx.conn, target, CheckEnd::Revoked, chair, ctx.now)? {
@@ -252,7 +253,7 @@ pub fn revoke(
         }
     }
 
-    let details = [("account", row.witness_id.into()), ("count", count.into())];
+    let details = [("account", row.witness_id.as_str().into()), ("count", count.into())];
     audit::record_in_community(ctx, access, Action::ChecksRevoked, id, &details)?;
     Ok(count)
 }

@@ -5,6 +5,7 @@
 //! They expire quickly, which limits the storage that they use.
 
 use rand_core::Rng as _;
+use yepiao_store::ids::{CommunityId, IdentityCheckId};
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::Millis;
@@ -32,20 +33,20 @@ pub struct NewRequest {
 }
 
 pub(crate) struct WaitingRequest {
-    pub(crate) id: String,
+    pub(crate) id: IdentityCheckId,
     pub(crate) identity: ClaimedIdentity,
 }
 
-fn secret_scope(community: &str) -> String {
+fn secret_scope(community: &CommunityId) -> String {
     format!("check_request|{community}")
 }
 
-fn digest_serial(ctx: &Context<'_>, community: &str, serial: &str) -> String {
+fn digest_serial(ctx: &Context<'_>, community: &CommunityId, serial: &str) -> String {
     let digits: String = typed::half_width(serial).chars().filter(char::is_ascii_digit).collect();
     ctx.vault.keyed_digest("check_serial", &[community, &digits])
 }
 
-fn generate_unused_serial(ctx: &mut Context<'_>, community: &str) -> Result<String> {
+fn generate_unused_serial(ctx: &mut Context<'_>, community: &CommunityId) -> Result<String> {
     loop {
         let serial = format!("{:012}", ctx.rng.next_u64().rem_euclid(SERIAL_RANGE));
         let digest = digest_serial(ctx, community, &serial);
@@ -57,14 +58,14 @@ fn generate_unused_serial(ctx: &mut Context<'_>, community: &str) -> Result<Stri
 
 pub fn create(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     identity: &ClaimedIdentity,
 ) -> Result<NewRequest> {
     pass::check_community_exists(ctx, community)?;
     let ClaimedIdentity { unit, name } = identity.validate()?;
     check_request::delete_expired(ctx.conn, ctx.now)?;
 
-    let id = ctx.new_id();
+    let id: IdentityCheckId = ctx.new_id();
     let serial = generate_unused_serial(ctx, community)?;
     let location = StorageLocation(CLAIMED_PERSON_COLUMN, &id);
     let person = ctx.vault.seal_json(ctx.rng, location, &(unit, name))?;
@@ -85,7 +86,7 @@ pub fn create(
 
 pub(crate) fn load_by_serial(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     serial: &str,
 ) -> Result<WaitingRequest> {
     let digest = digest_serial(ctx, community, serial);
@@ -102,12 +103,12 @@ pub(crate) fn load_by_serial(
 /// `cookie` lists the owners whom the browser remembers.
 pub fn collect(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     secret: &str,
     cookie: &str,
 ) -> Result<Option<IssuedPass>> {
     pass::check_community_exists(ctx, community)?;
-    let Ok(id) = pass::read_pass::<String>(ctx, &secret_scope(community), secret) else {
+    let Ok(id) = pass::read_pass::<IdentityCheckId>(ctx, &secret_scope(community), secret) else {
         return Err(Refusal::CheckRequestEnded.into());
     };
     if check_request::is_waiting(ctx.conn, &id, ctx.now)? {

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::Millis;
 use yepiao_store::owners::roll_contact::{self, Contact};
 use zeroize::Zeroizing;
@@ -38,26 +39,26 @@ pub(super) struct Outcome {
 }
 
 pub(super) struct Batch<'c> {
-    community: &'c str,
-    records: BTreeMap<String, Record>,
+    community: &'c CommunityId,
+    records: BTreeMap<OwnerId, Record>,
     /// The keys of the records that have to be written.
-    edited: BTreeSet<String>,
+    edited: BTreeSet<OwnerId>,
 }
 
 impl<'c> Batch<'c> {
     /// Loads the rows of these right holders and their predecessors.
     pub(super) fn load(
         ctx: &mut Context<'_>,
-        community: &'c str,
+        community: &'c CommunityId,
         updates: &[PhoneUpdate],
     ) -> Result<Self> {
         let predecessors =
             updates.iter().flat_map(|update| &update.arrivals).filter_map(Arrival::predecessor);
-        let holders: Vec<String> = updates
+        let holders: Vec<OwnerId> = updates
             .iter()
-            .map(|update| update.holder.as_str())
+            .map(|update| &update.holder)
             .chain(predecessors)
-            .map(str::to_owned)
+            .cloned()
             .collect();
 
         let mut records = BTreeMap::new();
@@ -76,11 +77,11 @@ impl<'c> Batch<'c> {
         Ok(Self { community, records, edited: BTreeSet::new() })
     }
 
-    fn get(&self, holder: &str) -> Record {
+    fn get(&self, holder: &OwnerId) -> Record {
         self.records.get(holder).cloned().unwrap_or_default()
     }
 
-    fn set(&mut self, holder: &str, record: Record) {
+    fn set(&mut self, holder: &OwnerId, record: Record) {
         if record != self.get(holder) {
             self.records.insert(holder.to_owned(), record);
             self.edited.insert(holder.to_owned());
@@ -172,7 +173,7 @@ impl<'c> Batch<'c> {
         );
     }
 
-    fn revoke_passes(&mut self, holder: &str) {
+    fn revoke_passes(&mut self, holder: &OwnerId) {
         let record = self.get(holder);
         if record.id.is_some() {
             self.set(holder, Record { version: record.version.saturating_add(1), ..record });
@@ -187,7 +188,7 @@ impl<'c> Batch<'c> {
         for holder in self.edited {
             let Some(record) = self.records.remove(&holder) else { continue };
             old_ids.extend(record.id.clone());
-            let id = record.id.unwrap_or_else(|| ctx.new_id());
+            let id = record.id.unwrap_or_else(|| ctx.new_uuid());
             let phones = record.phones.seal(ctx, &id)?;
             rows.push(Contact {
                 id,

@@ -3,6 +3,7 @@
 use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::CommunityId;
 use yepiao_store::Millis;
 use yepiao_store::owners::roll_contact::Contact;
 
@@ -29,7 +30,7 @@ pub(super) struct History(Vec<Period>);
 
 pub(super) fn digest_number(
     ctx: &Context<'_>,
-    community: &str,
+    community: &CommunityId,
     number: Option<&str>,
 ) -> Option<String> {
     number.map(|number| ctx.vault.keyed_digest("phone_history", &[community, number]))

@@ -17,6 +17,7 @@ pub mod removal;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
+use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::owners::roll_contact;
@@ -35,14 +36,14 @@ pub enum Arrival {
     /// The holder was added without replacing anyone.
     Joins,
     /// The holder replaces someone with a different name, after a sale or a name correction.
-    Replaces(String),
+    Replaces(OwnerId),
     /// The holder has the same name but a new key, because their ID number was added, corrected or
     /// removed.
-    Continues(String),
+    Continues(OwnerId),
 }
 
 impl Arrival {
-    fn predecessor(&self) -> Option<&str> {
+    fn predecessor(&self) -> Option<&OwnerId> {
         match self {
             Self::Joins => None,
             Self::Replaces(key) | Self::Continues(key) => Some(key),
@@ -51,16 +52,21 @@ impl Arrival {
 }
 
 /// All changes from one operation that can affect a right holder's number.
-#[derive(Default)]
 pub struct PhoneUpdate {
     /// The right holder's lookup key.
-    pub(crate) holder: String,
+    pub(crate) holder: OwnerId,
     pub given: Option<GivenNumbers>,
     pub(crate) arrivals: Vec<Arrival>,
     /// Whether the holder was absent from the previous version of the roll.
     pub(crate) is_newcomer: bool,
     /// Whether the holder was taken off a flat, with nobody in their place.
     pub(crate) has_left: bool,
+}
+
+impl PhoneUpdate {
+    pub(crate) const fn new(holder: OwnerId, given: Option<GivenNumbers>) -> Self {
+        Self { holder, given, arrivals: Vec::new(), is_newcomer: false, has_left: false }
+    }
 }
 
 /// The operation that changes numbers, with the id to record in the audit log.
@@ -120,7 +126,7 @@ pub(super) fn save(
 /// How many right holders' numbers [`save`] would change. Writes nothing.
 pub(super) fn count_changes(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     updates: &[PhoneUpdate],
 ) -> Result<usize> {
     let mut outcome = Outcome::default();
@@ -136,8 +142,8 @@ pub(super) fn count_changes(
 /// Returns when staff last set or changed this right holder's number.
 pub(crate) fn find_last_change(
     ctx: &mut Context<'_>,
-    community: &str,
-    holder: &str,
+    community: &CommunityId,
+    holder: &OwnerId,
 ) -> Result<Option<Millis>> {
     Ok(roll_contact::find(ctx.conn, community, holder)?
         .and_then(|contact| contact.number_changed_at))
@@ -147,18 +153,18 @@ pub(crate) fn find_last_change(
 /// using a single query.
 pub(crate) fn list_changes_since(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     since: Millis,
-) -> Result<BTreeMap<String, Millis>> {
+) -> Result<BTreeMap<OwnerId, Millis>> {
     Ok(roll_contact::list_changed_since(ctx.conn, community, since)?.into_iter().collect())
 }
 
 /// Returns the holders whose number changed during `time`, even if it changed again later.
 pub(crate) fn list_changed_during(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     time: &Range<Millis>,
-) -> Result<BTreeSet<String>> {
+) -> Result<BTreeSet<OwnerId>> {
     let mut holders = BTreeSet::new();
     let mut changed_later = Vec::new();
     for (holder, at) in list_changes_since(ctx, community, time.start)? {
@@ -183,8 +189,8 @@ pub(crate) fn list_changed_during(
 /// same millisecond counts as later.
 pub(crate) fn differs_from_number_at(
     ctx: &mut Context<'_>,
-    community: &str,
-    holder: &str,
+    community: &CommunityId,
+    holder: &OwnerId,
     at: Millis,
 ) -> Result<bool> {
     let Some(contact) = roll_contact::find(ctx.conn, community, holder)? else { return Ok(false) };
@@ -196,8 +202,8 @@ pub(crate) fn differs_from_number_at(
 /// later reverted.
 pub(super) fn find_number_version(
     ctx: &mut Context<'_>,
-    community: &str,
-    holder: &str,
+    community: &CommunityId,
+    holder: &OwnerId,
 ) -> Result<i64> {
     Ok(roll_contact::find(ctx.conn, community, holder)?.map_or(0, |contact| contact.number_version))
 }

@@ -7,6 +7,7 @@
 
 use std::collections::BTreeMap;
 
+use yepiao_store::ids::CommunityId;
 use yepiao_assembly::message::set::Alert;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
@@ -41,7 +42,7 @@ pub const fn daily_quota(coverage: Coverage) -> i64 {
 /// Queues the notices that the limits allow, and returns how many.
 pub(super) fn notify_old_numbers(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     cause: Cause<'_>,
     old_numbers: &[OldNumber],
 ) -> Result<usize> {

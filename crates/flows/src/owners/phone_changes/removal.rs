@@ -1,5 +1,6 @@
 //! An owner removes their own number from the roll.
 
+use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::roll_unit;
 
 use crate::accounts::audit::{self, Action};
@@ -15,12 +16,8 @@ use crate::{Context, Refusal, Result};
 /// This is recorded like a change by staff, because codes then go to a co-owner, and because staff
 /// could trigger it using a number that they control. The old number is notified, unless it has
 /// just received the code.
-pub fn remove_own_number(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<()> {
-    let update = PhoneUpdate {
-        holder: owner.holder.clone(),
-        given: Some(GivenNumbers::Removed),
-        ..PhoneUpdate::default()
-    };
+pub fn remove_own_number(ctx: &mut Context<'_>, community: &CommunityId, owner: &Owner) -> Result<()> {
+    let update = PhoneUpdate::new(owner.holder.clone(), Some(GivenNumbers::Removed));
 
     let mut batch = Batch::load(ctx, community, std::slice::from_ref(&update))?;
     let mut outcome = Outcome::default();
@@ -33,7 +30,7 @@ pub fn remove_own_number(ctx: &mut Context<'_>, community: &str, owner: &Owner) 
     let version = rolls::latest(ctx, community)?.ok_or(Refusal::NoRoll)?;
     let unit =
         roll_unit::find_in_version(ctx.conn, community, version.number, &owner.unit.sort_key())?;
-    let subject = unit.as_ref().map_or(community, |unit| unit.id.as_str());
+    let subject = unit.as_ref().map_or(community.as_str(), |unit| unit.id.as_str());
 
     let mut details = Vec::new();
     if let Some(check) = &owner.check {

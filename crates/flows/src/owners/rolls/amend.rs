@@ -1,6 +1,7 @@
 //! Amends the roll: creates a version that differs from the previous one in one unit, after a
 //! confirmed claim or a justified objection.
 
+use yepiao_store::ids::{CommunityId, RollId};
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::owners::roll::RollOrigin;
 use yepiao_store::owners::roll_unit;
@@ -33,7 +34,7 @@ pub(super) const MAX_REASON_LEN: usize = 1000;
 /// Finds a unit in the newest version of the roll.
 pub(crate) fn find_unit(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     address: &UnitAddress,
 ) -> Result<Option<UnitContent>> {
     let address = super::normalize_address(ctx, community, address)?;
@@ -72,14 +73,14 @@ pub(super) fn apply_change(
 pub fn amend(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    base: &str,
+    base: &RollId,
     amendment: Amendment,
     cause: Cause<'_>,
     reason: &str,
 ) -> Result<Version> {
     let reason = fields::line("reason", reason, MAX_REASON_LEN)?;
     let previous = version::lock_latest_version(ctx, access.community())?
-        .filter(|latest| latest.id == base)
+        .filter(|latest| latest.id == *base)
         .ok_or(Refusal::Stale)?;
 
     let units = apply_change(ctx, &previous, amendment.change)?;

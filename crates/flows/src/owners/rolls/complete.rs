@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use yepiao_store::ids::{CommunityId, ImportId, OwnerId, RollId};
 use yepiao_assembly::roll_import::ImportedHolder;
 use yepiao_election::roll::Counting;
 use yepiao_store::StoreError;
@@ -35,7 +36,7 @@ pub struct CheckedImport {
 pub struct ReplaceOptions {
     /// The caller passes the newest roll version's id here to allow overwriting the changes made
     /// since the upload.
-    pub overwritten_version_id: Option<String>,
+    pub overwritten_version_id: Option<RollId>,
     /// Whether to keep units that are not in the file, because the file covers only part of the
     /// community.
     pub keep_other_units: bool,
@@ -71,10 +72,10 @@ pub fn check_import(
 /// An import whose rows are computed but not yet written to the database.
 pub struct PreparedImport {
     /// The import's id.
-    id: String,
+    id: ImportId,
     version: i64,
     /// Id of the roll version that the import is based on.
-    base: Option<String>,
+    base: Option<RollId>,
     next: NextVersion,
     phones: Vec<PhoneUpdate>,
 }
@@ -82,10 +83,10 @@ pub struct PreparedImport {
 /// The phone numbers of the right holders in a file.
 pub(super) fn collect_phones(
     ctx: &Context<'_>,
-    community: &str,
+    community: &CommunityId,
     holders: &[ImportedHolder],
 ) -> GivenPhones {
-    let mut phones: BTreeMap<String, Vec<String>> = BTreeMap::new();
+    let mut phones: BTreeMap<OwnerId, Vec<String>> = BTreeMap::new();
     for holder in holders.iter().filter(|holder| !holder.phones.is_empty()) {
         let owner =
             Owner::new(ctx.vault, community, holder.row.name.clone(), holder.row.identity.as_ref());
@@ -123,7 +124,7 @@ pub(super) fn add_other_units(
 pub fn prepare_import(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &ImportId,
     options: &ReplaceOptions,
     checked: &CheckedImport,
 ) -> Result<PreparedImport> {
@@ -131,7 +132,7 @@ pub fn prepare_import(
     let previous = latest(ctx, community)?;
     let base_at_upload = roll_import::base_version_id(ctx.conn, id)?;
     let base = previous.as_ref().map(|previous| previous.id.clone());
-    if base.as_deref() != options.overwritten_version_id.as_deref().or(base_at_upload.as_deref()) {
+    if base.as_ref() != options.overwritten_version_id.as_ref().or(base_at_upload.as_ref()) {
         return Err(Refusal::RollMoved.into());
     }
 
@@ -237,7 +238,7 @@ pub fn write_batch(
 pub fn complete_import(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &ImportId,
     version: i64,
     prepared: &PreparedImport,
 ) -> Result<SavedVersion> {
@@ -267,7 +268,7 @@ pub fn complete_import(
     }
 
     let details = [
-        ("import", id.into()),
+        ("import", id.as_str().into()),
         ("number", roll.number.into()),
         ("digest", roll.digest.as_str().into()),
         ("changed", matches!(saved, SavedVersion::Created(_)).into()),
@@ -279,7 +280,7 @@ pub fn complete_import(
 pub fn discard_import(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &ImportId,
     version: i64,
 ) -> Result<()> {
     if !roll_import::finish(ctx.conn, id, version, None, ctx.now)? {

@@ -5,6 +5,7 @@
 use std::collections::{BTreeMap, HashMap};
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_assembly::message::phone::takes_sms;
 use yepiao_store::owners::roll_contact::{self, Contact};
 use zeroize::Zeroizing;
@@ -54,7 +55,7 @@ impl GivenNumbers {
 }
 
 /// Phone number updates, keyed by the right holder's lookup key.
-pub type GivenPhones = BTreeMap<String, GivenNumbers>;
+pub type GivenPhones = BTreeMap<OwnerId, GivenNumbers>;
 
 /// A right holder's numbers, sorted by preference.
 #[derive(Clone, Default, PartialEq, Eq)]
@@ -116,8 +117,8 @@ fn is_landline(number: &str) -> bool {
 /// to a person, the caller must record that in the audit log.
 pub(crate) fn list_phones(
     ctx: &mut Context<'_>,
-    community: &str,
-    holder: &str,
+    community: &CommunityId,
+    holder: &OwnerId,
 ) -> Result<Vec<Zeroizing<String>>> {
     let Some(contact) = roll_contact::find(ctx.conn, community, holder)? else {
         return Ok(Vec::new());
@@ -132,8 +133,8 @@ pub type SmsNumber = Result<Option<Zeroizing<String>>, Fault>;
 /// Returns the number to use for SMS to a right holder, if there is one.
 pub(crate) fn find_sms_number(
     ctx: &mut Context<'_>,
-    community: &str,
-    holder: &str,
+    community: &CommunityId,
+    holder: &OwnerId,
 ) -> Result<Option<Zeroizing<String>>> {
     Ok(list_phones(ctx, community, holder)?.into_iter().find(|number| takes_sms(number)))
 }
@@ -142,9 +143,9 @@ pub(crate) fn find_sms_number(
 /// omitted.
 pub(crate) fn load_sms_numbers(
     ctx: &mut Context<'_>,
-    community: &str,
-    holders: &[String],
-) -> Result<BTreeMap<String, SmsNumber>> {
+    community: &CommunityId,
+    holders: &[OwnerId],
+) -> Result<BTreeMap<OwnerId, SmsNumber>> {
     let mut numbers = BTreeMap::new();
     // Query in batches: databases limit the number of values in a query, and `holders` may cover a
     // whole roll.
@@ -163,13 +164,13 @@ pub(crate) fn load_sms_numbers(
 }
 
 /// Phone numbers, including landlines, by the right holder's lookup key.
-pub(super) type NumbersByHolder = HashMap<String, Vec<Zeroizing<String>>>;
+pub(super) type NumbersByHolder = HashMap<OwnerId, Vec<Zeroizing<String>>>;
 
 /// Returns all phone numbers of these right holders.
 pub(super) fn load_all_numbers(
     ctx: &mut Context<'_>,
-    community: &str,
-    holders: &[String],
+    community: &CommunityId,
+    holders: &[OwnerId],
 ) -> Result<NumbersByHolder> {
     let mut numbers = NumbersByHolder::new();
     for batch in holders.chunks(BATCH_SIZE) {

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{CommunityId, OwnerId, UnitId};
 use yepiao_election::roll::{
     AreaBasis, Counting, DeveloperHolding, HolderRow, Identity, Roll, RollFault, UnitAddress,
     UnitUse,
@@ -75,7 +76,7 @@ pub enum Death {
 impl Owner {
     /// Creates a right holder and hashes the ID number. Holders without an ID number count as
     /// different people until staff merge them.
-    pub fn new(vault: &Vault, community: &str, name: String, number: Option<&Identity>) -> Self {
+    pub fn new(vault: &Vault, community: &CommunityId, name: String, number: Option<&Identity>) -> Self {
         let kind_and_digest = number
             .map(|identity| (identity.kind, vault.digest_id_number(community, &identity.number)));
         let (identity, last_four) = match kind_and_digest {
@@ -130,9 +131,9 @@ impl Owner {
     /// Returns the lookup key that identifies this right holder in a community. It is the digest of
     /// the ID number. If the holder has no ID number, it is the digest of the unit's address and
     /// the holder's name.
-    pub fn key(&self, vault: &Vault, community: &str, unit: &UnitAddress) -> String {
+    pub fn key(&self, vault: &Vault, community: &CommunityId, unit: &UnitAddress) -> OwnerId {
         match &self.identity {
-            Some(identity) => identity.number.clone(),
+            Some(identity) => OwnerId::new(&identity.number),
             None => vault.holder_key_by_name(
                 community,
                 [&unit.building, &unit.stair, &unit.room],
@@ -165,7 +166,7 @@ impl Unit {
     /// that they agree.
     pub(super) fn from_rows(
         vault: &Vault,
-        community: &str,
+        community: &CommunityId,
         rows: impl Iterator<Item = HolderRow>,
         deceased_rows: &BTreeSet<usize>,
         death: Death,
@@ -226,9 +227,9 @@ impl Unit {
     /// Returns all units of a version in sort order, each with the id of its database row.
     pub(super) fn list_by_version(
         ctx: &mut Context<'_>,
-        community: &str,
+        community: &CommunityId,
         number: i64,
-    ) -> Result<Vec<(String, Self)>> {
+    ) -> Result<Vec<(UnitId, Self)>> {
         let mut units = Vec::new();
         Self::for_each_in_version(ctx, community, number, |id, unit| units.push((id, unit)))?;
         Ok(units)
@@ -237,9 +238,9 @@ impl Unit {
     /// Like [`Self::list_by_version`], but passes the units to `f` one at a time.
     pub(super) fn for_each_in_version(
         ctx: &mut Context<'_>,
-        community: &str,
+        community: &CommunityId,
         number: i64,
-        mut f: impl FnMut(String, Self),
+        mut f: impl FnMut(UnitId, Self),
     ) -> Result<()> {
         let mut after = String::new();
         loop {
@@ -272,10 +273,10 @@ impl Unit {
     pub(super) fn seal(
         self,
         ctx: &mut Context<'_>,
-        community: &str,
+        community: &CommunityId,
         since: i64,
     ) -> Result<UnitRow> {
-        let id = ctx.new_id();
+        let id: UnitId = ctx.new_id();
         let content =
             ctx.vault.seal_json(ctx.rng, StorageLocation(CONTENT_COLUMN, &id), &self.content)?;
         let sort_key = self.address.sort_key();

@@ -1,5 +1,6 @@
 //! Corrects one unit of the newest roll version directly, without importing a file.
 
+use yepiao_store::ids::{CommunityId, UnitId};
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::{AreaBasis, UnitUse};
 use yepiao_store::owners::roll_unit;
@@ -68,7 +69,7 @@ const fn field_refusal(field: &'static str, reason: FieldFault) -> Refusal {
 pub fn correct(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &UnitId,
     correction: Option<&Correction>,
     reason: &str,
 ) -> Result<Version> {
@@ -81,7 +82,7 @@ pub fn correct(
 pub fn predict_correction(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &UnitId,
     correction: Option<&Correction>,
     reason: &str,
 ) -> Result<Effects> {
@@ -94,8 +95,8 @@ pub fn predict_correction(
 
 fn build_amendment(
     ctx: &mut Context<'_>,
-    community: &str,
-    id: &str,
+    community: &CommunityId,
+    id: &UnitId,
     correction: Option<&Correction>,
     reason: &str,
 ) -> Result<Amendment> {
@@ -165,7 +166,7 @@ fn build_amendment(
 /// replaces the old one.
 fn build_corrected_owner(
     ctx: &Context<'_>,
-    community: &str,
+    community: &CommunityId,
     old_owners: &[Owner],
     corrected: &CorrectedOwner,
 ) -> Result<Owner, Refusal> {

@@ -10,6 +10,7 @@ use std::ops::Range;
 
 use rand_core::Rng as _;
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{CommunityId, RollId, UnitId};
 use yepiao_assembly::english::english_flat;
 use yepiao_election::roll::{Counting, Roll, SALT_BYTES, UnitAddress, UnitUse};
 use yepiao_election::weight::Weight;
@@ -39,7 +40,7 @@ pub(super) const ROWS_PER_BATCH: usize = 2000;
 const ABANDON_AFTER_MS: Millis = 15_000;
 
 pub(super) struct NewVersion<'n> {
-    pub(super) id: String,
+    pub(super) id: RollId,
     /// The newest version, locked by [`lock_latest`](super::version::lock_latest_version).
     pub(super) previous: Option<Version>,
     pub(super) origin: RollOrigin,
@@ -132,7 +133,7 @@ impl SavedVersion {
 pub(super) struct PreparedVersion {
     row: Version,
     /// Ids of the previous version's rows that this version removes or replaces.
-    ended_row_ids: Vec<String>,
+    ended_row_ids: Vec<UnitId>,
     /// Units that are new or changed.
     added_units: Vec<Unit>,
 }
@@ -188,7 +189,7 @@ pub(super) fn create_version(
 pub(super) struct Difference {
     old_unit_count: usize,
     /// Ids of the rows that are removed or replaced.
-    ended_row_ids: Vec<String>,
+    ended_row_ids: Vec<UnitId>,
     removed: Vec<UnitAddress>,
     /// Units that are new or changed.
     added_units: Vec<Unit>,
@@ -197,7 +198,7 @@ pub(super) struct Difference {
 
 pub(super) fn compare_units(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     previous: Option<&Version>,
     units: Vec<Unit>,
     phones: GivenPhones,
@@ -208,7 +209,7 @@ pub(super) fn compare_units(
     };
     let mut successions =
         Successions::new(ctx.vault, community, old_units.iter().map(|(_, unit)| unit));
-    let mut old_units: BTreeMap<String, (String, Unit)> =
+    let mut old_units: BTreeMap<String, (UnitId, Unit)> =
         old_units.into_iter().map(|(id, unit)| (unit.address.sort_key(), (id, unit))).collect();
     let old_unit_count = old_units.len();
 
@@ -375,7 +376,7 @@ pub fn roll_back_batch(ctx: &mut Context<'_>, version: &Version) -> Result<()> {
 
 /// The fields of a new version that do not depend on its units.
 struct VersionHeader<'r> {
-    id: String,
+    id: RollId,
     number: i64,
     origin: RollOrigin,
     reason: Option<&'r str>,

@@ -1,6 +1,7 @@
 //! Edits an import: corrects the column mapping, adds decisions about rows, and undoes them.
 
 use serde_json::Value;
+use yepiao_store::ids::{AccountId, ImportId};
 use yepiao_assembly::roll_import::{self, Decision, Field, Mapping};
 use yepiao_store::owners::roll_import as stored_import;
 
@@ -46,7 +47,7 @@ pub fn validate_mapping(draft: &ImportDraft, mapping: Mapping) -> Result<Checked
 pub fn set_column_mapping(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &ImportId,
     version: i64,
     checked: &CheckedMapping,
 ) -> Result<()> {
@@ -135,7 +136,7 @@ impl NewDecision {
 /// The id, author and time of a new decision or batch.
 pub struct DecisionOrigin {
     pub id: String,
-    pub by: String,
+    pub by: AccountId,
     pub at: i64,
 }
 
@@ -193,7 +194,7 @@ pub(super) fn check_capacity(
 pub fn save(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &ImportId,
     version: i64,
     checked: &CheckedDecision,
 ) -> Result<String> {
@@ -223,7 +224,7 @@ pub fn find_decisions<'d>(draft: &'d ImportDraft, id: &str) -> Result<Vec<&'d Re
 pub fn undo_decision(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &ImportId,
     version: i64,
     draft: &ImportDraft,
     decision_id: &str,
@@ -259,7 +260,7 @@ pub fn undo_decision(
 /// Stores all decisions of an import. Refused if it was changed since `version`.
 pub(super) fn save_decisions(
     ctx: &mut Context<'_>,
-    id: &str,
+    id: &ImportId,
     version: i64,
     decisions: &[RecordedDecision],
 ) -> Result<()> {

@@ -8,6 +8,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
+use yepiao_store::ids::{AccountId, ImportId};
 use yepiao_assembly::roll_import::{
     self, Cause, Decision, Preview, RowCode, RowPosition, WordMeaning,
 };
@@ -81,7 +82,7 @@ impl CheckedBatch {
 /// Author, time and reason of decisions.
 struct DecisionMeta {
     id: String,
-    by: String,
+    by: AccountId,
     at: i64,
     reason: String,
 }
@@ -309,7 +310,7 @@ fn check_batch(
 pub fn save(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &ImportId,
     version: i64,
     batch: &CheckedBatch,
 ) -> Result<()> {

@@ -24,7 +24,7 @@ pub(super) fn predict(
     units: Vec<Unit>,
     phones: GivenPhones,
 ) -> Result<Effects> {
-    let community = base.community_id.as_str();
+    let community = &base.community_id;
     let roll = Unit::build_roll(&units, counting).map_err(|_| Refusal::RollContradicts)?;
     let holder_keys = compute_holder_keys(ctx, community, &roll);
     let lapsing_lines = reactions::count_lapsing_responses(ctx, community, &roll, &holder_keys)?;

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeSet, HashSet};
 
+use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::owners::{roll, roll_contact, roll_namesake, roll_unit};
 use yepiao_store::upkeep::erasure;
 
@@ -14,13 +15,13 @@ const BATCH_SIZE: i64 = 500;
 
 /// Deletes the units that are in no retained version, and the phone numbers of people who own no
 /// remaining unit. The community must be locked.
-pub(crate) fn erase_unused_units(ctx: &mut Context<'_>, community: &str) -> Result<()> {
+pub(crate) fn erase_unused_units(ctx: &mut Context<'_>, community: &CommunityId) -> Result<()> {
     let erasures = erasure::list(ctx.conn, community)?.into_iter();
     let erased_ids: HashSet<String> =
         erasures.filter(|row| row.done_at.is_some()).map(|row| row.subject).collect();
     let versions = roll::page(ctx.conn, community, i64::MAX, i64::MAX)?.into_iter();
     let retained_numbers: BTreeSet<i64> = versions
-        .filter(|version| !erased_ids.contains(&version.id))
+        .filter(|version| !erased_ids.contains(version.id.as_str()))
         .map(|version| version.number)
         .collect();
 
@@ -29,7 +30,7 @@ pub(crate) fn erase_unused_units(ctx: &mut Context<'_>, community: &str) -> Resu
     loop {
         let rows = roll_unit::page_all_versions(ctx.conn, community, &after, BATCH_SIZE)?;
         let Some(last) = rows.last() else { break };
-        after.clone_from(&last.id);
+        after = last.id.to_string();
         for row in rows {
             if row.until.is_some_and(|until| {
                 retained_numbers.range(row.since..).next().is_none_or(|first| *first >= until)
@@ -45,8 +46,8 @@ pub(crate) fn erase_unused_units(ctx: &mut Context<'_>, community: &str) -> Resu
     }
 
     let answers = roll_namesake::list(ctx.conn, community)?;
-    let answered_keys = answers.iter().map(|(holder, _)| holder.as_str());
-    let unused_keys: Vec<&str> = answered_keys.filter(|key| !holders.contains(*key)).collect();
+    let answered_keys = answers.iter().map(|(holder, _)| holder);
+    let unused_keys: Vec<&OwnerId> = answered_keys.filter(|key| !holders.contains(*key)).collect();
     roll_namesake::delete(ctx.conn, community, &unused_keys)?;
 
     let contacts = roll_contact::holders(ctx.conn, community)?.into_iter();

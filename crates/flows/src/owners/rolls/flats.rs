@@ -1,6 +1,7 @@
 //! Lists the addresses on the newest roll for the owner's flat picker. Addresses are public
 //! knowledge, and nothing is decrypted.
 
+use yepiao_store::ids::CommunityId;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::owners::roll_unit;
 
@@ -21,7 +22,7 @@ fn to_sort_key(building: &str) -> String {
 }
 
 /// Lists the buildings in natural sort order.
-pub fn list_buildings(ctx: &mut Context<'_>, community: &str) -> Result<Vec<String>> {
+pub fn list_buildings(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<String>> {
     pass::check_community_exists(ctx, community)?;
     let mut names = list_building_names(ctx, community)?;
     names.sort_by_cached_key(|name| to_sort_key(name));
@@ -31,7 +32,7 @@ pub fn list_buildings(ctx: &mut Context<'_>, community: &str) -> Result<Vec<Stri
 /// Lists the flats in a building returned by [`list_buildings`].
 pub fn list_flats(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     building: &str,
 ) -> Result<Vec<UnitAddress>> {
     let mut prefix = to_sort_key(building);

@@ -1,5 +1,6 @@
 //! Looks up who owns what, to follow nominees and committee members through the roll's versions.
 
+use yepiao_store::ids::CommunityId;
 use yepiao_assembly::term::ownership::{Holder, OwnedUnit};
 use yepiao_election::roll::{UnitAddress, UnitUse};
 use yepiao_store::owners::roll_unit;
@@ -19,7 +20,7 @@ pub(crate) fn to_owned_unit(Unit { address, content }: Unit) -> OwnedUnit {
 /// Finds a unit in the version with this number. `address` must be spelled as on the roll.
 pub(crate) fn find_unit(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     number: i64,
     address: &UnitAddress,
 ) -> Result<Option<OwnedUnit>> {
@@ -30,7 +31,7 @@ pub(crate) fn find_unit(
 /// Lists a version's units that have a holder matching `is_wanted`. This decrypts the whole roll.
 pub fn list_units(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     number: i64,
     is_wanted: impl Fn(&Holder) -> bool,
 ) -> Result<Vec<OwnedUnit>> {

@@ -2,6 +2,7 @@
 //! about its rows.
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{AccountId, ImportId};
 use yepiao_assembly::roll_import::{
     Book, Decision, Estate, Mapping, Preview, RowCell, RowPosition, preview_for_estate,
 };
@@ -28,7 +29,7 @@ pub struct RecordedDecision {
     /// is part of a batch.
     pub id: String,
     /// The author's account.
-    pub by: String,
+    pub by: AccountId,
     /// Time of the decision.
     pub at: Millis,
     /// The reason for the decision. It is never empty if the row was left out.
@@ -99,7 +100,7 @@ impl ImportDraft {
 pub fn load(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &ImportId,
 ) -> Result<(Import, Option<ImportDraft>)> {
     let mut import =
         roll_import::by_id(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
@@ -131,7 +132,7 @@ pub fn load(
 pub fn load_draft(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &ImportId,
 ) -> Result<ImportDraft> {
     Ok(load(ctx, access, id)?.1.ok_or(Refusal::ImportEnded)?)
 }
@@ -149,7 +150,7 @@ pub(super) fn counting_rule_and_today(
 pub fn check_open(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &ImportId,
     version: i64,
 ) -> Result<()> {
     match roll_import::state_and_version(ctx.conn, access.community(), id)?
@@ -175,7 +176,7 @@ pub fn page(
 pub fn read_row(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &ImportId,
     at: RowPosition,
     draft: &ImportDraft,
     preview: &Preview,
@@ -196,7 +197,7 @@ pub fn read_row(
 pub fn record_names_export(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &ImportId,
     names: usize,
 ) -> Result<()> {
     audit::record_in_community(
@@ -213,7 +214,7 @@ pub fn record_names_export(
 pub fn record_workbook_export(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &ImportId,
     rows: usize,
 ) -> Result<()> {
     audit::record_in_community(ctx, access, Action::LookedAtRows, id, &[("rows", rows.into())])

@@ -72,7 +72,7 @@ pub fn predict_import(
     counting: Counting,
     keep_other_units: bool,
 ) -> Result<Option<Effects>> {
-    let community = base.community_id.as_str();
+    let community = &base.community_id;
     let mut units = Unit::from_rows(
         ctx.vault,
         community,

@@ -10,6 +10,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use yepiao_store::ids::{CommunityId, OwnerId, RollId, UnitId};
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::package::{Part, extent_covers};
 use yepiao_election::roll::{DeveloperHolding, Roll, UnitAddress};
@@ -37,42 +38,42 @@ const ADDRESSES_PER_BATCH: i64 = 1000;
 #[derive(Clone, Copy)]
 pub enum VoterCriteria<'w> {
     /// The voters to whom this right holder belongs.
-    Holder(&'w str),
+    Holder(&'w OwnerId),
     /// The voter with this key.
     Voter(&'w str),
     /// The voters who have these units.
     Units(&'w [UnitAddress]),
     /// The voters who have any of these units or right holders.
-    UnitsOrHolders(&'w [UnitAddress], &'w [&'w str]),
+    UnitsOrHolders(&'w [UnitAddress], &'w [&'w OwnerId]),
 }
 
 /// The key of the voter with these right holders. Unlike a voter's number, it is the same in every
 /// version of the roll.
-pub(crate) fn derive_voter_key(vault: &Vault, holders: &[&str]) -> String {
-    let mut holders = holders.to_vec();
+pub(crate) fn derive_voter_key(vault: &Vault, holders: &[&OwnerId]) -> String {
+    let mut holders: Vec<&str> = holders.iter().map(|holder| holder.as_str()).collect();
     holders.sort_unstable();
     vault.keyed_digest("list_voter", &holders)
 }
 
 /// Hashes a voter key for the index. Consultation responses store the plain key, so using it here
 /// would let anyone with database access link responses to flats.
-fn digest_key(vault: &Vault, community: &str, voter_key: &str) -> String {
+fn digest_key(vault: &Vault, community: &CommunityId, voter_key: &str) -> String {
     let mut digest = vault.keyed_digest("roll_lookup", &[community, voter_key]);
     digest.truncate(DIGEST_LEN);
     digest
 }
 
 impl Unit {
-    pub(crate) fn list_holder_keys(&self, vault: &Vault, community: &str) -> Vec<String> {
+    pub(crate) fn list_holder_keys(&self, vault: &Vault, community: &CommunityId) -> Vec<OwnerId> {
         self.content.owners.iter().map(|owner| owner.key(vault, community, &self.address)).collect()
     }
 
     /// Derives the joint voter key of this unit's right holders. It does not apply if the developer
     /// votes for the unit.
-    pub(crate) fn derive_voter_key(&self, vault: &Vault, community: &str) -> String {
+    pub(crate) fn derive_voter_key(&self, vault: &Vault, community: &CommunityId) -> String {
         derive_voter_key(
             vault,
-            &self.list_holder_keys(vault, community).iter().map(String::as_str).collect::<Vec<_>>(),
+            &self.list_holder_keys(vault, community).iter().collect::<Vec<_>>(),
         )
     }
 
@@ -83,7 +84,7 @@ impl Unit {
     /// The index entries for this unit's row.
     pub(super) fn list_lookups(&self, vault: &Vault, row: &UnitRow) -> Vec<Lookup> {
         let holders = self.list_holder_keys(vault, &row.community_id);
-        let holders: Vec<&str> = holders.iter().map(String::as_str).collect();
+        let holders: Vec<&OwnerId> = holders.iter().collect();
         let mut keys: BTreeSet<String> =
             holders.iter().map(|holder| derive_voter_key(vault, &[*holder])).collect();
         if holders.len() > 1 {
@@ -102,18 +103,18 @@ impl Unit {
 
 /// Collects all units of the requested voters within one roll version and scope.
 struct Search<'s> {
-    community: &'s str,
+    community: &'s CommunityId,
     number: i64,
     extent: &'s [Part],
     queried_keys: BTreeSet<String>,
     /// The units found so far, keyed by row id.
-    units: BTreeMap<String, Unit>,
+    units: BTreeMap<UnitId, Unit>,
 }
 
 impl Search<'_> {
     fn add_rows(&mut self, vault: &Vault, rows: Vec<UnitRow>) -> Result<()> {
         for row in rows {
-            if row.community_id == self.community
+            if row.community_id == *self.community
                 && row.is_in_version(self.number)
                 && !self.units.contains_key(&row.id)
             {
@@ -187,11 +188,11 @@ impl Search<'_> {
 /// area, but voter numbers and totals are meaningless.
 pub(crate) fn load_voters(
     ctx: &mut Context<'_>,
-    community: &str,
-    version: &str,
+    community: &CommunityId,
+    version: &RollId,
     extent: &[Part],
     wanted: VoterCriteria<'_>,
-) -> Result<(Roll, Vec<String>)> {
+) -> Result<(Roll, Vec<OwnerId>)> {
     let roll = if is_indexed(ctx, community)? {
         let version = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?;
         expiry::check_not_erased(ctx, &version.id)?;
@@ -218,8 +219,8 @@ pub(crate) fn load_voters(
 /// The units of a right holder on the newest roll, in no order.
 pub(crate) fn list_held_units(
     ctx: &mut Context<'_>,
-    community: &str,
-    holder: &str,
+    community: &CommunityId,
+    holder: &OwnerId,
 ) -> Result<Vec<Unit>> {
     let Some(version) = latest(ctx, community)? else { return Ok(Vec::new()) };
     let vault = ctx.vault;
@@ -245,7 +246,7 @@ pub(crate) fn list_held_units(
 /// Returns the units at these addresses from every retained version.
 pub(crate) fn list_history(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     addresses: &[UnitAddress],
 ) -> Result<Vec<Unit>> {
     let sort_keys: Vec<String> = addresses.iter().map(UnitAddress::sort_key).collect();
@@ -260,7 +261,7 @@ pub(crate) fn list_history(
 /// indexed yet.
 pub(crate) fn may_have_been_developer(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     addresses: &[UnitAddress],
     names: &[String],
 ) -> Result<bool> {
@@ -278,8 +279,8 @@ pub(crate) fn may_have_been_developer(
         holders.extend(named.map(|owner| owner.key(vault, community, &address)));
     }
 
-    let to_digest = |holder: &String| {
-        digest_key(vault, community, &derive_voter_key(vault, &[holder.as_str()]))
+    let to_digest = |holder: &OwnerId| {
+        digest_key(vault, community, &derive_voter_key(vault, &[holder]))
     };
     for row in
         roll_lookup::list_units(ctx.conn, &holders.iter().map(to_digest).collect::<Vec<_>>())?
@@ -291,7 +292,7 @@ pub(crate) fn may_have_been_developer(
     Ok(false)
 }
 
-fn is_indexed(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
+fn is_indexed(ctx: &mut Context<'_>, community: &CommunityId) -> Result<bool> {
     Ok(roll_lookup::find_unindexed_place(ctx.conn, community)?.is_none()
         && has_correct_lookup_key(ctx)?)
 }
@@ -308,7 +309,7 @@ fn has_correct_lookup_key(ctx: &mut Context<'_>) -> Result<bool> {
 
 /// Marks a new version as indexed. If the lookup key is wrong, the version is left to be indexed
 /// later.
-pub(super) fn mark_indexed(ctx: &mut Context<'_>, version: &str) -> Result<()> {
+pub(super) fn mark_indexed(ctx: &mut Context<'_>, version: &RollId) -> Result<()> {
     if has_correct_lookup_key(ctx)? {
         roll_lookup::mark_indexed(ctx.conn, version)?;
     }
@@ -316,7 +317,7 @@ pub(super) fn mark_indexed(ctx: &mut Context<'_>, version: &str) -> Result<()> {
 }
 
 /// Finds the first community with an id greater than `after` whose roll is not indexed yet.
-pub fn find_unindexed_community(ctx: &mut Context<'_>, after: &str) -> Result<Option<String>> {
+pub fn find_unindexed_community(ctx: &mut Context<'_>, after: &str) -> Result<Option<CommunityId>> {
     let Some(community) = roll_lookup::find_unindexed_community(ctx.conn, after)? else {
         return Ok(None);
     };
@@ -325,7 +326,7 @@ pub fn find_unindexed_community(ctx: &mut Context<'_>, after: &str) -> Result<Op
 
 /// Indexes the next batch of units of an older roll. Until indexing finishes, requests decrypt the
 /// whole roll.
-pub fn index_next_units(ctx: &mut Context<'_>, community: &str) -> Result<()> {
+pub fn index_next_units(ctx: &mut Context<'_>, community: &CommunityId) -> Result<()> {
     community::lock(ctx.conn, community)?;
     let Some(after) = roll_lookup::find_unindexed_place(ctx.conn, community)? else {
         return Ok(());
@@ -338,7 +339,7 @@ pub fn index_next_units(ctx: &mut Context<'_>, community: &str) -> Result<()> {
         lookups.extend(Unit::open(ctx.vault, row)?.list_lookups(ctx.vault, row));
     }
 
-    roll_lookup::delete(ctx.conn, &rows.iter().map(|row| row.id.as_str()).collect::<Vec<_>>())?;
+    roll_lookup::delete(ctx.conn, &rows.iter().map(|row| &row.id).collect::<Vec<_>>())?;
     roll_lookup::add(ctx.conn, &lookups)?;
 
     let last_place =

@@ -7,6 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use yepiao_store::ids::{AccountId, CommunityId, OwnerId, RollId};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::package::Part;
 use yepiao_election::roll::{Finding, MaskedVoter, masked_name};
@@ -42,7 +43,7 @@ pub struct Overlap {
 pub struct OverlapDecision {
     /// The reason why the voters stay separate.
     pub reason: String,
-    pub decided_by: String,
+    pub decided_by: AccountId,
     pub decided_at: Millis,
 }
 
@@ -70,7 +71,7 @@ pub fn list(
 pub fn page(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &RollId,
     offset: usize,
     limit: usize,
 ) -> Result<Vec<Overlap>> {
@@ -81,8 +82,8 @@ pub fn page(
 /// Lists the undecided overlaps in a scope, which block the roll's publication and the announcement.
 pub(crate) fn list_undecided(
     ctx: &mut Context<'_>,
-    community: &str,
-    id: &str,
+    community: &CommunityId,
+    id: &RollId,
     extent: &[Part],
 ) -> Result<Vec<Overlap>> {
     let found = load_cached_overlaps(ctx, community, id, extent)?;
@@ -93,8 +94,8 @@ pub(crate) fn list_undecided(
 
 fn load_cached_overlaps(
     ctx: &mut Context<'_>,
-    community: &str,
-    id: &str,
+    community: &CommunityId,
+    id: &RollId,
     extent: &[Part],
 ) -> Result<Arc<FoundOverlaps>> {
     roll::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
@@ -160,12 +161,12 @@ fn find_voter<V>(voters: &[V], number: u32) -> Option<&V> {
 /// Hashes both sets of right holders. The inputs are already keyed digests, so the result does not
 /// identify anybody.
 fn pair_digest(stored: &StoredRoll, voters: [u32; 2]) -> Result<String> {
-    let holders_of_voter = |number: u32| -> BTreeSet<&str> {
+    let holders_of_voter = |number: u32| -> BTreeSet<&OwnerId> {
         let voter = find_voter(stored.roll.voters(), number);
         let holders = voter.into_iter().flat_map(|voter| &voter.holders);
         holders.filter_map(|holder| stored.holder_key(*holder)).collect()
     };
-    let holder_sets: BTreeSet<BTreeSet<&str>> = voters.into_iter().map(holders_of_voter).collect();
+    let holder_sets: BTreeSet<BTreeSet<&OwnerId>> = voters.into_iter().map(holders_of_voter).collect();
     let text = serde_json::to_vec(&holder_sets).or_fault("texts without JSON")?;
     Ok(Digest::of_parts(&[b"yepiao/overlap/v1|", &text]).to_string())
 }
@@ -184,7 +185,7 @@ pub fn decide(
         .find(|overlap| overlap.pair == pair)
         .ok_or(Error::NotFound)?;
 
-    let id = ctx.new_id();
+    let id = ctx.new_uuid();
     let row = OverlapDecisionRow {
         community_id: access.community().to_owned(),
         pair: pair.to_owned(),

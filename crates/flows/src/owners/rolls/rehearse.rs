@@ -3,6 +3,7 @@
 
 use std::collections::HashMap;
 
+use yepiao_store::ids::OwnerId;
 use yepiao_election::roll::{Identity, IdentityKind};
 use yepiao_store::owners::roll::RollOrigin;
 
@@ -39,7 +40,7 @@ pub(crate) fn copy_for_rehearsal(
     to: &CommunityAccess,
     phone: Option<&str>,
 ) -> Result<()> {
-    let mut numbers: HashMap<String, usize> = HashMap::new();
+    let mut numbers: HashMap<OwnerId, usize> = HashMap::new();
     let mut phones = GivenPhones::new();
     let mut units = Vec::new();
     for (_, Unit { address, content }) in

@@ -1,5 +1,6 @@
 //! Restores an older version of the roll, for example after the wrong file was imported.
 
+use yepiao_store::ids::RollId;
 use yepiao_store::base::stored_bytes::UNIT_BYTES;
 use yepiao_store::owners::roll;
 use yepiao_store::owners::roll::RollOrigin;
@@ -21,15 +22,15 @@ use crate::{CommunityAccess, Context, Error, Refusal, Result};
 pub fn restore(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    version: &str,
-    base: &str,
+    version: &RollId,
+    base: &RollId,
     reason: &str,
 ) -> Result<SavedVersion> {
     let reason = fields::line("reason", reason, 1000)?;
     let community = access.community();
     let newest = lock_latest_version(ctx, community)?;
     let old = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?;
-    let previous = newest.filter(|newest| newest.id == base).ok_or(Refusal::Stale)?;
+    let previous = newest.filter(|newest| newest.id == *base).ok_or(Refusal::Stale)?;
 
     let units = load_units(ctx, &old)?;
     // Going back and forth between two versions stores a whole roll each time, without any upload.
@@ -57,7 +58,7 @@ pub fn restore(
 pub fn predict_restoration(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    version: &str,
+    version: &RollId,
 ) -> Result<Effects> {
     let old = roll::by_id(ctx.conn, access.community(), version)?.ok_or(Error::NotFound)?;
     let base = latest(ctx, access.community())?.ok_or(Error::NotFound)?;

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use yepiao_store::ids::CommunityId;
 use yepiao_assembly::spelling::address;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::owners::roll_unit;
@@ -10,7 +11,7 @@ use crate::accounts::buildings::{list_building_names, normalize_buildings};
 use crate::{Context, Result};
 
 /// Whether the building names on the roll refer to more than one zone of the community.
-pub(super) fn has_multiple_zones(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
+pub(super) fn has_multiple_zones(ctx: &mut Context<'_>, community: &CommunityId) -> Result<bool> {
     let zones: BTreeSet<String> = list_building_names(ctx, community)?
         .iter()
         .filter_map(|name| address::part_of(name))
@@ -22,7 +23,7 @@ pub(super) fn has_multiple_zones(ctx: &mut Context<'_>, community: &str) -> Resu
 /// exist there.
 pub fn normalize_address(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     unit: &UnitAddress,
 ) -> Result<UnitAddress> {
     if let Some(address) = first_existing_address(ctx, community, address::exact_addresses(unit))? {
@@ -47,7 +48,7 @@ pub fn normalize_address(
 /// Returns the first of these addresses that exists in the newest version of the roll.
 fn first_existing_address(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     addresses: Vec<UnitAddress>,
 ) -> Result<Option<UnitAddress>> {
     let sort_keys: Vec<String> = addresses.iter().map(UnitAddress::sort_key).collect();

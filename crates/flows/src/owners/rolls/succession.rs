@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, HashSet};
 
+use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::name;
 use yepiao_election::roll::UnitUse;
@@ -15,16 +16,16 @@ use crate::owners::rolls::content::{Owner, Unit};
 /// Collects one update for each right holder whose number a new version can change.
 pub(super) struct Successions<'s> {
     vault: &'s Vault,
-    community: &'s str,
+    community: &'s CommunityId,
     /// The keys of the right holders on the previous version.
-    known: HashSet<String>,
-    updates: BTreeMap<String, PhoneUpdate>,
+    known: HashSet<OwnerId>,
+    updates: BTreeMap<OwnerId, PhoneUpdate>,
 }
 
 impl<'s> Successions<'s> {
     pub(super) fn new<'u>(
         vault: &'s Vault,
-        community: &'s str,
+        community: &'s CommunityId,
         old_units: impl Iterator<Item = &'u Unit>,
     ) -> Self {
         let mut known = HashSet::new();
@@ -37,20 +38,20 @@ impl<'s> Successions<'s> {
     }
 
     /// The key and name of each right holder.
-    fn list_holders(&self, unit: &Unit) -> BTreeMap<String, String> {
+    fn list_holders(&self, unit: &Unit) -> BTreeMap<OwnerId, String> {
         let key_and_name = |owner: &Owner| {
             (owner.key(self.vault, self.community, &unit.address), normalized_name(owner))
         };
         unit.content.owners.iter().map(key_and_name).collect()
     }
 
-    fn update(&mut self, holder: &str) -> &mut PhoneUpdate {
+    fn update(&mut self, holder: &OwnerId) -> &mut PhoneUpdate {
         self.updates
             .entry(holder.to_owned())
-            .or_insert_with(|| PhoneUpdate { holder: holder.to_owned(), ..PhoneUpdate::default() })
+            .or_insert_with(|| PhoneUpdate::new(holder.clone(), None))
     }
 
-    fn add_arrival(&mut self, holder: &str, arrival: Arrival) {
+    fn add_arrival(&mut self, holder: &OwnerId, arrival: Arrival) {
         let is_newcomer = !self.known.contains(holder);
         let update = self.update(holder);
         update.is_newcomer = is_newcomer;

@@ -1,6 +1,7 @@
 //! Shows staff the units of the newest roll version: lists with masked names, and the full data of
 //! a single unit.
 
+use yepiao_store::ids::UnitId;
 use yepiao_election::roll::{IdentityKind, UnitAddress, UnitUse, masked_name};
 use yepiao_store::Millis;
 use yepiao_store::owners::roll_unit::{self, UnitRow};
@@ -17,7 +18,7 @@ use crate::{CommunityAccess, Context, Error, Result, Right};
 /// A unit in a list.
 pub struct UnitSummary {
     /// The id of its row, which changes when the unit changes.
-    pub id: String,
+    pub id: UnitId,
     /// The key by which the list is sorted.
     pub sort_key: String,
     pub unit: UnitAddress,
@@ -176,7 +177,7 @@ pub struct OwnerDetails {
 pub fn read_owners(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &UnitId,
     purpose: &str,
 ) -> Result<UnitOwners> {
     let purpose = fields::parse_enum::<LookupPurpose>("purpose", purpose)?.as_str();

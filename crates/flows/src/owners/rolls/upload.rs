@@ -1,6 +1,7 @@
 //! Starts an import: reads a file and stores it encrypted until the import ends.
 
 use serde_json::Value;
+use yepiao_store::ids::ImportId;
 use yepiao_assembly::roll_import::{
     self, Book, Field, ImportRefusal, Mapping, describe_missing_columns, recognise,
 };
@@ -93,7 +94,7 @@ pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess, file: &File) -> Re
     let mapping = if applies { saved_json } else { "{}".into() };
 
     let base_id = latest(ctx, community)?.map(|latest| latest.id);
-    let id = ctx.new_id();
+    let id: ImportId = ctx.new_id();
     let cells = file.workbook.to_bytes().or_corrupt(CELLS_COLUMN)?;
     room::check(ctx, community, cells.len(), Allowance::Staff)?;
     let import = Import {

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use yepiao_store::ids::{CommunityId, OwnerId, RollId};
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::name;
 use yepiao_crypto::hash::Digest;
@@ -41,14 +42,14 @@ pub fn read_total(version: &Version) -> Result<Weight> {
 
 /// Returns the newest version of a community's roll. A version has no undecided rows, because an
 /// import becomes a version only after all of its rows are decided.
-pub fn latest(ctx: &mut Context<'_>, community: &str) -> Result<Option<Version>> {
+pub fn latest(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<Version>> {
     Ok(roll::page(ctx.conn, community, i64::MAX, 1)?.into_iter().next())
 }
 
 /// How many owners and buildings the newest roll has. `None` without a roll.
 pub fn count_owners_and_buildings(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
 ) -> Result<Option<(u64, usize)>> {
     let Some(version) = latest(ctx, community)? else { return Ok(None) };
     Ok(Some((read_total(&version)?.people, roll_unit::buildings(ctx.conn, community)?.len())))
@@ -61,7 +62,7 @@ pub fn count_owners_and_buildings(
 /// the newest. On PostgreSQL, each statement sees the latest commits. Without the lock, two
 /// concurrent versions could get the same number, or one could undo the other. Fails with
 /// [`StoreError::Busy`] while a large version is being written in batches.
-pub fn lock_latest_version(ctx: &mut Context<'_>, community: &str) -> Result<Option<Version>> {
+pub fn lock_latest_version(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<Version>> {
     if !community::lock(ctx.conn, community)? {
         return Err(Error::NotFound);
     }
@@ -91,8 +92,8 @@ pub fn reason(ctx: &Context<'_>, version: &Version) -> Result<Option<String>> {
 pub fn changes(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    version: &str,
-    since: Option<&str>,
+    version: &RollId,
+    since: Option<&RollId>,
 ) -> Result<Vec<Change>> {
     let community = access.community();
     let (version, newer) = load_roll(ctx, community, version)?;
@@ -122,15 +123,15 @@ pub struct StoredRoll {
     /// SHA-256 of the masked roll.
     pub masked_digest: Digest,
     /// The lookup keys of the roll's right holders, in the same order as the holders.
-    holder_keys: Vec<String>,
+    holder_keys: Vec<OwnerId>,
 }
 
 impl StoredRoll {
     /// Returns the lookup key of the right holder at this position of [`Roll::holders`]. It is the
     /// keyed digest of the ID number, or of the unit and name if the holder has no ID number. It is
     /// the same in every version.
-    pub(crate) fn holder_key(&self, position: usize) -> Option<&str> {
-        self.holder_keys.get(position).map(String::as_str)
+    pub(crate) fn holder_key(&self, position: usize) -> Option<&OwnerId> {
+        self.holder_keys.get(position)
     }
 }
 
@@ -139,8 +140,8 @@ impl StoredRoll {
 /// recorded digest.
 pub(crate) fn find_unit(
     ctx: &mut Context<'_>,
-    community: &str,
-    version: &str,
+    community: &CommunityId,
+    version: &RollId,
     address: &UnitAddress,
 ) -> Result<Option<Unit>> {
     let version = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?;
@@ -152,8 +153,8 @@ pub(crate) fn find_unit(
 /// Like [`find_unit`], for a unit that must exist in the version.
 pub(crate) fn get_unit(
     ctx: &mut Context<'_>,
-    community: &str,
-    version: &str,
+    community: &CommunityId,
+    version: &RollId,
     address: &UnitAddress,
 ) -> Result<Unit> {
     let unit = find_unit(ctx, community, version, address)?;
@@ -164,8 +165,8 @@ pub(crate) fn get_unit(
 /// flats in a short time.
 pub(crate) fn load_masked_roll(
     ctx: &mut Context<'_>,
-    community: &str,
-    version: &str,
+    community: &CommunityId,
+    version: &RollId,
 ) -> Result<Arc<MaskedList>> {
     // Use the same cache key as for the published roll, so that the cache holds only one copy.
     let digest = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?.masked_digest;
@@ -179,8 +180,8 @@ pub(crate) fn load_masked_roll(
 /// Like [`load_masked_roll`], for the units of a scope.
 pub(crate) fn load_masked_part(
     ctx: &mut Context<'_>,
-    community: &str,
-    version: &str,
+    community: &CommunityId,
+    version: &RollId,
     extent: &[Part],
 ) -> Result<Arc<MaskedList>> {
     if extent.is_empty() {
@@ -198,7 +199,7 @@ const DIGEST_MISMATCH: Fault =
 
 /// Decrypts a version and builds its masked roll. Fails unless both match the digests stored when
 /// it was created.
-pub fn open(ctx: &mut Context<'_>, community: &str, version: &str) -> Result<StoredRoll> {
+pub fn open(ctx: &mut Context<'_>, community: &CommunityId, version: &RollId) -> Result<StoredRoll> {
     open_part(ctx, community, version, &[])
 }
 
@@ -209,8 +210,8 @@ pub fn open(ctx: &mut Context<'_>, community: &str, version: &str) -> Result<Sto
 /// the community's newest roll.
 pub(crate) fn open_part(
     ctx: &mut Context<'_>,
-    community: &str,
-    version: &str,
+    community: &CommunityId,
+    version: &RollId,
     extent: &[Part],
 ) -> Result<StoredRoll> {
     let (version, roll, digest) = load_with_digest(ctx, community, version, extent)?;
@@ -226,15 +227,15 @@ pub(crate) fn open_part(
 
 /// Decrypts a version and checks its digest. This is faster than [`open`], which also builds the
 /// masked roll.
-pub fn load_roll(ctx: &mut Context<'_>, community: &str, version: &str) -> Result<(Version, Roll)> {
+pub fn load_roll(ctx: &mut Context<'_>, community: &CommunityId, version: &RollId) -> Result<(Version, Roll)> {
     load_with_digest(ctx, community, version, &[]).map(|(version, roll, _)| (version, roll))
 }
 
 /// Like [`load_roll`], for the units of a scope.
 pub(crate) fn load_part(
     ctx: &mut Context<'_>,
-    community: &str,
-    version: &str,
+    community: &CommunityId,
+    version: &RollId,
     extent: &[Part],
 ) -> Result<Roll> {
     load_with_digest(ctx, community, version, extent).map(|(_, roll, _)| roll)
@@ -244,8 +245,8 @@ pub(crate) fn load_part(
 /// own digest.
 fn load_with_digest(
     ctx: &mut Context<'_>,
-    community: &str,
-    version: &str,
+    community: &CommunityId,
+    version: &RollId,
     extent: &[Part],
 ) -> Result<(Version, Roll, Digest)> {
     let version = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?;
@@ -285,7 +286,7 @@ fn load_with_digest(
 
 /// Computes each right holder's lookup key from the ID number. If a holder has no ID number, the
 /// unit and name are used.
-pub(super) fn compute_holder_keys(ctx: &Context<'_>, community: &str, roll: &Roll) -> Vec<String> {
+pub(super) fn compute_holder_keys(ctx: &Context<'_>, community: &CommunityId, roll: &Roll) -> Vec<OwnerId> {
     let mut unit_by_holder: BTreeMap<usize, &UnitAddress> = BTreeMap::new();
     for unit in roll.units() {
         unit_by_holder.extend(unit.holders.iter().map(|(holder, _)| (*holder, &unit.address)));
@@ -295,14 +296,14 @@ pub(super) fn compute_holder_keys(ctx: &Context<'_>, community: &str, roll: &Rol
         &holder.identity,
         unit_by_holder.get(&position),
     ) {
-        (Some(identity), _) => identity.number.clone(),
+        (Some(identity), _) => OwnerId::new(&identity.number),
         (None, Some(unit)) => ctx.vault.holder_key_by_name(
             community,
             [&unit.building, &unit.stair, &unit.room],
             &holder.name,
         ),
         // This cannot happen, because every right holder has a unit.
-        (None, None) => String::new(),
+        (None, None) => OwnerId::new(""),
     };
     roll.holders().iter().enumerate().map(holder_key).collect()
 }
@@ -310,7 +311,7 @@ pub(super) fn compute_holder_keys(ctx: &Context<'_>, community: &str, roll: &Rol
 /// Finds a unit of the newest version by an address in any spelling.
 pub(crate) fn find_typed_unit(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     unit: &UnitAddress,
 ) -> Result<Option<Unit>> {
     let unit = super::normalize_address(ctx, community, unit)?;
@@ -322,7 +323,7 @@ pub(crate) fn find_typed_unit(
 /// Returns a unit's earlier states from all retained versions, newest first.
 pub(crate) fn list_former_units(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     unit: &UnitAddress,
 ) -> Result<Vec<Unit>> {
     let Some(newest) = latest(ctx, community)? else { return Ok(Vec::new()) };
@@ -336,7 +337,7 @@ pub(crate) fn list_former_units(
 
 /// A right holder's lookup key and their name as it appears on the roll.
 pub struct NamedHolder {
-    pub key: String,
+    pub key: OwnerId,
     pub name: String,
 }
 
@@ -345,7 +346,7 @@ pub struct NamedHolder {
 /// routes must not reveal which case applies.
 pub(crate) fn find_holder(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     unit: &UnitAddress,
     typed_name: &str,
     number: Option<&str>,

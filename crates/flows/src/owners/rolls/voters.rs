@@ -4,6 +4,7 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
+use yepiao_store::ids::RollId;
 use yepiao_election::roll::{Change, MaskedVoter};
 use yepiao_store::owners::roll;
 use zeroize::Zeroizing;
@@ -34,7 +35,7 @@ impl VoterPager {
     pub fn load(
         ctx: &mut Context<'_>,
         access: &CommunityAccess,
-        version: &str,
+        version: &RollId,
         is_name_search: bool,
     ) -> Result<Self> {
         let list = version::load_masked_roll(ctx, access.community(), version)?;
@@ -82,8 +83,8 @@ impl Cached for Changes {
 pub fn load_changes(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
-    since: Option<&str>,
+    id: &RollId,
+    since: Option<&RollId>,
 ) -> Result<Arc<Changes>> {
     let newer = roll::by_id(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
     let older = match since {
@@ -92,9 +93,9 @@ pub fn load_changes(
         }
         None => roll::by_number(ctx.conn, access.community(), newer.number.saturating_sub(1))?,
     };
-    let older_id = older.map(|older| older.id).unwrap_or_default();
+    let older_id = older.as_ref().map_or("", |older| older.id.as_str());
     expiry::check_not_erased(ctx, id)?;
-    expiry::check_not_erased(ctx, &older_id)?;
+    expiry::check_not_erased(ctx, older_id)?;
 
     let cache: &Cache = ctx.cache;
     cache.get_or_load(&format!("{older_id}..{id}"), || {

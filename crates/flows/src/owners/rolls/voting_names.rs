@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use yepiao_store::ids::{CommunityId, RollId};
 use yepiao_election::roll::{DeveloperHolding, UnitAddress};
 use yepiao_store::owners::{roll, roll_unit};
 
@@ -42,7 +43,7 @@ pub(crate) struct Renaming {
 /// Returns the units whose voting names were changed by the version with this number.
 pub(crate) fn list_renamed(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     number: i64,
 ) -> Result<HashMap<UnitAddress, Renaming>> {
     let mut old_names = HashMap::new();
@@ -66,7 +67,7 @@ pub(crate) fn list_renamed(
     Ok(renamed)
 }
 
-fn load_number(ctx: &mut Context<'_>, community: &str, version: &str) -> Result<i64> {
+fn load_number(ctx: &mut Context<'_>, community: &CommunityId, version: &RollId) -> Result<i64> {
     expiry::check_not_erased(ctx, version)?;
     Ok(roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?.number)
 }
@@ -74,8 +75,8 @@ fn load_number(ctx: &mut Context<'_>, community: &str, version: &str) -> Result<
 /// Loads those of the units that a version has, in the order of the roll.
 pub(crate) fn load_units(
     ctx: &mut Context<'_>,
-    community: &str,
-    version: &str,
+    community: &CommunityId,
+    version: &RollId,
     addresses: &[UnitAddress],
 ) -> Result<Vec<Unit>> {
     let number = load_number(ctx, community, version)?;
@@ -85,7 +86,7 @@ pub(crate) fn load_units(
 /// Like [`load_units`], for the version with this number.
 pub(crate) fn load_units_by_number(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     number: i64,
     addresses: &[UnitAddress],
 ) -> Result<Vec<Unit>> {
@@ -100,8 +101,8 @@ pub(crate) fn load_units_by_number(
 /// Lists the units that have a deceased owner. This decrypts the whole roll.
 pub(crate) fn list_bereaved_units(
     ctx: &mut Context<'_>,
-    community: &str,
-    version: &str,
+    community: &CommunityId,
+    version: &RollId,
 ) -> Result<Vec<UnitAddress>> {
     let number = load_number(ctx, community, version)?;
     let mut addresses = Vec::new();

@@ -1,6 +1,7 @@
 //! Saves the word replacements that staff chose in a roll file, so that the community's next import
 //! does not ask again.
 
+use yepiao_store::ids::ImportId;
 use yepiao_assembly::roll_import::{Estate, Field, WordMeaning};
 use yepiao_store::owners::roll_word::{self, WordReplacement};
 
@@ -20,7 +21,7 @@ pub fn list(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Vec<WordR
 pub(super) fn save(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    import: &str,
+    import: &ImportId,
     decision: &str,
     replacement: &WordMeaning,
 ) -> Result<()> {
@@ -55,7 +56,7 @@ pub fn delete(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Resu
 pub(super) fn load_import_hints(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    import: &str,
+    import: &ImportId,
 ) -> Result<Estate> {
     let parse_row = |row: WordReplacement| {
         let column = Field::named(&row.field)
@@ -65,7 +66,7 @@ pub(super) fn load_import_hints(
 
     let words = list(ctx, access)?
         .into_iter()
-        .filter(|row| row.import_id != import)
+        .filter(|row| row.import_id != *import)
         .map(parse_row)
         .collect::<Result<_>>()?;
     Ok(Estate { words, has_parts: super::spelling::has_multiple_zones(ctx, access.community())? })

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
+use yepiao_store::ids::{OwnerId, RollId};
 use yepiao_election::language::Text;
 use yepiao_election::roll::{Identity, IdentityKind};
 use yepiao_store::owners::roll::RollOrigin;
@@ -58,7 +59,7 @@ enum Edit {
 #[derive(Default)]
 struct Plan {
     /// The edits, keyed by the right holder's current key.
-    edits: HashMap<String, Edit>,
+    edits: HashMap<OwnerId, Edit>,
     /// Each action with the units that it concerns.
     entries: Vec<(Action, String)>,
 }
@@ -81,12 +82,12 @@ impl Plan {
         let main = group.iter().min_by_key(|owner| (!owner.has_id_number, !owner.is_merged));
         let Some(main) = main else { return };
         let identity = main.identity.clone().unwrap_or_else(|| {
-            let id = ctx.new_id();
+            let id = ctx.new_uuid();
             let number = ctx.vault.keyed_digest("merged_owner", &[&id]);
             Identity { kind: IdentityKind::Person, number }
         });
 
-        for owner in group.iter().filter(|owner| owner.key != identity.number) {
+        for owner in group.iter().filter(|owner| owner.key.as_str() != identity.number) {
             let edit = Edit::Merge { identity: identity.clone(), name: main.name.clone() };
             self.edits.insert(owner.key.clone(), edit);
         }
@@ -94,9 +95,9 @@ impl Plan {
     }
 
     /// The keys of the people who have this name after the merges.
-    fn list_remaining_keys(&self, question: &Question) -> BTreeSet<String> {
+    fn list_remaining_keys(&self, question: &Question) -> BTreeSet<OwnerId> {
         let find_key = |owner: &Namesake| match self.edits.get(&owner.key) {
-            Some(Edit::Merge { identity, .. }) => identity.number.clone(),
+            Some(Edit::Merge { identity, .. }) => OwnerId::new(&identity.number),
             Some(Edit::Separate) | None => owner.key.clone(),
         };
         question.owners.iter().map(find_key).collect()
@@ -108,9 +109,9 @@ impl Plan {
 pub fn save_answers(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    base: &str,
+    base: &RollId,
     answers: &[Answer],
-) -> Result<String> {
+) -> Result<RollId> {
     if answers.is_empty() || answers.len() > MAX_ANSWERS {
         let reason = if answers.is_empty() { FieldFault::Empty } else { FieldFault::Large };
         return Err(Refusal::Field { field: "answers", reason }.into());
@@ -118,7 +119,7 @@ pub fn save_answers(
 
     let community = access.community();
     let latest = version::lock_latest_version(ctx, community)?;
-    let latest = latest.filter(|latest| latest.id == base).ok_or(Refusal::Stale)?;
+    let latest = latest.filter(|latest| latest.id == *base).ok_or(Refusal::Stale)?;
     let stored = StoredAnswers::load(ctx, community)?;
     let questions = search::load_questions(ctx, &latest)?;
     let mut by_id: HashMap<&str, &Question> =
@@ -129,7 +130,7 @@ pub fn save_answers(
         let question = by_id.remove(answer.question.as_str()).ok_or_else(|| {
             Error::field(format!("/answers/{index}/question"), "unknown", UNKNOWN_QUESTION)
         })?;
-        let keys: Vec<&str> = question.owners.iter().map(|owner| owner.key.as_str()).collect();
+        let keys: Vec<&OwnerId> = question.owners.iter().map(|owner| &owner.key).collect();
         roll_namesake::delete(ctx.conn, community, &keys)?;
 
         if matches!(answer.verdict, Verdict::Undo) {
@@ -145,7 +146,7 @@ pub fn save_answers(
         }
         let people = plan.list_remaining_keys(question);
         if people.len() > 1 {
-            let answer_id = ctx.new_id();
+            let answer_id = ctx.new_uuid();
             for key in &people {
                 roll_namesake::add(ctx.conn, community, key, &answer_id)?;
             }
@@ -201,8 +202,8 @@ fn apply_edits(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     previous: Version,
-    edits: &HashMap<String, Edit>,
-) -> Result<String> {
+    edits: &HashMap<OwnerId, Edit>,
+) -> Result<RollId> {
     if edits.is_empty() {
         return Ok(previous.id);
     }
@@ -221,7 +222,7 @@ fn apply_edits(
         units.push(unit);
     }
 
-    let id = ctx.new_id();
+    let id: RollId = ctx.new_id();
     let new = NewVersion {
         id: id.clone(),
         counting: previous.counting(),

@@ -2,6 +2,7 @@
 
 use std::collections::HashMap;
 
+use yepiao_store::ids::OwnerId;
 use yepiao_assembly::spelling::name;
 
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
@@ -22,7 +23,7 @@ pub(in crate::owners::rolls) fn carry_merges(
         return Ok(());
     }
 
-    let community = base.community_id.as_str();
+    let community = &base.community_id;
     let mut merged = HashMap::new();
     Unit::for_each_in_version(ctx, community, base.number, |_, unit| {
         for owner in unit.content.owners.into_iter().filter(Owner::is_merged) {
@@ -48,7 +49,7 @@ pub(in crate::owners::rolls) fn carry_merges(
                 continue;
             }
 
-            move_numbers(phones, &owner.key(ctx.vault, community, address), &identity.number);
+            move_numbers(phones, &owner.key(ctx.vault, community, address), &OwnerId::new(&identity.number));
             owner.merge_into(identity, &earlier.name);
         }
         content.owners.sort();
@@ -56,7 +57,7 @@ pub(in crate::owners::rolls) fn carry_merges(
     Ok(())
 }
 
-fn move_numbers(phones: &mut GivenPhones, from: &str, to: &str) {
+fn move_numbers(phones: &mut GivenPhones, from: &OwnerId, to: &OwnerId) {
     let Some(GivenNumbers::Imported(numbers)) = phones.remove(from) else { return };
     let target = phones.entry(to.to_owned()).or_insert_with(|| GivenNumbers::Imported(Vec::new()));
     if let GivenNumbers::Imported(all) = target {

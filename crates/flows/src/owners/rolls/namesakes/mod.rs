@@ -15,6 +15,7 @@ use std::collections::HashMap;
 pub use answer::{Answer, Verdict, save_answers};
 pub(super) use carry::carry_merges;
 pub use search::{Namesake, Question};
+use yepiao_store::ids::{CommunityId, OwnerId, RollId};
 use yepiao_election::package::{Part, extent_covers};
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::owners::{roll, roll_namesake};
@@ -24,10 +25,10 @@ use crate::owners::rolls::{contact, version};
 use crate::{CommunityAccess, Context, Error, Result};
 
 /// The id of the last answer about each right holder.
-struct StoredAnswers(HashMap<String, String>);
+struct StoredAnswers(HashMap<OwnerId, String>);
 
 impl StoredAnswers {
-    fn load(ctx: &mut Context<'_>, community: &str) -> Result<Self> {
+    fn load(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Self> {
         Ok(Self(roll_namesake::list(ctx.conn, community)?.into_iter().collect()))
     }
 
@@ -53,14 +54,14 @@ pub struct QuestionDetails {
 pub fn read_questions(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-) -> Result<(String, Vec<QuestionDetails>)> {
+) -> Result<(RollId, Vec<QuestionDetails>)> {
     let community = access.community();
     let version = version::latest(ctx, community)?.ok_or(Error::NotFound)?;
     let questions = search::load_questions(ctx, &version)?;
     let answers = StoredAnswers::load(ctx, community)?;
 
     let owners = questions.0.iter().flat_map(|question| &question.owners);
-    let keys: Vec<String> = owners.map(|owner| owner.key.clone()).collect();
+    let keys: Vec<OwnerId> = owners.map(|owner| owner.key.clone()).collect();
     let phones = contact::load_all_numbers(ctx, community, &keys)?;
 
     let add_details = |question: &Question| QuestionDetails {
@@ -110,8 +111,8 @@ pub(crate) struct Summary {
 /// Sorts the namesakes of a version by the answer that they got.
 pub(crate) fn summarize(
     ctx: &mut Context<'_>,
-    community: &str,
-    version: &str,
+    community: &CommunityId,
+    version: &RollId,
     extent: &[Part],
 ) -> Result<Summary> {
     let version = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?;

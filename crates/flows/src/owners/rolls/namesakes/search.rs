@@ -3,6 +3,7 @@
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
+use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_assembly::spelling::name;
 use yepiao_election::roll::{Counting, DeveloperHolding, Identity, UnitAddress};
 
@@ -29,7 +30,7 @@ pub struct Question {
 /// Somebody whom the roll treats as one person.
 #[derive(Clone)]
 pub struct Namesake {
-    pub(super) key: String,
+    pub(super) key: OwnerId,
     pub(super) identity: Option<Identity>,
     pub name: String,
     pub units: Vec<UnitAddress>,
@@ -94,7 +95,7 @@ impl Search {
         }
     }
 
-    fn into_questions(self, vault: &Vault, community: &str) -> Questions {
+    fn into_questions(self, vault: &Vault, community: &CommunityId) -> Questions {
         let mut questions = Vec::new();
         for (name_key, (position, holdings)) in self.by_name {
             let lacks_id_number = holdings.iter().any(|(_, owner)| owner.last_four().is_none());
@@ -110,7 +111,7 @@ impl Search {
     }
 }
 
-fn group_by_person(vault: &Vault, community: &str, holdings: Vec<Holding>) -> Vec<Namesake> {
+fn group_by_person(vault: &Vault, community: &CommunityId, holdings: Vec<Holding>) -> Vec<Namesake> {
     let mut people: Vec<Namesake> = Vec::new();
     let mut positions = HashMap::new();
 
