@@ -3,6 +3,7 @@
 use std::path::PathBuf;
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::{Provider, Service};
 use yepiao_assembly::message::set::TemplateSet;
 use yepiao_election::language::Language;
@@ -170,7 +171,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         |name: &str| matches.try_get_one::<String>(name).ok().flatten().map_or("", String::as_str);
     let link = match name {
         "invite" if text("role") == "operator" => service.invite_operator(),
-        "invite" => service.invite_into(text("community"), text("role")),
+        "invite" => service.invite_into(&CommunityId::new(text("community")), text("role")),
         "reset-password" => {
             service.check_keys().and_then(|()| service.reset_password(text("login")))
         }
@@ -316,11 +317,12 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
         answers.push((shown(path), confirmation));
     }
     for poll in matches.get_many::<String>("without-checkpoint").into_iter().flatten() {
+        let poll = PollId::new(poll);
         answers.push((
-            printable(poll, 60),
+            printable(&poll, 60),
             service
-                .resume_without_checkpoint(poll, accept_loss)
-                .map(|verdict| (poll.clone(), verdict)),
+                .resume_without_checkpoint(&poll, accept_loss)
+                .map(|verdict| (poll, verdict)),
         ));
     }
 
@@ -397,7 +399,7 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
 }
 
 /// The message for a log that resumes with no known loss. It warns that a loss cannot be ruled out.
-fn describe_possible_loss(poll: &str, verdict: Option<&RestoreVerdict>, lang: Language) -> String {
+fn describe_possible_loss(poll: &PollId, verdict: Option<&RestoreVerdict>, lang: Language) -> String {
     let what = match verdict {
         None => lang.pick("没有检查点，继续。注意：", "resumed without a checkpoint. Warning: "),
         Some(RestoreVerdict::Stale) => lang.pick(
@@ -428,7 +430,7 @@ fn format_last_entry_time(since: Option<i64>, lang: Language) -> String {
 
 /// The message for a log that lacks entries and does not resume, with the operator's options.
 fn describe_unaccepted_loss(
-    poll: &str,
+    poll: &PollId,
     entries: u64,
     since: Option<i64>,
     lang: Language,
@@ -450,7 +452,7 @@ fn describe_unaccepted_loss(
 }
 
 /// The message for a log that resumes although entries are lost. It says who must vote again.
-fn describe_accepted_loss(poll: &str, entries: u64, since: Option<i64>, lang: Language) -> String {
+fn describe_accepted_loss(poll: &PollId, entries: u64, since: Option<i64>, lang: Language) -> String {
     let since = format_last_entry_time(since, lang);
     match lang {
         Language::Chinese => format!(

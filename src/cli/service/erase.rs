@@ -1,6 +1,7 @@
 //! `yepiao admin erase-community`: erases the data of a community that is leaving the service.
 
 use clap::{Arg, ArgMatches, Command};
+use yepiao_store::ids::CommunityId;
 use yepiao_api::Service;
 use yepiao_election::language::{Language, Text};
 use yepiao_flows::upkeep::retention::estate::EraseOutcome;
@@ -35,7 +36,7 @@ pub(super) fn run(
 ) -> Result<Exit, Unusable> {
     let text = |name: &str| matches.get_one::<String>(name).map(String::as_str);
     let outcome = service
-        .erase_community(text("community").unwrap_or_default(), text("confirm"))
+        .erase_community(&CommunityId::new(text("community").unwrap_or_default()), text("confirm"))
         .map_err(|fault| describe_start_fault(&fault, lang))?;
 
     let message = printable(&lang.select(describe_outcome(&outcome)), 1000);

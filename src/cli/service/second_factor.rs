@@ -2,6 +2,7 @@
 //! sign-in codes on or off, and help staff who cannot get a code.
 
 use clap::{Arg, ArgMatches, Command};
+use yepiao_store::ids::AccountId;
 use yepiao_api::{Service, SmsFault};
 use yepiao_assembly::message::set::StaffText;
 use yepiao_election::language::Language;
@@ -100,7 +101,7 @@ fn find_account(
     service: &Service,
     matches: &ArgMatches,
     lang: Language,
-) -> Result<String, Unusable> {
+) -> Result<AccountId, Unusable> {
     let login = matches.get_one::<String>("login").map_or("", String::as_str);
     service.find_account(login).map_err(|fault| describe_start_fault(&fault, lang))?.ok_or_else(
         || {

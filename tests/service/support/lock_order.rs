@@ -89,6 +89,7 @@ pub(crate) fn assert_no_violations() {
 fn locking_a_community_after_an_audit_chain_is_reported() {
     use diesel::Connection as _;
     use yepiao_store::accounts::{audit, community};
+    use yepiao_store::ids::CommunityId;
 
     let folder = tempfile::tempdir().unwrap();
     let database = crate::support::sqlite::create_sqlite_database(folder.path());
@@ -103,7 +104,7 @@ fn locking_a_community_after_an_audit_chain_is_reported() {
     });
 
     audit::reserve_next_number(&mut connection, "any").unwrap();
-    community::lock(&mut connection, "any").unwrap();
+    community::lock(&mut connection, &CommunityId::new("any")).unwrap();
 
     let violations: Vec<_> = receiver.try_iter().filter_map(Result::err).collect();
     assert_eq!(violations, ["communities was locked after chains"]);

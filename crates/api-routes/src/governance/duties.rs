@@ -2,6 +2,7 @@
 //! duties.
 
 use serde::Deserialize;
+use yepiao_store::ids::CommunityId;
 use yepiao_api::http::reply;
 use yepiao_api::{Call, NO_BODY, PathParams, PendingAnswer, Router, add_routes};
 use yepiao_flows::Right;
@@ -16,7 +17,8 @@ pub(crate) fn routes(router: &mut Router) {
 #[derive(Deserialize, utoipa::IntoParams)]
 struct DutyPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The kind of duty: the field `duty` in `/api/v1/work`.
     duty: String,
     /// The field `subject` of the same duty in `/api/v1/work`.

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, TakeDownId};
 use yepiao_api::http::reply;
 use yepiao_api::views::agenda::{Annex, convert_all};
 use yepiao_api::views::take_downs::TakeDownMark;
@@ -33,18 +34,22 @@ pub(crate) fn routes(router: &mut Router) {
 #[derive(Deserialize, utoipa::IntoParams)]
 struct TakeDownPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The take-down's id.
-    take_down: String,
+    #[param(value_type = String)]
+    take_down: TakeDownId,
 }
 
 /// Path parameters of an attachment that was taken down.
 #[derive(Deserialize, utoipa::IntoParams)]
 struct TakenDownFilePath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The take-down's id.
-    take_down: String,
+    #[param(value_type = String)]
+    take_down: TakeDownId,
     /// SHA-256 of the file.
     sha256: String,
 }
@@ -114,7 +119,7 @@ impl TakeDownItem {
         let row = take_down.row;
         let erase_at = row.erase_at.map(to_rfc3339);
         Self {
-            id: row.id,
+            id: row.id.into(),
             subject: row.subject,
             subject_id: row.subject_id,
             title,
@@ -273,7 +278,7 @@ fn list_take_downs(
             &Page::new(
                 rows,
                 limit,
-                |(mark, _)| [mark.row.id.clone()],
+                |(mark, _)| [mark.row.id.to_string()],
                 |(mark, name)| TakeDownItem::new(mark, name),
             ),
         )
@@ -305,7 +310,7 @@ async fn read_taken_down_text(call: Call, path: PathParams<TakeDownPath>) -> Ans
             });
         }
 
-        let taken_by = copies::load_name(ctx, row.account_id.as_deref().unwrap_or_default())?;
+        let taken_by = row.account_id.map(|account| copies::load_name(ctx, &account)).transpose()?.unwrap_or_default();
         let Original { title, text, annexes, frozen, .. } = original;
         reply::json(
             200,

@@ -63,7 +63,7 @@ impl From<Home> for OwnerHome {
             phone: home.phone,
             phone_changed_at: home.phone_changed_at.map(to_rfc3339),
             units: convert_all(home.units),
-            polls: home.polls,
+            polls: home.polls.into_iter().map(String::from).collect(),
             ballot_notes: convert_all(home.ballot_notes),
             lists: convert_all(home.lists),
             issues: convert_all(home.issues),
@@ -89,7 +89,7 @@ struct HomeBallotNote {
 
 impl From<BallotNote> for HomeBallotNote {
     fn from(BallotNote { poll, title, text: [zh, en] }: BallotNote) -> Self {
-        Self { poll, title, zh, en }
+        Self { poll: poll.into(), title, zh, en }
     }
 }
 
@@ -131,7 +131,7 @@ impl From<home::HomeList> for HomeList {
         let title = list.content.title;
         let purpose = list.row.purpose;
         Self {
-            id,
+            id: id.into(),
             title,
             purpose,
             takes_lines,

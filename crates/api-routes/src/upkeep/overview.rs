@@ -194,7 +194,7 @@ impl From<&Deadline> for OverviewDate {
             kind,
             words: words.into(),
             day: deadline.day.to_string(),
-            poll: deadline.poll.clone(),
+            poll: deadline.poll.clone().map(String::from),
         }
     }
 }
@@ -213,7 +213,7 @@ impl From<PollOverview> for OverviewPoll {
         let (took_part, entitled) =
             turnout.map(|turnout| (turnout.took_part.into(), turnout.entitled.into())).unzip();
         Self {
-            id,
+            id: id.into(),
             title,
             state: phase,
             stage,
@@ -234,17 +234,17 @@ impl From<CommunityOverview> for OverviewRow {
             next: row.next_deadline().map(OverviewDate::from),
             overdue,
             polls: row.count_polls(),
-            community: row.id,
+            community: row.id.into(),
             name: row.name,
             street: row.street,
             owners: row.owners,
             has_chair: row.chair == ChairState::Joined,
-            chair: row.chair_account,
+            chair: row.chair_account.map(String::from),
             chair_invited: row.chair == ChairState::Invited,
             poll: row.poll.map(OverviewPoll::from),
             other_polls: row.other_polls.into_iter().map(OverviewPoll::from).collect(),
             objections: row.objection_count,
-            objected_poll: row.poll_with_objections,
+            objected_poll: row.poll_with_objections.map(String::from),
             term_ends_on: row.term_ends_on.map(|day| day.to_string()),
             tasks: row.tasks.into_iter().map(|task| EstateTask::new(task, row.today)).collect(),
         }
@@ -366,7 +366,7 @@ impl ListRow for CommunityOverview {
     ];
 
     fn key(&self) -> Vec<String> {
-        vec![self.id.clone()]
+        vec![self.id.to_string()]
     }
 
     fn is_in_state(&self, state: &str) -> bool {

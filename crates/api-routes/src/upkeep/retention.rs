@@ -80,7 +80,7 @@ impl From<ScheduledErasure> for UpcomingErasure {
         let (poll, title) = scheduled_erasure.poll.unzip();
         Self {
             kind: scheduled_erasure.kind,
-            poll,
+            poll: poll.map(String::from),
             title,
             of_petitions: scheduled_erasure.of_petitions.then_some(true),
             count: scheduled_erasure.count,

@@ -132,11 +132,11 @@ struct DoneTask {
 impl From<tasks::RunningPoll> for RunningPoll {
     fn from(poll: tasks::RunningPoll) -> Self {
         Self {
-            id: poll.id,
+            id: poll.id.into(),
             title: poll.title,
             state: poll.phase,
             is_first: poll.is_first,
-            petition: poll.petition,
+            petition: poll.petition.map(String::from),
             stage: poll.stage,
             stages: poll.stage_count,
             tag: poll.tag.into(),
@@ -164,13 +164,13 @@ impl From<tasks::EstateTasks> for EstateTasks {
         }: tasks::EstateTasks,
     ) -> Self {
         let to_meeting = |tasks::RunningMeeting { id, title, tag, note }| RunningMeeting {
-            id,
+            id: id.into(),
             title,
             tag: tag.into(),
             note,
         };
         let to_list = |list: tasks::RunningList| RunningList {
-            id: list.id,
+            id: list.id.into(),
             title: list.title,
             kind: list.purpose,
             note: list.note.into(),

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::CommunityId;
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::{Body, Call, PendingAnswer, QueryParams, Router, add_routes};
@@ -98,8 +99,8 @@ struct LimitInput {
     #[schema(value_type = LimitName)]
     limit: String,
     /// The community's id, if the limit applies to only one community.
-    #[schema(max_length = 100)]
-    community: Option<String>,
+    #[schema(value_type = Option<String>, max_length = 100)]
+    community: Option<CommunityId>,
     /// The limit, in messages per day or MiB. Omit it to revert to the service-wide limit or the
     /// configured default.
     #[schema(minimum = 1, maximum = 100_000_000)]
@@ -132,7 +133,7 @@ impl UsageRow {
         let stored_bytes = storage.used_bytes;
         let quota_bytes = storage.quota_bytes;
         Some(EstateUsage {
-            id,
+            id: id.into(),
             name,
             sent_in_month,
             sent_today,
@@ -311,7 +312,7 @@ fn set_limit(call: Call, body: Body<LimitInput>) -> PendingAnswer {
         usage::set_limit(
             ctx,
             caller,
-            community.as_deref(),
+            community.as_ref(),
             fields::parse_enum("limit", &limit)?,
             amount,
         )?;

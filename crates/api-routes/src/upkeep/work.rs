@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::CommunityId;
 use yepiao_api::http::{problem, reply};
 use yepiao_api::views::law::Citation;
 use yepiao_api::views::plan::PlanStage;
@@ -33,8 +34,8 @@ struct WorkQuery {
     #[param(max_length = 100)]
     q: Option<String>,
     /// Only the community with this id, and its rehearsal.
-    #[param(max_length = 100)]
-    community: Option<String>,
+    #[param(value_type = Option<String>, max_length = 100)]
+    community: Option<CommunityId>,
     /// The `next` value from the previous page. Omit it for the first page.
     #[param(max_length = 4000)]
     cursor: Option<String>,
@@ -226,7 +227,7 @@ impl From<PollBacklogs> for PollWork {
         let decided_nothing = poll.has_decided_nothing();
 
         Self {
-            poll: poll.row.id,
+            poll: poll.row.id.into(),
             title,
             state,
             decided_nothing,
@@ -252,11 +253,11 @@ impl From<CommunityBacklogs> for CommunityWork {
         } = summary;
 
         Self {
-            community: community.id,
+            community: community.id.into(),
             name: community.name,
             group_until: group_deadline.map(|day| day.to_string()),
             plan: plan.into_iter().map(PlanStage::from).collect(),
-            rehearsal_of: community.rehearsal_of,
+            rehearsal_of: community.rehearsal_of.map(String::from),
             rehearsal_until: community.wipe_at.map(to_rfc3339),
             roles,
             office_staff: is_office_staff,
@@ -300,12 +301,12 @@ fn list_work(call: Call, query: QueryParams<WorkQuery>) -> PendingAnswer {
 
         let search = CommunitySearch {
             words: query.q.as_deref(),
-            community: query.community.as_deref(),
+            community: query.community.as_ref(),
             office: None,
         };
         let rows = communities::page(ctx, caller, &search, &after, limit)?;
         let (estates, next_cursor) =
-            Page::new(rows, limit, |row| [row.id.clone()], |row| row).into_parts();
+            Page::new(rows, limit, |row| [row.id.to_string()], |row| row).into_parts();
 
         let communities =
             backlogs::list(ctx, caller, estates)?.into_iter().map(CommunityWork::from).collect();

@@ -3,6 +3,8 @@
 
 use std::collections::HashMap;
 
+use yepiao_store::ids::AccountId;
+use yepiao_store::ids::Id;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::{UnitAddress, masked_name};
 use yepiao_store::accounts::account;
@@ -36,36 +38,33 @@ pub fn page(
     limit: i64,
 ) -> Result<Vec<AuditRecord>> {
     let entries = audit::page(ctx, access, from, limit)?;
-    let account_ids: Vec<&str> =
-        entries.iter().filter_map(|entry| entry.account_id.as_deref()).collect();
-    let names_by_account: HashMap<String, String> =
+    let account_ids: Vec<&AccountId> =
+        entries.iter().filter_map(|entry| entry.account_id.as_ref()).collect();
+    let names_by_account: HashMap<AccountId, String> =
         account::names(ctx.conn, &account_ids)?.into_iter().collect();
 
     let mut units = HashMap::new();
-    let object_ids = |action_part: &str| -> Vec<&str> {
-        entries
-            .iter()
-            .filter(|entry| entry.action.contains(action_part))
-            .map(|entry| entry.object.as_str())
-            .collect()
-    };
     if access.has_right(Right::SeeUnits) {
-        let flats = object_ids("roll_unit");
-        let claims = object_ids("claim");
-        let unit_addresses = roll_unit::addresses(ctx.conn, access.community(), &flats)?;
-        let claim_addresses = claim::addresses(ctx.conn, access.community(), &claims)?;
-        for (id, building, stair, room) in unit_addresses.into_iter().chain(claim_addresses) {
-            units.insert(id, UnitAddress { building, stair, room });
+        let flats = list_object_ids(&entries, "roll_unit");
+        let claims = list_object_ids(&entries, "claim");
+        let unit_addresses = roll_unit::addresses(ctx.conn, access.community(), &Vec::from_iter(&flats))?;
+        let claim_addresses = claim::addresses(ctx.conn, access.community(), &Vec::from_iter(&claims))?;
+        for (id, building, stair, room) in unit_addresses {
+            units.insert(String::from(id), UnitAddress { building, stair, room });
+        }
+        for (id, building, stair, room) in claim_addresses {
+            units.insert(String::from(id), UnitAddress { building, stair, room });
         }
     }
 
     let mut nominee_names = HashMap::new();
     if access.has_right(Right::SeeNominations) {
-        for row in nomination::by_ids(ctx.conn, &object_ids("nomination"))? {
+        let ids = list_object_ids(&entries, "nomination");
+        for row in nomination::by_ids(ctx.conn, &Vec::from_iter(&ids))? {
             if let Some((name, unit)) = nominations::nominee(ctx, &row)? {
-                nominee_names.insert(row.id.clone(), masked_name(&name, None));
+                nominee_names.insert(row.id.to_string(), masked_name(&name, None));
                 // Normalise the address: a form may have `3栋` where the roll has `3`.
-                units.insert(row.id, typed::full_address(&unit));
+                units.insert(String::from(row.id), typed::full_address(&unit));
             }
         }
     }
@@ -77,6 +76,14 @@ pub fn page(
         entry,
     };
     Ok(entries.into_iter().map(to_record).collect())
+}
+
+fn list_object_ids<T: Id>(entries: &[Entry], action_part: &str) -> Vec<T> {
+    entries
+        .iter()
+        .filter(|entry| entry.action.contains(action_part))
+        .map(|entry| T::from_text(entry.object.clone()))
+        .collect()
 }
 
 /// How many entries the log of the caller's community has.

@@ -43,6 +43,6 @@ pub fn confirm(ctx: &mut Context<'_>, caller: &Caller, read_time: Millis) -> Res
 
     clock::confirm(ctx)?;
 
-    let account = caller.account.as_str();
+    let account = &caller.account;
     audit::record(ctx, audit::SERVICE_CHAIN, Some(account), Action::ClockConfirmed, account, &[])
 }

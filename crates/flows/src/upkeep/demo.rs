@@ -1,6 +1,7 @@
 //! The state of the demo's polls, for the guided tour.
 
 use serde::Serialize;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_election::serial::Serial;
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus};
@@ -25,7 +26,7 @@ pub enum TourStage {
     Stopped,
 }
 
-pub fn load_stage(ctx: &mut Context<'_>, poll: &str) -> Result<TourStage> {
+pub fn load_stage(ctx: &mut Context<'_>, poll: &PollId) -> Result<TourStage> {
     let poll = match polls::load_as_system(ctx, poll) {
         Err(Error::NotFound) => return Ok(TourStage::Stopped),
         result => result?,
@@ -56,7 +57,7 @@ pub enum CandidacyStep {
 
 /// The visitor's progress towards becoming a candidate.
 pub struct Candidacy {
-    pub community: String,
+    pub community: CommunityId,
     pub step: CandidacyStep,
     /// The latest registration. It must be a visitor's, because simulated owners never register.
     pub claim: Option<Claim>,
@@ -64,7 +65,7 @@ pub struct Candidacy {
 
 /// Returns `None` if the poll does not exist, was cancelled, or was moved back to before its
 /// nominations.
-pub fn load_candidacy(ctx: &mut Context<'_>, poll: &str) -> Result<Option<Candidacy>> {
+pub fn load_candidacy(ctx: &mut Context<'_>, poll: &PollId) -> Result<Option<Candidacy>> {
     let poll = match polls::load_as_system(ctx, poll) {
         Err(Error::NotFound) => return Ok(None),
         result => result?,
@@ -84,7 +85,7 @@ pub fn load_candidacy(ctx: &mut Context<'_>, poll: &str) -> Result<Option<Candid
     Ok(Some(Candidacy { community, step, claim }))
 }
 
-fn find_claimant_step(ctx: &mut Context<'_>, poll: &str, claim: &Claim) -> Result<CandidacyStep> {
+fn find_claimant_step(ctx: &mut Context<'_>, poll: &PollId, claim: &Claim) -> Result<CandidacyStep> {
     if claim.state == ClaimStatus::Open {
         return Ok(CandidacyStep::Approve);
     }
@@ -105,7 +106,7 @@ fn find_claimant_step(ctx: &mut Context<'_>, poll: &str, claim: &Claim) -> Resul
 }
 
 /// Whether a slip is valid and its voter has not voted yet, either with the slip or on paper.
-pub fn is_slip_unused(ctx: &mut Context<'_>, poll: &str, serial: &Serial) -> Result<bool> {
+pub fn is_slip_unused(ctx: &mut Context<'_>, poll: &PollId, serial: &Serial) -> Result<bool> {
     let Some(SlipLookup::Valid { number, .. }) = slips::find(ctx, poll, serial)? else {
         return Ok(false);
     };

@@ -5,6 +5,7 @@
 //! only if staff voided it. It also omits choices in recorded votes, because a remembered browser
 //! can open it without a code.
 
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::{Purpose, Way};
 use yepiao_election::package::extent_covers;
@@ -34,7 +35,7 @@ pub struct Home {
     pub phone_changed_at: Option<Millis>,
     pub units: Vec<HomeUnit>,
     /// The ids of the polls that cover one of the units, until their voting ends.
-    pub polls: Vec<String>,
+    pub polls: Vec<PollId>,
     pub ballot_notes: Vec<BallotNote>,
     pub lists: Vec<HomeList>,
     pub issues: Vec<issues::own::OwnIssue>,
@@ -74,7 +75,7 @@ pub struct HomeResponse {
     pub answered_comments: usize,
 }
 
-pub fn load(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Home> {
+pub fn load(ctx: &mut Context<'_>, community: &CommunityId, owner: &Owner) -> Result<Home> {
     pass::check_on_roll(ctx, community, owner)?;
     let units = list_units(ctx, community, owner)?;
     let addresses: Vec<&UnitAddress> = units.iter().map(|unit| &unit.address).collect();
@@ -98,7 +99,7 @@ pub fn load(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Hom
     })
 }
 
-fn list_units(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Vec<HomeUnit>> {
+fn list_units(ctx: &mut Context<'_>, community: &CommunityId, owner: &Owner) -> Result<Vec<HomeUnit>> {
     let mut units = lookup::list_held_units(ctx, community, &owner.holder)?;
     // Signing in with a co-owner's phone gives access only to the shared flat.
     units.retain(|unit| owner.phone_lender.is_none() || unit.address == owner.unit);
@@ -121,7 +122,7 @@ fn list_units(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<V
     Ok(units)
 }
 
-fn list_polls(ctx: &mut Context<'_>, community: &str, units: &[HomeUnit]) -> Result<Vec<String>> {
+fn list_polls(ctx: &mut Context<'_>, community: &CommunityId, units: &[HomeUnit]) -> Result<Vec<PollId>> {
     let mut polls = polls::public_page(ctx, community, TimeCursor::START, i64::MAX)?;
     polls.retain(|poll| {
         (Phase::RollPublished..=Phase::Open).contains(&poll.phase())
@@ -133,7 +134,7 @@ fn list_polls(ctx: &mut Context<'_>, community: &str, units: &[HomeUnit]) -> Res
 
 fn load_named_lists(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     owner: &Owner,
     units: &[HomeUnit],
 ) -> Result<Vec<HomeList>> {

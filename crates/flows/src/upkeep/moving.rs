@@ -135,7 +135,7 @@ fn verify_logs(conn: &mut Connection) -> Result<usize, MoveFault> {
     let polls = store::voting::log::poll_ids(conn)?;
     for poll in &polls {
         if !log::leaves_match_head(conn, poll)? {
-            return Err(MoveFault::LogBroken(poll.clone()));
+            return Err(MoveFault::LogBroken(poll.to_string()));
         }
     }
     Ok(chains.len().saturating_add(polls.len()))

@@ -6,8 +6,10 @@
 //! duties, but no notices and none of the steps before the announcement.
 
 use std::collections::{HashMap, HashSet};
+use std::hash::Hash;
 
 use jiff::civil::Date;
+use yepiao_store::ids::{AccountId, CommunityId, OfficeId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::term::proposal::{Proposal, Side};
@@ -56,11 +58,11 @@ pub struct Deadline {
     pub day: Date,
     pub is_overdue: bool,
     /// The id of the related poll, if any.
-    pub poll: Option<String>,
+    pub poll: Option<PollId>,
 }
 
 pub struct PollOverview {
-    pub id: String,
+    pub id: PollId,
     pub title: String,
     pub phase: Phase,
     /// The number of stages that the poll has reached, and its total number of stages.
@@ -79,7 +81,7 @@ pub enum ChairState {
 }
 
 pub struct CommunityOverview {
-    pub id: String,
+    pub id: CommunityId,
     pub name: String,
     /// The name of the community's subdistrict office.
     pub street: String,
@@ -87,7 +89,7 @@ pub struct CommunityOverview {
     pub owners: Option<u64>,
     pub chair: ChairState,
     /// The account of the chair who was appointed last.
-    pub chair_account: Option<String>,
+    pub chair_account: Option<AccountId>,
     /// The poll that is open for voting, or else the newest active poll.
     pub poll: Option<PollOverview>,
     /// The other active polls: open polls first, then newest first.
@@ -95,7 +97,7 @@ pub struct CommunityOverview {
     pub has_unanswered_filing: bool,
     pub objection_count: i64,
     /// The id of a poll with unanswered objections.
-    pub poll_with_objections: Option<String>,
+    pub poll_with_objections: Option<PollId>,
     /// All deadlines, earliest first.
     pub deadlines: Vec<Deadline>,
     pub term_ends_on: Option<Date>,
@@ -109,11 +111,11 @@ pub struct CommunityOverview {
 pub(crate) struct PollCounts {
     turnouts: Vec<TurnoutRow>,
     /// The number of unanswered objections, by poll.
-    pub(crate) objections: HashMap<String, i64>,
+    pub(crate) objections: HashMap<PollId, i64>,
     /// The preparation status of the announced polls.
     pub(crate) preparations: Preparations,
     /// The polls whose filing has been submitted but not yet answered.
-    pub(crate) unanswered_filings: HashSet<String>,
+    pub(crate) unanswered_filings: HashSet<PollId>,
 }
 
 impl CommunityOverview {
@@ -189,7 +191,7 @@ pub fn page(
 ) -> Result<Vec<CommunityOverview>> {
     access.require_staff()?;
 
-    let streets: HashMap<String, String> = office::list_streets(ctx.conn, &access.office().id)?
+    let streets: HashMap<OfficeId, String> = office::list_streets(ctx.conn, &access.office().id)?
         .into_iter()
         .map(|street| (street.id, street.name))
         .collect();
@@ -203,8 +205,8 @@ pub fn page(
     Ok(rows)
 }
 
-fn group_by<T>(rows: Vec<T>, key: impl Fn(&T) -> &String) -> HashMap<String, Vec<T>> {
-    let mut groups: HashMap<String, Vec<T>> = HashMap::new();
+fn group_by<K: Clone + Eq + Hash, T>(rows: Vec<T>, key: impl Fn(&T) -> &K) -> HashMap<K, Vec<T>> {
+    let mut groups: HashMap<K, Vec<T>> = HashMap::new();
     for row in rows {
         groups.entry(key(&row).clone()).or_default().push(row);
     }
@@ -213,10 +215,10 @@ fn group_by<T>(rows: Vec<T>, key: impl Fn(&T) -> &String) -> HashMap<String, Vec
 
 /// Loads the active polls of these communities, including each poll's scope, first round, petition,
 /// decisions and meeting notice.
-fn load_polls(ctx: &mut Context<'_>, estates: &[&str]) -> Result<Vec<Poll>> {
+fn load_polls(ctx: &mut Context<'_>, estates: &[&CommunityId]) -> Result<Vec<Poll>> {
     let mut rows = overview::active_polls(ctx.conn, estates)?;
     rows.sort_by(|one, other| (one.created_at, &one.id).cmp(&(other.created_at, &other.id)));
-    let ids: Vec<&str> = rows.iter().map(|row| row.id.as_str()).collect();
+    let ids: Vec<&PollId> = rows.iter().map(|row| &row.id).collect();
     let mut agendas = group_by(overview::list_agendas(ctx.conn, &ids)?, |agenda| &agenda.poll_id);
     let mut petitions: HashMap<_, _> =
         overview::list_petition_answers(ctx.conn, &ids)?.into_iter().collect();
@@ -238,17 +240,17 @@ fn load_polls(ctx: &mut Context<'_>, estates: &[&str]) -> Result<Vec<Poll>> {
 }
 
 fn load_poll_counts(ctx: &mut Context<'_>, polls: &[Poll]) -> Result<PollCounts> {
-    let ids: Vec<&str> = polls.iter().map(|poll| poll.row.id.as_str()).collect();
-    let announced: Vec<&str> = polls
+    let ids: Vec<&PollId> = polls.iter().map(|poll| &poll.row.id).collect();
+    let announced: Vec<&PollId> = polls
         .iter()
         .filter(|poll| poll.phase() == Phase::Announced)
-        .map(|poll| poll.row.id.as_str())
+        .map(|poll| &poll.row.id)
         .collect();
 
     let unfiled =
         polls.iter().filter(|poll| matches!(poll.phase(), Phase::Published | Phase::Final));
     let mut filings =
-        filing::load_histories(ctx, &unfiled.map(|poll| poll.row.id.as_str()).collect::<Vec<_>>())?;
+        filing::load_histories(ctx, &unfiled.map(|poll| &poll.row.id).collect::<Vec<_>>())?;
     filings.retain(|_, history| matches!(history.wait, Some(FilingWait::Answer)));
 
     Ok(PollCounts {
@@ -262,7 +264,7 @@ fn load_poll_counts(ctx: &mut Context<'_>, polls: &[Poll]) -> Result<PollCounts>
 /// Loads the data from which each community's duties are derived.
 fn load_community_data(
     ctx: &mut Context<'_>,
-    ids: &[&str],
+    ids: &[&CommunityId],
     polls: Vec<Poll>,
 ) -> Result<Vec<CommunityOverviewData>> {
     let mut polls = group_by(polls, |poll| &poll.row.community_id);
@@ -292,9 +294,9 @@ fn load_community_data(
 fn load_batch(
     ctx: &mut Context<'_>,
     estates: &[Community],
-    streets: &HashMap<String, String>,
+    streets: &HashMap<OfficeId, String>,
 ) -> Result<Vec<CommunityOverview>> {
-    let ids: Vec<&str> = estates.iter().map(|estate| estate.id.as_str()).collect();
+    let ids: Vec<&CommunityId> = estates.iter().map(|estate| &estate.id).collect();
     let all_polls = load_polls(ctx, &ids)?;
     let counts = load_poll_counts(ctx, &all_polls)?;
     let all_data = load_community_data(ctx, &ids, all_polls)?;
@@ -347,7 +349,7 @@ fn load_batch(
             chairs: chairs
                 .iter()
                 .filter(|(community, _)| community == id)
-                .map(|(_, account)| account.as_str())
+                .map(|(_, account)| account)
                 .collect(),
             has_roll: roll_total.is_some(),
             polls: &data.polls,
@@ -424,8 +426,8 @@ fn list_deadlines(
     now: Millis,
 ) -> Result<Vec<Deadline>> {
     let open_duties = facts.duties.iter().map(|open_duty| {
-        let is_poll_duty = facts.polls.iter().any(|poll| poll.row.id == open_duty.subject);
-        (open_duty.duty, open_duty.due.value, is_poll_duty.then(|| open_duty.subject.clone()))
+        let poll = facts.polls.iter().find(|poll| poll.row.id.as_str() == open_duty.subject);
+        (open_duty.duty, open_duty.due.value, poll.map(|poll| poll.row.id.clone()))
     });
     let issue_day =
         tasks.iter().filter(|task| task.area == Area::Issue).filter_map(|task| task.due).min();

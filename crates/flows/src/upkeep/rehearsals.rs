@@ -7,6 +7,7 @@
 //! them as a rehearsal, so every page, ballot and notice shows that the vote does not count. It is
 //! deleted after a week.
 
+use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::accounts::account;
@@ -35,7 +36,7 @@ pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Communit
         return Err(Refusal::RehearsalRuns.into());
     }
 
-    let id = ctx.new_id();
+    let id: CommunityId = ctx.new_id();
     let wipe_at = Some(ctx.now.saturating_add(LIFETIME_MS));
     let name = add_title_prefix(&source.name, communities::MAX_NAME_LEN);
     let created_at = ctx.now;
@@ -103,7 +104,7 @@ pub fn list_expired(ctx: &mut Context<'_>) -> Result<Vec<Community>> {
 }
 
 /// Deletes a rehearsal. Refused for a real community.
-pub fn delete(ctx: &mut Context<'_>, rehearsal: &Community, account: Option<&str>) -> Result<()> {
+pub fn delete(ctx: &mut Context<'_>, rehearsal: &Community, account: Option<&AccountId>) -> Result<()> {
     let Some(source_id) = &rehearsal.rehearsal_of else { return Err(Refusal::NoRehearsal.into()) };
     if !wipe::delete_rehearsal(ctx.conn, &rehearsal.id)? {
         return Ok(());

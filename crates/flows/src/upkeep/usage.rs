@@ -6,6 +6,7 @@
 use std::collections::HashMap;
 
 use jiff::civil::Date;
+use yepiao_store::ids::CommunityId;
 use yepiao_assembly::message::quiet;
 use yepiao_store::accounts::community::{self, Filter};
 use yepiao_store::base::budget_limit::{self, SERVICE_SCOPE, StoredLimit};
@@ -78,7 +79,7 @@ pub struct ServiceUse {
 
 /// The resource usage of a community, including its rehearsal.
 pub struct CommunityUsage {
-    pub id: String,
+    pub id: CommunityId,
     pub name: String,
     pub sent_in_month: i64,
     pub sent_today: i64,
@@ -139,13 +140,13 @@ pub fn list_community_usage(
         ..Filter::default()
     };
     let estates = community::page(ctx.conn, &filter, after, limit)?;
-    let ids: Vec<&str> = estates.iter().map(|estate| estate.id.as_str()).collect();
+    let ids: Vec<&CommunityId> = estates.iter().map(|estate| &estate.id).collect();
 
     let today = sms_budget::to_day(ctx.now);
     let (first_day, last_day) = month.days();
-    let sent_in_month: HashMap<String, i64> =
+    let sent_in_month: HashMap<CommunityId, i64> =
         sms_count::sum_by_community(ctx.conn, &ids, first_day, last_day)?.into_iter().collect();
-    let sent_today: HashMap<String, i64> =
+    let sent_today: HashMap<CommunityId, i64> =
         sms_count::sum_by_community(ctx.conn, &ids, today, today)?.into_iter().collect();
     let counts = stored_bytes::list(ctx.conn, &ids)?;
     let imports = stored_bytes::list_import_bytes(ctx.conn, &ids)?;
@@ -182,7 +183,7 @@ pub fn list_community_usage(
 pub fn set_limit(
     ctx: &mut Context<'_>,
     caller: &Caller,
-    estate: Option<&str>,
+    estate: Option<&CommunityId>,
     name: LimitName,
     amount: Option<i64>,
 ) -> Result<()> {
@@ -207,7 +208,7 @@ pub fn set_limit(
             .ok_or(Error::NotFound)?;
     }
 
-    let scope = estate.unwrap_or(SERVICE_SCOPE);
+    let scope = estate.map_or(SERVICE_SCOPE, CommunityId::as_str);
     budget_limit::set(ctx.conn, scope, name, amount)?;
     if matches!(name, LimitName::SmsPerDay | LimitName::SmsPerEstate) {
         let send_at = quiet::send_at(quiet::Purpose::Notice, ctx.now, UTC_OFFSET);
@@ -247,7 +248,7 @@ pub struct Shortage {
     pub limit: i64,
 }
 
-fn load_quota_owner(conn: &mut Connection, estate: &str) -> Result<QuotaOwner, StoreError> {
+fn load_quota_owner(conn: &mut Connection, estate: &CommunityId) -> Result<QuotaOwner, StoreError> {
     Ok(community::by_id(conn, estate)?
         .map_or(QuotaOwner::SomeEstate, |row| QuotaOwner::Estate { name: row.name }))
 }
@@ -295,7 +296,7 @@ pub fn list_sms_shortages(
         } else if sms_count::PETITION_SHARES.contains(&count.share) {
             QuotaOwner::SomeEstate
         } else {
-            load_quota_owner(conn, &count.scope)?
+            load_quota_owner(conn, &CommunityId::new(&count.scope))?
         };
         shortages.push((count.share, Shortage { spender, used: count.sent, limit }));
     }

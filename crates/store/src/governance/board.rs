@@ -3,6 +3,7 @@
 use yepiao_assembly::board::{EntryKind, Origin};
 use yepiao_assembly::relay::Enterer;
 
+use crate::ids::{BoardEntryId, CommunityId};
 use crate::base::prelude::*;
 use crate::base::schema::board_entries;
 use crate::{Connection, Millis, Result, column_enum, load_where_in};
@@ -17,8 +18,8 @@ column_enum! {
 #[diesel(table_name = board_entries, treat_none_as_default_value = false)]
 pub struct BoardEntryRow {
     /// UUIDv7.
-    pub id: String,
-    pub community_id: String,
+    pub id: BoardEntryId,
+    pub community_id: CommunityId,
     /// The entry's number. Each community counts from 1, and skips numbers only after a restore.
     pub number: i64,
     pub kind: EntryKind,
@@ -28,7 +29,7 @@ pub struct BoardEntryRow {
     /// SHA-256 of the content, hexadecimal.
     pub digest: String,
     /// The id of the entry that this one replaces.
-    pub corrects: Option<String>,
+    pub corrects: Option<BoardEntryId>,
     pub posted_at: Millis,
     pub taken_down_at: Option<Millis>,
     pub origin: Origin,
@@ -55,7 +56,7 @@ pub fn add(conn: &mut Connection, row: &BoardEntryRow, content: &str) -> Result<
 }
 
 /// All entries of a community, newest first.
-pub fn list(conn: &mut Connection, community: &str) -> Result<Vec<BoardEntryRow>> {
+pub fn list(conn: &mut Connection, community: &CommunityId) -> Result<Vec<BoardEntryRow>> {
     let rows = board_entries::table
         .filter(board_entries::community_id.eq(community))
         .order(board_entries::number.desc());
@@ -66,7 +67,7 @@ pub fn list(conn: &mut Connection, community: &str) -> Result<Vec<BoardEntryRow>
 /// oldest first.
 pub fn list_digests(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     last: i64,
 ) -> Result<Vec<(i64, EntryKind, Millis, String)>> {
     let rows = board_entries::table
@@ -81,13 +82,13 @@ pub fn list_digests(
     Ok(rows.order(board_entries::number).select(columns).load(conn)?)
 }
 
-pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<BoardEntryRow>> {
+pub fn by_id(conn: &mut Connection, community: &CommunityId, id: &BoardEntryId) -> Result<Option<BoardEntryRow>> {
     let row = board_entries::table.find(id).filter(board_entries::community_id.eq(community));
     Ok(row.select(BoardEntryRow::as_select()).first(conn).optional()?)
 }
 
 /// The id of the entry that replaces this one.
-pub fn find_correction(conn: &mut Connection, id: &str) -> Result<Option<String>> {
+pub fn find_correction(conn: &mut Connection, id: &BoardEntryId) -> Result<Option<BoardEntryId>> {
     Ok(board_entries::table
         .filter(board_entries::corrects.eq(id))
         .select(board_entries::id)
@@ -96,13 +97,13 @@ pub fn find_correction(conn: &mut Connection, id: &str) -> Result<Option<String>
 }
 
 /// Returns the ids among `ids` whose entries have been replaced by a correction.
-pub fn list_corrected(conn: &mut Connection, ids: &[&str]) -> Result<Vec<String>> {
+pub fn list_corrected(conn: &mut Connection, ids: &[&BoardEntryId]) -> Result<Vec<BoardEntryId>> {
     let rows = board_entries::table.filter(board_entries::corrects.eq_any(ids));
     Ok(rows.select(board_entries::corrects.assume_not_null()).load(conn)?)
 }
 
 /// The number of the newest entry; 0 if there is none.
-pub fn last_number(conn: &mut Connection, community: &str) -> Result<i64> {
+pub fn last_number(conn: &mut Connection, community: &CommunityId) -> Result<i64> {
     let rows = board_entries::table.filter(board_entries::community_id.eq(community));
     Ok(rows
         .select(diesel::dsl::max(board_entries::number))
@@ -110,7 +111,7 @@ pub fn last_number(conn: &mut Connection, community: &str) -> Result<i64> {
         .unwrap_or(0))
 }
 
-pub fn count_posted_after(conn: &mut Connection, community: &str, after: Millis) -> Result<i64> {
+pub fn count_posted_after(conn: &mut Connection, community: &CommunityId, after: Millis) -> Result<i64> {
     let rows = board_entries::table.filter(board_entries::community_id.eq(community));
     Ok(rows.filter(board_entries::posted_at.gt(after)).count().get_result(conn)?)
 }
@@ -118,7 +119,7 @@ pub fn count_posted_after(conn: &mut Connection, community: &str, after: Millis)
 /// Up to `limit` entries before this time and number, newest first.
 pub fn page(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     kind: Option<EntryKind>,
     at: Millis,
     number: i64,
@@ -140,7 +141,7 @@ pub fn page(
 /// The entries of one kind with their content as JSON, newest first.
 pub fn list_with_contents(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     kind: EntryKind,
 ) -> Result<Vec<(BoardEntryRow, Option<String>)>> {
     let rows = board_entries::table
@@ -154,7 +155,7 @@ pub fn list_with_contents(
 }
 
 /// An entry's content as JSON. `None` if the entry was taken down.
-pub fn find_content(conn: &mut Connection, id: &str) -> Result<Option<String>> {
+pub fn find_content(conn: &mut Connection, id: &BoardEntryId) -> Result<Option<String>> {
     Ok(board_entries::table
         .find(id)
         .select(board_entries::content)
@@ -164,13 +165,13 @@ pub fn find_content(conn: &mut Connection, id: &str) -> Result<Option<String>> {
 }
 
 /// The id and the JSON of each of these entries that was not taken down.
-pub fn list_contents(conn: &mut Connection, ids: &[&str]) -> Result<Vec<(String, String)>> {
+pub fn list_contents(conn: &mut Connection, ids: &[&BoardEntryId]) -> Result<Vec<(BoardEntryId, String)>> {
     let rows = board_entries::table.filter(board_entries::content.is_not_null());
     let rows = rows.select((board_entries::id, board_entries::content.assume_not_null()));
     Ok(load_where_in!(conn, rows, board_entries::id, ids))
 }
 
-pub fn list_by_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<BoardEntryRow>> {
+pub fn list_by_ids(conn: &mut Connection, ids: &[&BoardEntryId]) -> Result<Vec<BoardEntryRow>> {
     Ok(load_where_in!(
         conn,
         board_entries::table.select(BoardEntryRow::as_select()),
@@ -179,7 +180,7 @@ pub fn list_by_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<BoardEntry
     ))
 }
 
-pub fn take_files_down(conn: &mut Connection, id: &str, at: Millis) -> Result<()> {
+pub fn take_files_down(conn: &mut Connection, id: &BoardEntryId, at: Millis) -> Result<()> {
     let change =
         (board_entries::state.eq(EntryState::FilesTakenDown), board_entries::taken_down_at.eq(at));
     diesel::update(board_entries::table.find(id)).set(change).execute(conn)?;
@@ -189,7 +190,7 @@ pub fn take_files_down(conn: &mut Connection, id: &str, at: Millis) -> Result<()
 /// Restores an entry's title and content. Its files stay hidden if `files_taken_down_at` is set.
 pub fn put_back(
     conn: &mut Connection,
-    id: &str,
+    id: &BoardEntryId,
     title: &str,
     content: &str,
     files_taken_down_at: Option<Millis>,
@@ -209,7 +210,7 @@ pub fn put_back(
 /// Replaces an entry's title and content with what stays public.
 pub fn take_down(
     conn: &mut Connection,
-    id: &str,
+    id: &BoardEntryId,
     title: &str,
     remainder: &str,
     at: Millis,

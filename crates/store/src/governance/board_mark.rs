@@ -1,6 +1,7 @@
 //! Marker leaves in a board's signed log. They record where its proof starts, and each database
 //! restore.
 
+use crate::ids::CommunityId;
 use crate::base::prelude::*;
 use crate::base::schema::board_marks;
 use crate::{Connection, Millis, Result};
@@ -15,7 +16,7 @@ pub struct BoardMark {
 }
 
 /// The marks of a community's board, oldest first.
-pub fn list(conn: &mut Connection, community: &str) -> Result<Vec<BoardMark>> {
+pub fn list(conn: &mut Connection, community: &CommunityId) -> Result<Vec<BoardMark>> {
     let rows = board_marks::table
         .filter(board_marks::community_id.eq(community))
         .order(board_marks::next_number);
@@ -41,7 +42,7 @@ pub fn set_missing_times(conn: &mut Connection, now: Millis) -> Result<()> {
 }
 
 /// Like [`set_missing_times`], but for one community.
-pub fn date_in_community(conn: &mut Connection, community: &str, now: Millis) -> Result<()> {
+pub fn date_in_community(conn: &mut Connection, community: &CommunityId, now: Millis) -> Result<()> {
     let rows = board_marks::table
         .filter(board_marks::community_id.eq(community))
         .filter(board_marks::at.is_null());

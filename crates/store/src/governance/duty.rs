@@ -4,6 +4,7 @@ use diesel::dsl::{max, min};
 use yepiao_assembly::board::EntryKind;
 use yepiao_assembly::course::Phase;
 
+use crate::ids::{CommunityId, MeetingId, NamedListId, PollId, TermId};
 use crate::base::file::OwnerKind;
 use crate::base::prelude::*;
 use crate::base::schema::{
@@ -12,7 +13,7 @@ use crate::base::schema::{
 use crate::governance::board::BoardEntryRow;
 use crate::governance::meeting::MeetingState;
 use crate::governance::named_list::{ListRow, StoredListState};
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Millis, Result, StoredDate};
 
 const ABOUT_COMPANY: &str = r#"%"subject":"property_company"%"#;
 const ABOUT_RULES: [&str; 2] =
@@ -21,8 +22,8 @@ const ABOUT_RULES: [&str; 2] =
 /// A poll without its rules and state machine.
 #[derive(Queryable)]
 pub struct PollItemsRow {
-    pub community_id: String,
-    pub id: String,
+    pub community_id: CommunityId,
+    pub id: PollId,
     pub state: Phase,
     pub public_since: Option<Millis>,
     /// The questions, as JSON.
@@ -34,10 +35,10 @@ pub struct PollItemsRow {
 /// A meeting without its minutes.
 #[derive(Queryable)]
 pub struct MeetingPlanRow {
-    pub community_id: String,
-    pub id: String,
+    pub community_id: CommunityId,
+    pub id: MeetingId,
     pub state: MeetingState,
-    pub day: String,
+    pub day: StoredDate,
     /// Time, place and agenda, as JSON.
     pub plan: String,
 }
@@ -46,7 +47,7 @@ pub struct MeetingPlanRow {
 /// before `filed_since`, unless it is about the property company.
 pub fn list_polls(
     conn: &mut Connection,
-    communities: &[&str],
+    communities: &[&CommunityId],
     filed_since: Millis,
 ) -> Result<Vec<PollItemsRow>> {
     let rows = polls::table
@@ -74,7 +75,7 @@ pub fn list_polls(
 }
 
 /// Returns the finalised polls that include a question about the community's rules.
-pub fn list_polls_on_rules(conn: &mut Connection, community: &str) -> Result<Vec<PollItemsRow>> {
+pub fn list_polls_on_rules(conn: &mut Connection, community: &CommunityId) -> Result<Vec<PollItemsRow>> {
     let [procedure, management] = ABOUT_RULES;
     let rows = polls::table
         .filter(polls::community_id.eq(community))
@@ -95,8 +96,8 @@ pub fn list_polls_on_rules(conn: &mut Connection, community: &str) -> Result<Vec
 /// The ids of the petitions that are answered by a poll which is neither a draft nor cancelled.
 pub fn list_answered_petitions(
     conn: &mut Connection,
-    community: &str,
-) -> Result<Vec<Option<String>>> {
+    community: &CommunityId,
+) -> Result<Vec<Option<NamedListId>>> {
     let rows = polls::table
         .inner_join(poll_origins::table.on(poll_origins::poll_id.eq(polls::id)))
         .filter(polls::community_id.eq(community))
@@ -107,8 +108,8 @@ pub fn list_answered_petitions(
 /// Returns the id, count time and certificate of each given poll that has been counted.
 pub fn list_certificates(
     conn: &mut Connection,
-    polls: &[&str],
-) -> Result<Vec<(String, Millis, String)>> {
+    polls: &[&PollId],
+) -> Result<Vec<(PollId, Millis, String)>> {
     let rows = results::table.filter(results::poll_id.eq_any(polls));
     Ok(rows.select((results::poll_id, results::counted_at, results::certificate)).load(conn)?)
 }
@@ -122,7 +123,7 @@ pub fn list_filled_folders(conn: &mut Connection, folders: &[&str]) -> Result<Ve
 }
 
 /// The published and the closed recorded votes about the property company or the community's rules.
-pub fn list_recorded_votes(conn: &mut Connection, communities: &[&str]) -> Result<Vec<ListRow>> {
+pub fn list_recorded_votes(conn: &mut Connection, communities: &[&CommunityId]) -> Result<Vec<ListRow>> {
     let [procedure, management] = ABOUT_RULES;
     let content = named_lists::content;
     let rows = named_lists::table
@@ -136,8 +137,8 @@ pub fn list_recorded_votes(conn: &mut Connection, communities: &[&str]) -> Resul
 
 pub fn list_meetings(
     conn: &mut Connection,
-    communities: &[&str],
-    terms: &[&str],
+    communities: &[&CommunityId],
+    terms: &[&TermId],
 ) -> Result<Vec<MeetingPlanRow>> {
     let rows = meetings::table
         .filter(meetings::community_id.eq_any(communities))
@@ -157,7 +158,7 @@ pub fn list_meetings(
 /// with their JSON content.
 pub fn list_entries(
     conn: &mut Connection,
-    communities: &[&str],
+    communities: &[&CommunityId],
 ) -> Result<Vec<(BoardEntryRow, Option<String>)>> {
     let rows = board_entries::table.filter(board_entries::community_id.eq_any(communities)).filter(
         board_entries::kind.eq_any([
@@ -172,8 +173,8 @@ pub fn list_entries(
 /// When each community last posted its rules on the board.
 pub fn list_rules_postings(
     conn: &mut Connection,
-    communities: &[&str],
-) -> Result<Vec<(String, Option<Millis>)>> {
+    communities: &[&CommunityId],
+) -> Result<Vec<(CommunityId, Option<Millis>)>> {
     let rows = board_entries::table
         .filter(board_entries::community_id.eq_any(communities))
         .filter(board_entries::kind.eq(EntryKind::Rules))
@@ -184,8 +185,8 @@ pub fn list_rules_postings(
 /// Returns when each community's earliest property company account was added.
 pub fn list_company_admissions(
     conn: &mut Connection,
-    communities: &[&str],
-) -> Result<Vec<(String, Option<Millis>)>> {
+    communities: &[&CommunityId],
+) -> Result<Vec<(CommunityId, Option<Millis>)>> {
     let rows = company_staff::table
         .filter(company_staff::community_id.eq_any(communities))
         .group_by(company_staff::community_id);

@@ -1,5 +1,6 @@
 //! Ticks: records that somebody has marked a legal duty as done.
 
+use crate::ids::{AccountId, CommunityId};
 use crate::base::prelude::*;
 use crate::base::schema::duty_ticks;
 use crate::{Connection, Millis, Result, column_enum};
@@ -13,11 +14,11 @@ column_enum! {
 #[derive(Insertable)]
 #[diesel(table_name = duty_ticks, treat_none_as_default_value = false)]
 pub struct DutyTick {
-    pub community_id: String,
+    pub community_id: CommunityId,
     pub party: DutyHolder,
     pub duty: String,
     pub subject: String,
-    pub ticked_by: String,
+    pub ticked_by: AccountId,
     pub ticked_at: Millis,
 }
 
@@ -29,7 +30,7 @@ pub fn add(conn: &mut Connection, tick: &DutyTick) -> Result<()> {
 /// The duties that this party has ticked, as pairs of duty and subject.
 pub fn list(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     party: DutyHolder,
 ) -> Result<Vec<(String, String)>> {
     let rows = duty_ticks::table
@@ -41,7 +42,7 @@ pub fn list(
 /// Deletes a tick. Returns whether it existed.
 pub fn remove(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     party: DutyHolder,
     duty: &str,
     subject: &str,

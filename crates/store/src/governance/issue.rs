@@ -2,10 +2,11 @@
 
 use diesel::dsl::{count_star, max, min};
 
+use crate::ids::{CommunityId, IssueId, NamedListId};
 use crate::base::prelude::*;
 use crate::base::schema::{files, issues};
 use crate::upkeep::task::Backlog;
-use crate::{Connection, Millis, Result, column_enum, load_where_in, plus_one};
+use crate::{Connection, Millis, Result, StoredDate, column_enum, load_where_in, plus_one};
 
 column_enum! {
     pub enum IssueState {
@@ -37,10 +38,10 @@ column_enum! {
 #[diesel(table_name = issues, treat_none_as_default_value = false)]
 pub struct Issue {
     /// UUIDv7.
-    pub id: String,
-    pub community_id: String,
+    pub id: IssueId,
+    pub community_id: CommunityId,
     /// The id of the named list, if the issue is an objection to one.
-    pub list_id: Option<String>,
+    pub list_id: Option<NamedListId>,
     /// The issue's number. Each community counts from 1, in order of arrival.
     pub number: i64,
     /// Row version, incremented on every update by staff and every addition.
@@ -57,8 +58,8 @@ pub struct Issue {
     pub secret_digest: String,
     pub state: IssueState,
     pub party: Option<Party>,
-    /// The deadline for the answer, as `YYYY-MM-DD`.
-    pub due: String,
+    /// The deadline for the answer.
+    pub due: StoredDate,
     /// A summary that can be published.
     pub summary: Option<String>,
     /// The replies, the links and the details that the reporter shares with the property company,
@@ -76,13 +77,13 @@ pub enum IssueScope<'s> {
     /// Issues, without objections to lists.
     Estate,
     /// The objections to this list.
-    List(&'s str),
+    List(&'s NamedListId),
     /// The issues that are assigned to this party.
     Party(Party),
 }
 
 /// The number for a new issue. The community must be locked.
-pub fn next_number(conn: &mut Connection, community: &str) -> Result<i64> {
+pub fn next_number(conn: &mut Connection, community: &CommunityId) -> Result<i64> {
     let last_number: Option<i64> = issues::table
         .filter(issues::community_id.eq(community))
         .select(max(issues::number))
@@ -98,16 +99,16 @@ pub fn add(conn: &mut Connection, issue: &Issue) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<Issue>> {
+pub fn by_id(conn: &mut Connection, community: &CommunityId, id: &IssueId) -> Result<Option<Issue>> {
     let row = issues::table.find(id).filter(issues::community_id.eq(community));
     Ok(row.select(Issue::as_select()).first(conn).optional()?)
 }
 
-pub fn list_by_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<Issue>> {
+pub fn list_by_ids(conn: &mut Connection, ids: &[&IssueId]) -> Result<Vec<Issue>> {
     Ok(load_where_in!(conn, issues::table.select(Issue::as_select()), issues::id, ids))
 }
 
-pub fn by_number(conn: &mut Connection, community: &str, number: i64) -> Result<Option<Issue>> {
+pub fn by_number(conn: &mut Connection, community: &CommunityId, number: i64) -> Result<Option<Issue>> {
     let row =
         issues::table.filter(issues::community_id.eq(community)).filter(issues::number.eq(number));
     Ok(row.select(Issue::as_select()).first(conn).optional()?)
@@ -116,7 +117,7 @@ pub fn by_number(conn: &mut Connection, community: &str, number: i64) -> Result<
 /// Up to `limit` issues in one of these states with a number below `before`, newest first.
 pub fn page(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     scope: IssueScope<'_>,
     states: &[IssueState],
     before: i64,
@@ -141,7 +142,7 @@ pub fn page(
 /// Returns the number of issues in this state, and the arrival time of the oldest.
 pub fn load_backlog(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     scope: IssueScope<'_>,
     state: IssueState,
 ) -> Result<Backlog> {
@@ -164,8 +165,8 @@ pub fn load_backlog(
 /// overdue, even if it is unresolved.
 pub fn load_overdue_backlog(
     conn: &mut Connection,
-    community: &str,
-    today: &str,
+    community: &CommunityId,
+    today: StoredDate,
 ) -> Result<Backlog> {
     let rows = issues::table
         .filter(issues::community_id.eq(community))
@@ -181,7 +182,7 @@ pub fn load_overdue_backlog(
 /// The newest issues with this masked name that staff have not accepted yet.
 pub fn list_newest_waiting(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     masked_name: &str,
     limit: i64,
 ) -> Result<Vec<Issue>> {
@@ -193,7 +194,7 @@ pub fn list_newest_waiting(
 }
 
 /// The size in bytes of each photo that belongs to an issue which staff have not accepted yet.
-pub fn list_waiting_photo_sizes(conn: &mut Connection, community: &str) -> Result<Vec<i64>> {
+pub fn list_waiting_photo_sizes(conn: &mut Connection, community: &CommunityId) -> Result<Vec<i64>> {
     let waiting_issues = issues::table
         .filter(issues::community_id.eq(community))
         .filter(issues::state.eq(IssueState::New));
@@ -209,7 +210,7 @@ pub fn save(conn: &mut Connection, issue: &Issue) -> Result<()> {
     let change = (
         issues::state.eq(issue.state),
         issues::party.eq(&issue.party),
-        issues::due.eq(&issue.due),
+        issues::due.eq(issue.due),
         issues::summary.eq(&issue.summary),
         issues::handling.eq(&issue.handling),
         issues::erase_at.eq(issue.erase_at),
@@ -234,14 +235,14 @@ pub fn save_addition(conn: &mut Connection, issue: &Issue) -> Result<()> {
 }
 
 /// The number of withdrawn objections to a list.
-pub fn count_withdrawn(conn: &mut Connection, community: &str, list: &str) -> Result<i64> {
+pub fn count_withdrawn(conn: &mut Connection, community: &CommunityId, list: &NamedListId) -> Result<i64> {
     let rows =
         issues::table.filter(issues::community_id.eq(community)).filter(issues::list_id.eq(list));
     // No reply can match, because its quotation marks are escaped.
     Ok(rows.filter(issues::handling.like("%\"withdrawn\":%")).count().get_result(conn)?)
 }
 
-pub fn set_secret_digest(conn: &mut Connection, id: &str, digest: &str) -> Result<()> {
+pub fn set_secret_digest(conn: &mut Connection, id: &IssueId, digest: &str) -> Result<()> {
     diesel::update(issues::table.find(id)).set(issues::secret_digest.eq(digest)).execute(conn)?;
     Ok(())
 }
@@ -250,9 +251,9 @@ pub fn set_secret_digest(conn: &mut Connection, id: &str, digest: &str) -> Resul
 /// earliest first.
 pub fn list_expiring(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     cutoff: Millis,
-) -> Result<Vec<(String, Millis)>> {
+) -> Result<Vec<(IssueId, Millis)>> {
     let rows = issues::table
         .filter(issues::community_id.eq(community))
         .filter(issues::erase_at.le(cutoff));
@@ -262,13 +263,13 @@ pub fn list_expiring(
         .load(conn)?)
 }
 
-pub fn postpone_erasure(conn: &mut Connection, id: &str, until: Millis) -> Result<()> {
+pub fn postpone_erasure(conn: &mut Connection, id: &IssueId, until: Millis) -> Result<()> {
     diesel::update(issues::table.find(id)).set(issues::erase_at.eq(until)).execute(conn)?;
     Ok(())
 }
 
 /// Erases the reporter's details and text by overwriting them with the given encrypted values.
-pub fn erase(conn: &mut Connection, id: &str, person: &str, text: &str) -> Result<()> {
+pub fn erase(conn: &mut Connection, id: &IssueId, person: &str, text: &str) -> Result<()> {
     let change = (
         issues::person.eq(person),
         issues::text.eq(text),

@@ -1,5 +1,6 @@
 //! The signed tallies of named lists, and records of which responses survived a database restore.
 
+use crate::ids::{BoardEntryId, NamedListId};
 use crate::base::prelude::*;
 use crate::base::schema::{list_ends, list_restores};
 use crate::{Connection, Result};
@@ -8,14 +9,14 @@ use crate::{Connection, Result};
 #[diesel(table_name = list_ends, treat_none_as_default_value = false)]
 pub struct EndRow {
     /// The list's id.
-    pub id: String,
+    pub id: NamedListId,
     /// Leaf 0, as JSON.
     pub opening: String,
     /// The hash of each response by its number, as JSON.
     pub hashes: String,
     pub note: String,
     /// The board entry that announces this tally.
-    pub entry_id: Option<String>,
+    pub entry_id: Option<BoardEntryId>,
 }
 
 pub fn add(conn: &mut Connection, end: &EndRow) -> Result<()> {
@@ -23,11 +24,11 @@ pub fn add(conn: &mut Connection, end: &EndRow) -> Result<()> {
     Ok(())
 }
 
-pub fn find(conn: &mut Connection, list: &str) -> Result<Option<EndRow>> {
+pub fn find(conn: &mut Connection, list: &NamedListId) -> Result<Option<EndRow>> {
     Ok(list_ends::table.find(list).select(EndRow::as_select()).first(conn).optional()?)
 }
 
-pub fn set_entry(conn: &mut Connection, list: &str, entry: &str) -> Result<()> {
+pub fn set_entry(conn: &mut Connection, list: &NamedListId, entry: &BoardEntryId) -> Result<()> {
     diesel::update(list_ends::table.find(list)).set(list_ends::entry_id.eq(entry)).execute(conn)?;
     Ok(())
 }
@@ -46,7 +47,7 @@ pub(crate) fn add_restores(conn: &mut Connection) -> Result<()> {
 
 /// Returns the board marker's number and the last surviving response's number for each restore that
 /// affected the list, oldest first.
-pub fn list_restores(conn: &mut Connection, list: &str) -> Result<Vec<(i64, i64)>> {
+pub fn list_restores(conn: &mut Connection, list: &NamedListId) -> Result<Vec<(i64, i64)>> {
     let rows = list_restores::table
         .filter(list_restores::list_id.eq(list))
         .order(list_restores::next_number);

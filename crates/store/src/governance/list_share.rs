@@ -1,5 +1,6 @@
 //! The split of a recorded vote's cost between the flats that pay.
 
+use crate::ids::NamedListId;
 use crate::base::prelude::*;
 use crate::base::schema::list_shares;
 use crate::{Connection, Result};
@@ -9,17 +10,17 @@ use crate::{Connection, Result};
 #[diesel(table_name = list_shares, treat_none_as_default_value = false)]
 pub struct ListShares {
     /// The list's id.
-    pub id: String,
+    pub id: NamedListId,
     pub summary: String,
     pub payers: Option<String>,
 }
 
-pub fn find(conn: &mut Connection, list: &str) -> Result<Option<ListShares>> {
+pub fn find(conn: &mut Connection, list: &NamedListId) -> Result<Option<ListShares>> {
     Ok(list_shares::table.find(list).select(ListShares::as_select()).first(conn).optional()?)
 }
 
 /// Loads only the summary, because the list of payers can be megabytes long.
-pub fn find_summary(conn: &mut Connection, list: &str) -> Result<Option<String>> {
+pub fn find_summary(conn: &mut Connection, list: &NamedListId) -> Result<Option<String>> {
     Ok(list_shares::table.find(list).select(list_shares::summary).first(conn).optional()?)
 }
 
@@ -30,7 +31,7 @@ pub fn replace(conn: &mut Connection, shares: &ListShares) -> Result<()> {
     Ok(())
 }
 
-pub fn erase_payers(conn: &mut Connection, list: &str) -> Result<()> {
+pub fn erase_payers(conn: &mut Connection, list: &NamedListId) -> Result<()> {
     diesel::update(list_shares::table.find(list))
         .set(list_shares::payers.eq(None::<String>))
         .execute(conn)?;

@@ -1,8 +1,9 @@
 //! The meetings of owners' committees.
 
+use crate::ids::{BoardEntryId, CommunityId, MeetingId, TermId};
 use crate::base::prelude::*;
 use crate::base::schema::meetings;
-use crate::{Connection, Millis, Result, column_enum};
+use crate::{Connection, Millis, Result, StoredDate, column_enum};
 
 column_enum! {
     pub enum MeetingState {
@@ -21,22 +22,21 @@ column_enum! {
 #[diesel(table_name = meetings, treat_none_as_default_value = false)]
 pub struct MeetingRow {
     /// UUIDv7.
-    pub id: String,
-    pub community_id: String,
-    pub term_id: String,
+    pub id: MeetingId,
+    pub community_id: CommunityId,
+    pub term_id: TermId,
     pub version: i64,
     pub state: MeetingState,
-    /// The date of the meeting, as `YYYY-MM-DD`.
-    pub day: String,
+    pub day: StoredDate,
     /// Time, place and agenda, as JSON.
     pub plan: String,
     /// The minutes, as encrypted JSON.
     pub minutes: Option<String>,
     /// The day on which the agenda was posted.
-    pub called_on: Option<String>,
-    pub agenda_entry: Option<String>,
+    pub called_on: Option<StoredDate>,
+    pub agenda_entry: Option<BoardEntryId>,
     /// The id of the board entry that announces the resolutions or the cancellation.
-    pub notice_entry: Option<String>,
+    pub notice_entry: Option<BoardEntryId>,
     pub created_at: Millis,
 }
 
@@ -45,7 +45,7 @@ pub fn add(conn: &mut Connection, row: &MeetingRow) -> Result<()> {
     Ok(())
 }
 
-pub fn find(conn: &mut Connection, community: &str, id: &str) -> Result<Option<MeetingRow>> {
+pub fn find(conn: &mut Connection, community: &CommunityId, id: &MeetingId) -> Result<Option<MeetingRow>> {
     let row = meetings::table.find(id).filter(meetings::community_id.eq(community));
     Ok(row.select(MeetingRow::as_select()).first(conn).optional()?)
 }
@@ -54,7 +54,7 @@ pub fn find(conn: &mut Connection, community: &str, id: &str) -> Result<Option<M
 /// day and id.
 pub fn page(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     day: &str,
     id: &str,
     limit: i64,
@@ -68,7 +68,7 @@ pub fn page(
         .load(conn)?)
 }
 
-pub fn count(conn: &mut Connection, community: &str, term: &str) -> Result<i64> {
+pub fn count(conn: &mut Connection, community: &CommunityId, term: &TermId) -> Result<i64> {
     let rows = meetings::table
         .filter(meetings::community_id.eq(community))
         .filter(meetings::term_id.eq(term));
@@ -78,9 +78,9 @@ pub fn count(conn: &mut Connection, community: &str, term: &str) -> Result<i64> 
 /// The meetings of a term that have minutes and took place after the date `after`.
 pub fn list_held(
     conn: &mut Connection,
-    community: &str,
-    term: &str,
-    after: &str,
+    community: &CommunityId,
+    term: &TermId,
+    after: StoredDate,
 ) -> Result<Vec<MeetingRow>> {
     let rows = meetings::table
         .filter(meetings::community_id.eq(community))
@@ -94,10 +94,10 @@ pub fn update(conn: &mut Connection, row: &MeetingRow) -> Result<()> {
     let change = (
         meetings::version.eq(row.version),
         meetings::state.eq(row.state),
-        meetings::day.eq(&row.day),
+        meetings::day.eq(row.day),
         meetings::plan.eq(&row.plan),
         meetings::minutes.eq(&row.minutes),
-        meetings::called_on.eq(&row.called_on),
+        meetings::called_on.eq(row.called_on),
         meetings::agenda_entry.eq(&row.agenda_entry),
         meetings::notice_entry.eq(&row.notice_entry),
     );
@@ -105,7 +105,7 @@ pub fn update(conn: &mut Connection, row: &MeetingRow) -> Result<()> {
     Ok(())
 }
 
-pub fn remove(conn: &mut Connection, id: &str) -> Result<()> {
+pub fn remove(conn: &mut Connection, id: &MeetingId) -> Result<()> {
     diesel::delete(meetings::table.find(id)).execute(conn)?;
     Ok(())
 }

@@ -4,6 +4,7 @@
 use diesel::dsl::{count_star, max, min};
 use yepiao_assembly::list::Purpose;
 
+use crate::ids::{AccountId, CommunityId, ListLineId, NamedListId, RollId};
 use crate::base::prelude::*;
 use crate::base::schema::{list_comments, list_lines, list_tables, named_lists};
 use crate::upkeep::task::Backlog;
@@ -19,8 +20,8 @@ column_enum! {
 #[diesel(table_name = named_lists, treat_none_as_default_value = false)]
 pub struct ListRow {
     /// UUIDv7.
-    pub id: String,
-    pub community_id: String,
+    pub id: NamedListId,
+    pub community_id: CommunityId,
     /// Row version, incremented on every update.
     pub version: i64,
     pub purpose: Purpose,
@@ -29,12 +30,12 @@ pub struct ListRow {
     pub content: String,
     /// The roll version at the time of publication. After closing, the version that was used for
     /// the count.
-    pub roll_id: Option<String>,
+    pub roll_id: Option<RollId>,
     pub opens_at: Option<Millis>,
     /// The deadline for responses. A response at exactly this time is too late.
     pub closes_at: Option<Millis>,
     /// The staff account that created the list. `None` for a petition, which an owner opens.
-    pub created_by: Option<String>,
+    pub created_by: Option<AccountId>,
     pub created_at: Millis,
     pub published_at: Option<Millis>,
     /// When the list was closed or cancelled.
@@ -51,8 +52,8 @@ pub struct ListRow {
 #[derive(Clone, Queryable, Selectable)]
 #[diesel(table_name = list_lines)]
 pub struct LineRow {
-    pub id: String,
-    pub list_id: String,
+    pub id: ListLineId,
+    pub list_id: NamedListId,
     /// The response's number in its list, from 1, in order of arrival.
     pub number: i64,
     /// The voter's key at the time when the response arrived.
@@ -61,7 +62,7 @@ pub struct LineRow {
     pub content: String,
     /// The staff account that entered the response. `None` if an owner or a petition's initiator
     /// sent it.
-    pub entered_by: Option<String>,
+    pub entered_by: Option<AccountId>,
     pub signed_at: Millis,
     pub recorded_at: Millis,
 }
@@ -70,9 +71,9 @@ pub struct LineRow {
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = list_comments, treat_none_as_default_value = false)]
 pub struct CommentRow {
-    pub id: String,
-    pub list_id: String,
-    pub community_id: String,
+    pub id: ListLineId,
+    pub list_id: NamedListId,
+    pub community_id: CommunityId,
     pub number: i64,
     pub paragraph: Option<i64>,
     pub created_at: Millis,
@@ -85,24 +86,24 @@ pub fn add(conn: &mut Connection, list: &ListRow) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<ListRow>> {
+pub fn by_id(conn: &mut Connection, community: &CommunityId, id: &NamedListId) -> Result<Option<ListRow>> {
     let row = named_lists::table.find(id).filter(named_lists::community_id.eq(community));
     Ok(row.select(ListRow::as_select()).first(conn).optional()?)
 }
 
-pub fn list_by_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<ListRow>> {
+pub fn list_by_ids(conn: &mut Connection, ids: &[&NamedListId]) -> Result<Vec<ListRow>> {
     Ok(load_where_in!(conn, named_lists::table.select(ListRow::as_select()), named_lists::id, ids))
 }
 
 /// Locks a list until the transaction ends.
-pub fn lock(conn: &mut Connection, community: &str, id: &str) -> Result<()> {
+pub fn lock(conn: &mut Connection, community: &CommunityId, id: &NamedListId) -> Result<()> {
     let row = named_lists::table.find(id).filter(named_lists::community_id.eq(community));
     diesel::update(row).set(named_lists::version.eq(named_lists::version)).execute(conn)?;
     Ok(())
 }
 
 /// All lists of a community, including petitions, newest first.
-pub fn list_by_community(conn: &mut Connection, community: &str) -> Result<Vec<ListRow>> {
+pub fn list_by_community(conn: &mut Connection, community: &CommunityId) -> Result<Vec<ListRow>> {
     let rows = named_lists::table.filter(named_lists::community_id.eq(community));
     Ok(rows.order(named_lists::id.desc()).select(ListRow::as_select()).load(conn)?)
 }
@@ -128,13 +129,13 @@ pub fn save(conn: &mut Connection, list: &ListRow) -> Result<()> {
 }
 
 /// Deletes a list. It must have no responses: it is a draft, or its responses were erased.
-pub fn remove(conn: &mut Connection, id: &str) -> Result<()> {
+pub fn remove(conn: &mut Connection, id: &NamedListId) -> Result<()> {
     diesel::delete(named_lists::table.find(id)).execute(conn)?;
     Ok(())
 }
 
 /// The community and id of each published list, of all communities, whose late entry has ended.
-pub fn list_due(conn: &mut Connection, now: Millis) -> Result<Vec<(String, String)>> {
+pub fn list_due(conn: &mut Connection, now: Millis) -> Result<Vec<(CommunityId, NamedListId)>> {
     let rows = named_lists::table
         .filter(named_lists::state.eq(StoredListState::Published))
         .filter(named_lists::entry_ends_at.le(now));
@@ -147,7 +148,7 @@ pub fn list_due(conn: &mut Connection, now: Millis) -> Result<Vec<(String, Strin
 /// Counts the lists that are past their deadline but not closed yet. Petitions are excluded.
 pub fn load_overdue_backlog(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     now: Millis,
 ) -> Result<Backlog> {
     let rows = named_lists::table
@@ -174,24 +175,24 @@ pub fn add_response(conn: &mut Connection, line: &LineRow, sealed_evidence: &str
     Ok(())
 }
 
-pub fn has_response(conn: &mut Connection, id: &str) -> Result<bool> {
+pub fn has_response(conn: &mut Connection, id: &ListLineId) -> Result<bool> {
     Ok(list_lines::table.find(id).count().get_result::<i64>(conn)? > 0)
 }
 
 /// Lines are numbered without gaps, so this needs only the last one.
-pub fn count_lines(conn: &mut Connection, list: &str) -> Result<i64> {
+pub fn count_lines(conn: &mut Connection, list: &NamedListId) -> Result<i64> {
     let rows = list_lines::table.filter(list_lines::list_id.eq(list));
     Ok(rows.select(max(list_lines::number)).first::<Option<i64>>(conn)?.unwrap_or(0))
 }
 
-pub fn find_line(conn: &mut Connection, list: &str, id: &str) -> Result<Option<LineRow>> {
+pub fn find_line(conn: &mut Connection, list: &NamedListId, id: &ListLineId) -> Result<Option<LineRow>> {
     let row = list_lines::table.find(id).filter(list_lines::list_id.eq(list));
     Ok(row.select(LineRow::as_select()).first(conn).optional()?)
 }
 
 pub fn find_response_by_number(
     conn: &mut Connection,
-    list: &str,
+    list: &NamedListId,
     number: i64,
 ) -> Result<Option<LineRow>> {
     let row = list_lines::table
@@ -203,7 +204,7 @@ pub fn find_response_by_number(
 /// The responses that were stored under these voters' keys, in the order of arrival.
 pub fn list_responses_by_voters(
     conn: &mut Connection,
-    list: &str,
+    list: &NamedListId,
     voters: &[&str],
 ) -> Result<Vec<LineRow>> {
     let mut lines = Vec::new();
@@ -219,13 +220,13 @@ pub fn list_responses_by_voters(
 }
 
 /// All responses of a list, in the order of arrival.
-pub fn list_responses_in_order(conn: &mut Connection, list: &str) -> Result<Vec<LineRow>> {
+pub fn list_responses_in_order(conn: &mut Connection, list: &NamedListId) -> Result<Vec<LineRow>> {
     let rows = list_lines::table.filter(list_lines::list_id.eq(list));
     Ok(rows.order(list_lines::number).select(LineRow::as_select()).load(conn)?)
 }
 
 /// The id and the encrypted evidence of each response of a list.
-pub fn list_evidence(conn: &mut Connection, list: &str) -> Result<Vec<(String, String)>> {
+pub fn list_evidence(conn: &mut Connection, list: &NamedListId) -> Result<Vec<(ListLineId, String)>> {
     Ok(list_lines::table
         .filter(list_lines::list_id.eq(list))
         .select((list_lines::id, list_lines::evidence))
@@ -235,8 +236,8 @@ pub fn list_evidence(conn: &mut Connection, list: &str) -> Result<Vec<(String, S
 /// Like [`list_evidence`], for the responses with these ids.
 pub fn list_response_evidence(
     conn: &mut Connection,
-    ids: &[&str],
-) -> Result<Vec<(String, String)>> {
+    ids: &[&ListLineId],
+) -> Result<Vec<(ListLineId, String)>> {
     Ok(load_where_in!(
         conn,
         list_lines::table.select((list_lines::id, list_lines::evidence)),
@@ -251,12 +252,12 @@ pub fn add_comment(conn: &mut Connection, comment: &CommentRow) -> Result<()> {
 }
 
 /// All comments on a draft, in the order of arrival.
-pub fn list_comments_in_order(conn: &mut Connection, list: &str) -> Result<Vec<CommentRow>> {
+pub fn list_comments_in_order(conn: &mut Connection, list: &NamedListId) -> Result<Vec<CommentRow>> {
     let rows = list_comments::table.filter(list_comments::list_id.eq(list));
     Ok(rows.order(list_comments::number).select(CommentRow::as_select()).load(conn)?)
 }
 
-pub fn find_comment(conn: &mut Connection, list: &str, number: i64) -> Result<Option<CommentRow>> {
+pub fn find_comment(conn: &mut Connection, list: &NamedListId, number: i64) -> Result<Option<CommentRow>> {
     let row = list_comments::table
         .filter(list_comments::list_id.eq(list))
         .filter(list_comments::number.eq(number));
@@ -264,14 +265,14 @@ pub fn find_comment(conn: &mut Connection, list: &str, number: i64) -> Result<Op
 }
 
 /// The comments that have an answer, in the order of arrival.
-pub fn list_answered_comments(conn: &mut Connection, list: &str) -> Result<Vec<CommentRow>> {
+pub fn list_answered_comments(conn: &mut Connection, list: &NamedListId) -> Result<Vec<CommentRow>> {
     let rows = list_comments::table
         .filter(list_comments::list_id.eq(list))
         .filter(list_comments::answer.is_not_null());
     Ok(rows.order(list_comments::number).select(CommentRow::as_select()).load(conn)?)
 }
 
-pub fn set_answer(conn: &mut Connection, comment: &str, answer: &str) -> Result<()> {
+pub fn set_answer(conn: &mut Connection, comment: &ListLineId, answer: &str) -> Result<()> {
     diesel::update(list_comments::table.find(comment))
         .set(list_comments::answer.eq(answer))
         .execute(conn)?;
@@ -279,8 +280,8 @@ pub fn set_answer(conn: &mut Connection, comment: &str, answer: &str) -> Result<
 }
 
 /// Counts the unanswered comments, except on cancelled lists.
-pub fn load_comment_backlog(conn: &mut Connection, community: &str) -> Result<Backlog> {
-    let cancelled_ids: Vec<String> = named_lists::table
+pub fn load_comment_backlog(conn: &mut Connection, community: &CommunityId) -> Result<Backlog> {
+    let cancelled_ids: Vec<NamedListId> = named_lists::table
         .filter(named_lists::community_id.eq(community))
         .filter(named_lists::state.eq(StoredListState::Cancelled))
         .select(named_lists::id)
@@ -292,19 +293,19 @@ pub fn load_comment_backlog(conn: &mut Connection, community: &str) -> Result<Ba
     Ok(rows.select((count_star(), min(list_comments::created_at))).first(conn)?)
 }
 
-pub fn add_table(conn: &mut Connection, list: &str, sealed_table: &str) -> Result<()> {
+pub fn add_table(conn: &mut Connection, list: &NamedListId, sealed_table: &str) -> Result<()> {
     diesel::insert_into(list_tables::table)
         .values((list_tables::id.eq(list), list_tables::sealed.eq(sealed_table)))
         .execute(conn)?;
     Ok(())
 }
 
-pub fn find_table(conn: &mut Connection, list: &str) -> Result<Option<String>> {
+pub fn find_table(conn: &mut Connection, list: &NamedListId) -> Result<Option<String>> {
     Ok(list_tables::table.find(list).select(list_tables::sealed).first(conn).optional()?)
 }
 
 /// Deletes a list's responses, its table, and the comments that were never published.
-pub fn erase_names(conn: &mut Connection, list: &str) -> Result<()> {
+pub fn erase_names(conn: &mut Connection, list: &NamedListId) -> Result<()> {
     let unanswered_comments = list_comments::table
         .filter(list_comments::list_id.eq(list))
         .filter(list_comments::answer.is_null());

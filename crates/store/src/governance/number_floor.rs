@@ -3,6 +3,7 @@
 
 use yepiao_assembly::course::Phase;
 
+use crate::ids::CommunityId;
 use crate::base::prelude::*;
 use crate::base::schema::{number_floors, poll_counters};
 use crate::{Connection, Millis, Result, column_plus};
@@ -10,7 +11,7 @@ use crate::{Connection, Millis, Result, column_plus};
 const MIN_JUMP: i64 = 1000;
 
 /// Returns the number that new issues must exceed, or 0 if the community was never restored.
-pub(crate) fn last_issue(conn: &mut Connection, community: &str) -> Result<i64> {
+pub(crate) fn last_issue(conn: &mut Connection, community: &CommunityId) -> Result<i64> {
     Ok(number_floors::table
         .find(community)
         .select(number_floors::last_issue)
@@ -20,7 +21,7 @@ pub(crate) fn last_issue(conn: &mut Connection, community: &str) -> Result<i64> 
 }
 
 /// Returns the number that new board entries must exceed, or 0 if there was no restore.
-pub fn last_entry(conn: &mut Connection, community: &str) -> Result<i64> {
+pub fn last_entry(conn: &mut Connection, community: &CommunityId) -> Result<i64> {
     Ok(number_floors::table
         .find(community)
         .select(number_floors::last_entry)

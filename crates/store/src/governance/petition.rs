@@ -4,6 +4,7 @@
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::petition::PetitionKind;
 
+use crate::ids::{AccountId, CommunityId, NamedListId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::{
     petition_phones, petition_readings, petition_tallies, petitions, poll_origins, polls,
@@ -15,8 +16,8 @@ use crate::{Connection, Millis, Result, insert_many};
 #[diesel(table_name = petitions)]
 pub struct PetitionRow {
     /// The petition's id, which is also the id of its named list.
-    pub id: String,
-    pub community_id: String,
+    pub id: NamedListId,
+    pub community_id: CommunityId,
     pub kind: PetitionKind,
     /// The community's rule set when the petition began.
     pub place: String,
@@ -47,12 +48,12 @@ pub fn add(conn: &mut Connection, row: &PetitionRow, sealed_directory: Option<&s
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<PetitionRow>> {
+pub fn by_id(conn: &mut Connection, community: &CommunityId, id: &NamedListId) -> Result<Option<PetitionRow>> {
     let row = petitions::table.find(id).filter(petitions::community_id.eq(community));
     Ok(row.select(PetitionRow::as_select()).first(conn).optional()?)
 }
 
-pub fn find_directory(conn: &mut Connection, id: &str) -> Result<Option<String>> {
+pub fn find_directory(conn: &mut Connection, id: &NamedListId) -> Result<Option<String>> {
     Ok(petitions::table
         .find(id)
         .select(petitions::directory)
@@ -66,7 +67,7 @@ pub fn find_directory(conn: &mut Connection, id: &str) -> Result<Option<String>>
 #[diesel(table_name = petition_phones, treat_none_as_default_value = false)]
 pub struct PhonesRow {
     pub id: String,
-    pub petition_id: String,
+    pub petition_id: NamedListId,
     pub sealed: String,
 }
 
@@ -79,12 +80,12 @@ pub fn find_phones(conn: &mut Connection, id: &str) -> Result<Option<String>> {
     Ok(petition_phones::table.find(id).select(petition_phones::sealed).first(conn).optional()?)
 }
 
-pub fn find_tally(conn: &mut Connection, id: &str) -> Result<Option<String>> {
+pub fn find_tally(conn: &mut Connection, id: &NamedListId) -> Result<Option<String>> {
     Ok(petition_tallies::table.find(id).select(petition_tallies::sealed).first(conn).optional()?)
 }
 
 /// The petition must be locked.
-pub fn save_tally(conn: &mut Connection, id: &str, sealed: &str) -> Result<()> {
+pub fn save_tally(conn: &mut Connection, id: &NamedListId, sealed: &str) -> Result<()> {
     if diesel::update(petition_tallies::table.find(id))
         .set(petition_tallies::sealed.eq(sealed))
         .execute(conn)?
@@ -97,20 +98,20 @@ pub fn save_tally(conn: &mut Connection, id: &str, sealed: &str) -> Result<()> {
 }
 
 /// All petitions of a community, newest first.
-pub fn list_by_community(conn: &mut Connection, community: &str) -> Result<Vec<PetitionRow>> {
+pub fn list_by_community(conn: &mut Connection, community: &CommunityId) -> Result<Vec<PetitionRow>> {
     let rows = petitions::table.filter(petitions::community_id.eq(community));
     Ok(rows.order(petitions::id.desc()).select(PetitionRow::as_select()).load(conn)?)
 }
 
 /// The petitions that were handed in, newest first. The committee may see only these.
-pub fn list_handed_in(conn: &mut Connection, community: &str) -> Result<Vec<PetitionRow>> {
+pub fn list_handed_in(conn: &mut Connection, community: &CommunityId) -> Result<Vec<PetitionRow>> {
     Ok(list_by_community(conn, community)?
         .into_iter()
         .filter(|row| row.handed_in_at.is_some())
         .collect())
 }
 
-pub fn mark_handed_in(conn: &mut Connection, id: &str, now: Millis) -> Result<()> {
+pub fn mark_handed_in(conn: &mut Connection, id: &NamedListId, now: Millis) -> Result<()> {
     diesel::update(petitions::table.find(id)).set(petitions::handed_in_at.eq(now)).execute(conn)?;
     Ok(())
 }
@@ -118,7 +119,7 @@ pub fn mark_handed_in(conn: &mut Connection, id: &str, now: Millis) -> Result<()
 /// Revokes an initiator's cookies and existing tokens for all their petitions.
 pub fn revoke_access(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     initiator: &str,
     now: Millis,
 ) -> Result<()> {
@@ -138,7 +139,7 @@ pub struct UnknownNames {
     pub since: Millis,
 }
 
-pub fn load_unknown_names(conn: &mut Connection, id: &str) -> Result<UnknownNames> {
+pub fn load_unknown_names(conn: &mut Connection, id: &NamedListId) -> Result<UnknownNames> {
     let row = petitions::table
         .find(id)
         .select((petitions::unknown_names, petitions::unknown_names_since));
@@ -146,7 +147,7 @@ pub fn load_unknown_names(conn: &mut Connection, id: &str) -> Result<UnknownName
     Ok(UnknownNames { count, since })
 }
 
-pub fn save_unknown_names(conn: &mut Connection, id: &str, names: UnknownNames) -> Result<()> {
+pub fn save_unknown_names(conn: &mut Connection, id: &NamedListId, names: UnknownNames) -> Result<()> {
     let change =
         (petitions::unknown_names.eq(names.count), petitions::unknown_names_since.eq(names.since));
     diesel::update(petitions::table.find(id)).set(change).execute(conn)?;
@@ -156,8 +157,8 @@ pub fn save_unknown_names(conn: &mut Connection, id: &str, names: UnknownNames) 
 /// Records that this account has read the signers' names. Only the latest time is kept.
 pub fn record_name_access(
     conn: &mut Connection,
-    id: &str,
-    account: &str,
+    id: &NamedListId,
+    account: &AccountId,
     now: Millis,
 ) -> Result<()> {
     let row = petition_readings::table.find((id, account));
@@ -173,7 +174,7 @@ pub fn record_name_access(
 }
 
 /// Each account that has read the signers' names, with the time of its latest access.
-pub fn list_name_accesses(conn: &mut Connection, id: &str) -> Result<Vec<(String, Millis)>> {
+pub fn list_name_accesses(conn: &mut Connection, id: &NamedListId) -> Result<Vec<(AccountId, Millis)>> {
     let rows = petition_readings::table
         .filter(petition_readings::petition_id.eq(id))
         .order(petition_readings::read_at);
@@ -181,7 +182,7 @@ pub fn list_name_accesses(conn: &mut Connection, id: &str) -> Result<Vec<(String
 }
 
 /// Deletes the phone numbers, and the records of who read the signers' names.
-pub fn erase_personal_data(conn: &mut Connection, id: &str) -> Result<()> {
+pub fn erase_personal_data(conn: &mut Connection, id: &NamedListId) -> Result<()> {
     diesel::delete(petition_readings::table.filter(petition_readings::petition_id.eq(id)))
         .execute(conn)?;
     diesel::delete(petition_phones::table.filter(petition_phones::petition_id.eq(id)))
@@ -193,7 +194,7 @@ pub fn erase_personal_data(conn: &mut Connection, id: &str) -> Result<()> {
 }
 
 /// Deletes a petition. Its personal data must be erased first.
-pub fn remove(conn: &mut Connection, id: &str) -> Result<()> {
+pub fn remove(conn: &mut Connection, id: &NamedListId) -> Result<()> {
     diesel::delete(petitions::table.find(id)).execute(conn)?;
     Ok(())
 }
@@ -202,9 +203,9 @@ pub fn remove(conn: &mut Connection, id: &str) -> Result<()> {
 /// were not cancelled.
 pub fn find_answering_poll(
     conn: &mut Connection,
-    community: &str,
-    petition: &str,
-) -> Result<Option<String>> {
+    community: &CommunityId,
+    petition: &NamedListId,
+) -> Result<Option<PollId>> {
     let rows = polls::table
         .inner_join(poll_origins::table.on(poll_origins::poll_id.eq(polls::id)))
         .filter(polls::community_id.eq(community))

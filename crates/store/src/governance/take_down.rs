@@ -2,6 +2,7 @@
 
 use yepiao_assembly::relay::Enterer;
 
+use crate::ids::{AccountId, CommunityId, TakeDownId};
 use crate::base::prelude::*;
 use crate::base::schema::take_downs;
 use crate::{Connection, Millis, Result, column_enum, load_where_in};
@@ -45,8 +46,8 @@ column_enum! {
 #[diesel(table_name = take_downs, treat_none_as_default_value = false)]
 pub struct TakeDownRow {
     /// UUIDv7.
-    pub id: String,
-    pub community_id: String,
+    pub id: TakeDownId,
+    pub community_id: CommunityId,
     pub subject: Subject,
     pub subject_id: String,
     /// The number of a comment or a reply. 0 for the subject itself.
@@ -57,7 +58,7 @@ pub struct TakeDownRow {
     pub ground: Option<Ground>,
     pub taken_by: Enterer,
     /// `None` if it was taken down before copies were kept.
-    pub account_id: Option<String>,
+    pub account_id: Option<AccountId>,
     pub taken_at: Millis,
     /// The digests of the attachments that are kept with the copy, separated by spaces.
     pub files: String,
@@ -73,21 +74,21 @@ pub fn add(conn: &mut Connection, row: &TakeDownRow) -> Result<()> {
     Ok(())
 }
 
-pub fn set_copy(conn: &mut Connection, id: &str, sealed_copy: &str) -> Result<()> {
+pub fn set_copy(conn: &mut Connection, id: &TakeDownId, sealed_copy: &str) -> Result<()> {
     diesel::update(take_downs::table.find(id))
         .set(take_downs::sealed.eq(sealed_copy))
         .execute(conn)?;
     Ok(())
 }
 
-pub fn mark_undone(conn: &mut Connection, id: &str, at: Millis, by: Enterer) -> Result<()> {
+pub fn mark_undone(conn: &mut Connection, id: &TakeDownId, at: Millis, by: Enterer) -> Result<()> {
     diesel::update(take_downs::table.find(id))
         .set((take_downs::undone_at.eq(at), take_downs::undone_by.eq(by)))
         .execute(conn)?;
     Ok(())
 }
 
-pub fn find_copy(conn: &mut Connection, id: &str) -> Result<Option<String>> {
+pub fn find_copy(conn: &mut Connection, id: &TakeDownId) -> Result<Option<String>> {
     Ok(take_downs::table
         .find(id)
         .select(take_downs::sealed)
@@ -96,7 +97,7 @@ pub fn find_copy(conn: &mut Connection, id: &str) -> Result<Option<String>> {
         .flatten())
 }
 
-pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<TakeDownRow>> {
+pub fn by_id(conn: &mut Connection, community: &CommunityId, id: &TakeDownId) -> Result<Option<TakeDownRow>> {
     let row = take_downs::table.find(id).filter(take_downs::community_id.eq(community));
     Ok(row.select(TakeDownRow::as_select()).first(conn).optional()?)
 }
@@ -117,7 +118,7 @@ pub fn list_in_effect(conn: &mut Connection, subject_ids: &[&str]) -> Result<Vec
 /// One page of a community's take-downs of these subjects, with ids below `before`, newest first.
 pub fn page(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     subjects: &[Subject],
     before: &str,
     limit: i64,
@@ -134,7 +135,7 @@ pub fn page(
 }
 
 /// Returns the take-downs that still retain attachments.
-pub fn list_with_files(conn: &mut Connection, community: &str) -> Result<Vec<TakeDownRow>> {
+pub fn list_with_files(conn: &mut Connection, community: &CommunityId) -> Result<Vec<TakeDownRow>> {
     let rows = take_downs::table
         .filter(take_downs::community_id.eq(community))
         .filter(take_downs::files.ne(""));
@@ -142,21 +143,21 @@ pub fn list_with_files(conn: &mut Connection, community: &str) -> Result<Vec<Tak
 }
 
 /// The ids of the copies that expire by `until`.
-pub fn list_expiring(conn: &mut Connection, community: &str, until: Millis) -> Result<Vec<String>> {
+pub fn list_expiring(conn: &mut Connection, community: &CommunityId, until: Millis) -> Result<Vec<TakeDownId>> {
     let rows = take_downs::table
         .filter(take_downs::community_id.eq(community))
         .filter(take_downs::erase_at.le(until));
     Ok(rows.select(take_downs::id).load(conn)?)
 }
 
-pub fn postpone_erasure(conn: &mut Connection, id: &str, until: Millis) -> Result<()> {
+pub fn postpone_erasure(conn: &mut Connection, id: &TakeDownId, until: Millis) -> Result<()> {
     diesel::update(take_downs::table.find(id)).set(take_downs::erase_at.eq(until)).execute(conn)?;
     Ok(())
 }
 
 /// Deletes the copy and releases its attachments. The row stays, because the public notice is made
 /// from it.
-pub fn erase_copy(conn: &mut Connection, id: &str) -> Result<()> {
+pub fn erase_copy(conn: &mut Connection, id: &TakeDownId) -> Result<()> {
     let change = (
         take_downs::sealed.eq(None::<String>),
         take_downs::files.eq(""),

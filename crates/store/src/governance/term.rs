@@ -2,6 +2,7 @@
 
 use yepiao_assembly::course::Phase;
 
+use crate::ids::{CommunityId, PollId, TermId};
 use crate::base::prelude::*;
 use crate::base::schema::{polls, term_polls, terms};
 use crate::{Connection, Millis, Result, plus_one};
@@ -9,8 +10,8 @@ use crate::{Connection, Millis, Result, plus_one};
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = terms, treat_none_as_default_value = false)]
 pub struct TermRow {
-    pub id: String,
-    pub community_id: String,
+    pub id: TermId,
+    pub community_id: CommunityId,
     pub number: i64,
     pub version: i64,
     /// Dates, members and events, as encrypted JSON.
@@ -23,7 +24,7 @@ pub fn add(conn: &mut Connection, row: &TermRow) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<TermRow>> {
+pub fn by_id(conn: &mut Connection, community: &CommunityId, id: &TermId) -> Result<Option<TermRow>> {
     let rows = terms::table.find(id).filter(terms::community_id.eq(community));
     Ok(rows.select(TermRow::as_select()).first(conn).optional()?)
 }
@@ -31,7 +32,7 @@ pub fn by_id(conn: &mut Connection, community: &str, id: &str) -> Result<Option<
 /// The terms whose number is less than `before`, newest first.
 pub fn page(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     before: i64,
     limit: i64,
 ) -> Result<Vec<TermRow>> {
@@ -41,7 +42,7 @@ pub fn page(
 }
 
 /// Replaces a term's content and increments its version. The community must be locked.
-pub fn update(conn: &mut Connection, id: &str, content: &str) -> Result<()> {
+pub fn update(conn: &mut Connection, id: &TermId, content: &str) -> Result<()> {
     let change = (terms::content.eq(content), terms::version.eq(plus_one(terms::version)));
     diesel::update(terms::table.find(id)).set(change).execute(conn)?;
     Ok(())
@@ -51,8 +52,8 @@ pub fn update(conn: &mut Connection, id: &str, content: &str) -> Result<()> {
 /// and poll id, oldest first. If `community` is `None`, all communities are searched.
 pub fn list_unapplied_polls(
     conn: &mut Connection,
-    community: Option<&str>,
-) -> Result<Vec<(String, String)>> {
+    community: Option<&CommunityId>,
+) -> Result<Vec<(CommunityId, PollId)>> {
     let is_election = polls::items.like(r#"%"type":"committee"%"#);
     let rows = polls::table
         .filter(polls::state.eq_any([Phase::Final, Phase::Filed]))
@@ -67,11 +68,11 @@ pub fn list_unapplied_polls(
     })
 }
 
-pub fn is_applied(conn: &mut Connection, poll: &str) -> Result<bool> {
+pub fn is_applied(conn: &mut Connection, poll: &PollId) -> Result<bool> {
     Ok(term_polls::table.find(poll).count().get_result::<i64>(conn)? > 0)
 }
 
-pub fn mark_applied(conn: &mut Connection, poll: &str) -> Result<()> {
+pub fn mark_applied(conn: &mut Connection, poll: &PollId) -> Result<()> {
     diesel::insert_into(term_polls::table).values(term_polls::poll_id.eq(poll)).execute(conn)?;
     Ok(())
 }

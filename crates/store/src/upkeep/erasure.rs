@@ -1,5 +1,6 @@
 //! Announced and finished erasures, and the legal holds that block them.
 
+use crate::ids::CommunityId;
 use crate::base::prelude::*;
 use crate::base::schema::{erasure_holds, erasures};
 use crate::{Connection, Millis, Result, column_enum};
@@ -25,7 +26,7 @@ column_enum! {
 pub struct Erasure {
     /// The id of the poll, list, roll or import to erase.
     pub subject: String,
-    pub community_id: String,
+    pub community_id: CommunityId,
     pub kind: Kind,
     pub due_at: Millis,
     pub done_at: Option<Millis>,
@@ -36,7 +37,7 @@ pub struct Erasure {
 #[diesel(table_name = erasure_holds)]
 pub struct LegalHold {
     /// The community's id.
-    pub id: String,
+    pub id: CommunityId,
     /// The reason for the hold, encrypted.
     pub reason: String,
     pub placed_at: Millis,
@@ -52,7 +53,7 @@ pub fn add(conn: &mut Connection, erasure: &Erasure) -> Result<()> {
 }
 
 /// All erasures of a community, the earliest first.
-pub fn list(conn: &mut Connection, community: &str) -> Result<Vec<Erasure>> {
+pub fn list(conn: &mut Connection, community: &CommunityId) -> Result<Vec<Erasure>> {
     let rows = erasures::table
         .filter(erasures::community_id.eq(community))
         .order((erasures::due_at, erasures::subject));
@@ -88,7 +89,7 @@ pub(crate) fn cancel_all(conn: &mut Connection) -> Result<()> {
     Ok(())
 }
 
-pub fn find_hold(conn: &mut Connection, community: &str) -> Result<Option<LegalHold>> {
+pub fn find_hold(conn: &mut Connection, community: &CommunityId) -> Result<Option<LegalHold>> {
     Ok(erasure_holds::table
         .find(community)
         .select(LegalHold::as_select())
@@ -102,6 +103,6 @@ pub fn add_hold(conn: &mut Connection, hold: &LegalHold) -> Result<()> {
 }
 
 /// Removes a legal hold. Returns whether it existed.
-pub fn remove_hold(conn: &mut Connection, community: &str) -> Result<bool> {
+pub fn remove_hold(conn: &mut Connection, community: &CommunityId) -> Result<bool> {
     Ok(diesel::delete(erasure_holds::table.find(community)).execute(conn)? == 1)
 }

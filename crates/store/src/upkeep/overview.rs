@@ -4,6 +4,7 @@ use diesel::dsl::{count_star, min, sql};
 use diesel::sql_types::Bool;
 use yepiao_assembly::course::Phase;
 
+use crate::ids::{AccountId, CommunityId, NamedListId, PollId};
 use crate::accounts::invitation::Grant;
 use crate::accounts::membership::Role;
 use crate::base::prelude::*;
@@ -19,7 +20,7 @@ use crate::governance::term::TermRow;
 use crate::owners::roll::Version;
 use crate::voting::poll::Poll;
 use crate::voting::poll_agenda::PollAgenda;
-use crate::{Connection, Millis, Result};
+use crate::{Connection, Millis, Result, StoredDate};
 
 const IS_NEWEST_ROLL_SQL: &str = "rolls.number = (SELECT max(other.number) FROM rolls other WHERE other.community_id = rolls.community_id AND other.complete)";
 const IS_NEWEST_TERM_SQL: &str = "terms.number = (SELECT max(other.number) FROM terms other WHERE other.community_id = terms.community_id)";
@@ -27,7 +28,7 @@ const IS_NEWEST_TERM_SQL: &str = "terms.number = (SELECT max(other.number) FROM 
 /// A duty that its holder has marked as done.
 #[derive(Queryable)]
 pub struct TickRow {
-    pub community_id: String,
+    pub community_id: CommunityId,
     pub party: DutyHolder,
     pub duty: String,
     pub subject: String,
@@ -36,7 +37,7 @@ pub struct TickRow {
 /// The stored totals of a poll that has opened. Areas are in 0.01 m².
 #[derive(Queryable)]
 pub struct TurnoutRow {
-    pub poll_id: String,
+    pub poll_id: PollId,
     pub people: i64,
     pub area: i64,
     pub entitled_people: i64,
@@ -46,33 +47,33 @@ pub struct TurnoutRow {
 /// A community's issues in one state.
 #[derive(Queryable)]
 pub struct IssueBacklog {
-    pub community_id: String,
+    pub community_id: CommunityId,
     pub state: IssueState,
     pub count: i64,
     /// The earliest response deadline among these issues.
-    pub earliest_due: Option<String>,
+    pub earliest_due: Option<StoredDate>,
 }
 
 /// The progress of preparations for a set of polls.
 pub struct Preparations {
     /// The polls whose trustees are named, and whether those have made their keys.
-    pub trustees: Vec<(String, bool)>,
+    pub trustees: Vec<(PollId, bool)>,
     /// The polls whose voters are locked.
-    pub with_voters: Vec<String>,
+    pub with_voters: Vec<PollId>,
     /// The polls in which a voter has no credential yet.
-    pub without_credentials: Vec<String>,
+    pub without_credentials: Vec<PollId>,
     /// The polls in which everything is locked.
-    pub prepared: Vec<String>,
+    pub prepared: Vec<PollId>,
 }
 
-pub fn newest_rolls(conn: &mut Connection, communities: &[&str]) -> Result<Vec<Version>> {
+pub fn newest_rolls(conn: &mut Connection, communities: &[&CommunityId]) -> Result<Vec<Version>> {
     let rows = rolls::table
         .filter(rolls::community_id.eq_any(communities))
         .filter(sql::<Bool>(IS_NEWEST_ROLL_SQL));
     Ok(rows.select(Version::as_select()).load(conn)?)
 }
 
-pub fn newest_terms(conn: &mut Connection, communities: &[&str]) -> Result<Vec<TermRow>> {
+pub fn newest_terms(conn: &mut Connection, communities: &[&CommunityId]) -> Result<Vec<TermRow>> {
     let rows = terms::table
         .filter(terms::community_id.eq_any(communities))
         .filter(sql::<Bool>(IS_NEWEST_TERM_SQL));
@@ -80,7 +81,7 @@ pub fn newest_terms(conn: &mut Connection, communities: &[&str]) -> Result<Vec<T
 }
 
 /// The same polls as [`super::task::active_poll_ids`], for several communities, unordered.
-pub fn active_polls(conn: &mut Connection, communities: &[&str]) -> Result<Vec<Poll>> {
+pub fn active_polls(conn: &mut Connection, communities: &[&CommunityId]) -> Result<Vec<Poll>> {
     let erasure_query = erasures::table
         .filter(erasures::community_id.eq_any(communities))
         .filter(erasures::done_at.is_not_null())
@@ -93,7 +94,7 @@ pub fn active_polls(conn: &mut Connection, communities: &[&str]) -> Result<Vec<P
 }
 
 /// Returns the community and account of each chair, most recently appointed first.
-pub fn list_chairs(conn: &mut Connection, communities: &[&str]) -> Result<Vec<(String, String)>> {
+pub fn list_chairs(conn: &mut Connection, communities: &[&CommunityId]) -> Result<Vec<(CommunityId, AccountId)>> {
     let rows = memberships::table
         .filter(memberships::community_id.eq_any(communities))
         .filter(memberships::role.eq(Role::Chair));
@@ -104,10 +105,10 @@ pub fn list_chairs(conn: &mut Connection, communities: &[&str]) -> Result<Vec<(S
 /// The ids of the given communities that have a valid invitation for this role.
 pub fn list_communities_inviting(
     conn: &mut Connection,
-    communities: &[&str],
+    communities: &[&CommunityId],
     role: Role,
     now: Millis,
-) -> Result<Vec<Option<String>>> {
+) -> Result<Vec<Option<CommunityId>>> {
     let rows = invitations::table
         .filter(invitations::community_id.eq_any(communities))
         .filter(invitations::role.eq(Grant::Role(role)))
@@ -118,7 +119,7 @@ pub fn list_communities_inviting(
 
 pub fn handed_in_petitions(
     conn: &mut Connection,
-    communities: &[&str],
+    communities: &[&CommunityId],
 ) -> Result<Vec<PetitionRow>> {
     let rows = petitions::table
         .filter(petitions::community_id.eq_any(communities))
@@ -126,7 +127,7 @@ pub fn handed_in_petitions(
     Ok(rows.select(PetitionRow::as_select()).load(conn)?)
 }
 
-pub fn list_duty_ticks(conn: &mut Connection, communities: &[&str]) -> Result<Vec<TickRow>> {
+pub fn list_duty_ticks(conn: &mut Connection, communities: &[&CommunityId]) -> Result<Vec<TickRow>> {
     let rows = duty_ticks::table.filter(duty_ticks::community_id.eq_any(communities));
     Ok(rows
         .select((
@@ -140,7 +141,7 @@ pub fn list_duty_ticks(conn: &mut Connection, communities: &[&str]) -> Result<Ve
 
 /// Counts each community's new and open issues. Covers the same states as
 /// [`crate::governance::issue::load_overdue_backlog`].
-pub fn count_issues(conn: &mut Connection, communities: &[&str]) -> Result<Vec<IssueBacklog>> {
+pub fn count_issues(conn: &mut Connection, communities: &[&CommunityId]) -> Result<Vec<IssueBacklog>> {
     let rows = issues::table.filter(issues::community_id.eq_any(communities)).filter(
         issues::state
             .eq(IssueState::New)
@@ -154,7 +155,7 @@ pub fn count_issues(conn: &mut Connection, communities: &[&str]) -> Result<Vec<I
         .load(conn)?)
 }
 
-pub fn list_agendas(conn: &mut Connection, polls: &[&str]) -> Result<Vec<PollAgenda>> {
+pub fn list_agendas(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<PollAgenda>> {
     Ok(poll_agendas::table
         .filter(poll_agendas::poll_id.eq_any(polls))
         .select(PollAgenda::as_select())
@@ -164,15 +165,15 @@ pub fn list_agendas(conn: &mut Connection, polls: &[&str]) -> Result<Vec<PollAge
 /// Returns the poll and petition ids for those polls that were started by a petition.
 pub fn list_petition_answers(
     conn: &mut Connection,
-    polls: &[&str],
-) -> Result<Vec<(String, Option<String>)>> {
+    polls: &[&PollId],
+) -> Result<Vec<(PollId, Option<NamedListId>)>> {
     let rows = poll_origins::table
         .filter(poll_origins::poll_id.eq_any(polls))
         .filter(poll_origins::petition_id.is_not_null());
     Ok(rows.select((poll_origins::poll_id, poll_origins::petition_id)).load(conn)?)
 }
 
-pub fn load_preparations(conn: &mut Connection, polls: &[&str]) -> Result<Preparations> {
+pub fn load_preparations(conn: &mut Connection, polls: &[&PollId]) -> Result<Preparations> {
     let boards = trustee_boards::table.filter(trustee_boards::poll_id.eq_any(polls));
     let lists =
         voter_lists::table.filter(voter_lists::poll_id.eq_any(polls)).filter(voter_lists::complete);
@@ -196,15 +197,15 @@ pub fn load_preparations(conn: &mut Connection, polls: &[&str]) -> Result<Prepar
 /// Counts the unanswered objections of each poll. Polls without any are left out.
 pub fn count_unanswered_objections(
     conn: &mut Connection,
-    polls: &[&str],
-) -> Result<Vec<(String, i64)>> {
+    polls: &[&PollId],
+) -> Result<Vec<(PollId, i64)>> {
     let rows = objections::table
         .filter(objections::poll_id.eq_any(polls))
         .filter(objections::answered_at.is_null());
     Ok(rows.group_by(objections::poll_id).select((objections::poll_id, count_star())).load(conn)?)
 }
 
-pub fn poll_turnouts(conn: &mut Connection, polls: &[&str]) -> Result<Vec<TurnoutRow>> {
+pub fn poll_turnouts(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<TurnoutRow>> {
     let rows = turnouts::table
         .inner_join(voter_lists::table.on(voter_lists::poll_id.eq(turnouts::poll_id)))
         .filter(turnouts::poll_id.eq_any(polls))

@@ -6,6 +6,7 @@ use yepiao_assembly::board::Origin;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::Purpose;
 
+use crate::ids::{CommunityId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::{
     board_entries, claims, duty_ticks, erasures, messages, named_lists, nominations, notices,
@@ -25,7 +26,7 @@ use crate::{Connection, Millis, Result};
 pub type Backlog = (i64, Option<Millis>);
 
 /// Counts the owners' claims that are not decided yet.
-pub fn claim_backlog(conn: &mut Connection, community: &str) -> Result<Backlog> {
+pub fn claim_backlog(conn: &mut Connection, community: &CommunityId) -> Result<Backlog> {
     let rows = claims::table
         .filter(claims::community_id.eq(community))
         .filter(claims::state.eq(ClaimStatus::Open));
@@ -33,7 +34,7 @@ pub fn claim_backlog(conn: &mut Connection, community: &str) -> Result<Backlog> 
 }
 
 /// Counts the roll imports that are still open.
-pub fn import_backlog(conn: &mut Connection, community: &str) -> Result<Backlog> {
+pub fn import_backlog(conn: &mut Connection, community: &CommunityId) -> Result<Backlog> {
     let rows = roll_imports::table
         .filter(roll_imports::community_id.eq(community))
         .filter(roll_imports::state.eq(ImportStatus::Open));
@@ -44,7 +45,7 @@ pub fn import_backlog(conn: &mut Connection, community: &str) -> Result<Backlog>
 /// earliest erasure time.
 pub fn expiring_claim_backlog(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     cutoff: Millis,
 ) -> Result<Backlog> {
     let rows = claims::table
@@ -57,7 +58,7 @@ pub fn expiring_claim_backlog(
 /// list.
 pub fn failed_message_backlog(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     since: Millis,
 ) -> Result<Backlog> {
     let rows = messages::table
@@ -70,7 +71,7 @@ pub fn failed_message_backlog(
 }
 
 /// Counts the unanswered objections.
-pub fn objection_backlog(conn: &mut Connection, poll: &str) -> Result<Backlog> {
+pub fn objection_backlog(conn: &mut Connection, poll: &PollId) -> Result<Backlog> {
     let rows = objections::table
         .filter(objections::poll_id.eq(poll))
         .filter(objections::answered_at.is_null());
@@ -78,7 +79,7 @@ pub fn objection_backlog(conn: &mut Connection, poll: &str) -> Result<Backlog> {
 }
 
 /// Counts the nominations whose reviews are not complete.
-pub fn nomination_backlog(conn: &mut Connection, poll: &str) -> Result<Backlog> {
+pub fn nomination_backlog(conn: &mut Connection, poll: &PollId) -> Result<Backlog> {
     let rows = nominations::table
         .filter(nominations::poll_id.eq(poll))
         .filter(nominations::form_queue.is_null())
@@ -86,14 +87,14 @@ pub fn nomination_backlog(conn: &mut Connection, poll: &str) -> Result<Backlog> 
     Ok(rows.select((count_star(), min(nominations::created_at))).first(conn)?)
 }
 
-pub fn draft_notice_backlog(conn: &mut Connection, poll: &str) -> Result<Backlog> {
+pub fn draft_notice_backlog(conn: &mut Connection, poll: &PollId) -> Result<Backlog> {
     let rows =
         notices::table.filter(notices::poll_id.eq(poll)).filter(notices::frozen_at.is_null());
     Ok(rows.select((count_star(), min(notices::created_at))).first(conn)?)
 }
 
 /// Counts the frozen notices for which no posting has been recorded.
-pub fn unposted_notice_backlog(conn: &mut Connection, poll: &str) -> Result<Backlog> {
+pub fn unposted_notice_backlog(conn: &mut Connection, poll: &PollId) -> Result<Backlog> {
     let rows =
         notices::table.filter(notices::poll_id.eq(poll)).filter(notices::frozen_at.is_not_null());
     let unposted_rows =
@@ -103,7 +104,7 @@ pub fn unposted_notice_backlog(conn: &mut Connection, poll: &str) -> Result<Back
 
 /// Returns the ids of up to `limit` active polls of a community, oldest first. A filed poll is active
 /// again while a ruling on it awaits confirmation.
-pub fn active_poll_ids(conn: &mut Connection, community: &str, limit: i64) -> Result<Vec<String>> {
+pub fn active_poll_ids(conn: &mut Connection, community: &CommunityId, limit: i64) -> Result<Vec<PollId>> {
     let with_proposal =
         rulings::table.filter(rulings::state.eq(RulingState::Proposed)).select(rulings::poll_id);
     let rows = polls::table.filter(polls::community_id.eq(community)).filter(
@@ -118,7 +119,7 @@ pub fn active_poll_ids(conn: &mut Connection, community: &str, limit: i64) -> Re
 
 /// A poll that was cancelled.
 pub struct Cancellation {
-    pub poll: String,
+    pub poll: PollId,
     pub title: String,
     pub at: Millis,
 }
@@ -126,13 +127,13 @@ pub struct Cancellation {
 /// Lists the public polls cancelled at or after `since`, oldest first.
 pub fn list_public_cancellations(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     since: Millis,
 ) -> Result<Vec<Cancellation>> {
     let rows = polls::table
         .filter(polls::community_id.eq(community))
         .filter(polls::state.eq(Phase::Cancelled));
-    let titles: Vec<(String, String)> = rows
+    let titles: Vec<(PollId, String)> = rows
         .filter(polls::public_since.is_not_null())
         .select((polls::id, polls::title))
         .load(conn)?;
@@ -140,15 +141,15 @@ pub fn list_public_cancellations(
         return Ok(Vec::new());
     }
 
-    let ids: Vec<&str> = titles.iter().map(|(id, _)| id.as_str()).collect();
+    let ids: Vec<&PollId> = titles.iter().map(|(id, _)| id).collect();
     let steps = poll_steps::table
         .filter(poll_steps::poll_id.eq_any(ids))
         .filter(poll_steps::action.eq(StepAction::Cancel));
     let steps = steps.filter(poll_steps::at.ge(since)).order((poll_steps::at, poll_steps::poll_id));
-    let times: Vec<(String, Millis)> =
+    let times: Vec<(PollId, Millis)> =
         steps.select((poll_steps::poll_id, poll_steps::at)).load(conn)?;
 
-    let with_title = |(poll, at): (String, Millis)| {
+    let with_title = |(poll, at): (PollId, Millis)| {
         let (_, title) = titles.iter().find(|(id, _)| *id == poll)?;
         Some(Cancellation { poll, title: title.clone(), at })
     };
@@ -159,7 +160,7 @@ pub fn list_public_cancellations(
 /// `since`, oldest first. Entries that were taken down are excluded.
 pub fn list_manual_entries(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     since: Millis,
 ) -> Result<Vec<(String, Millis, Option<String>)>> {
     let rows = board_entries::table
@@ -180,7 +181,7 @@ pub fn list_manual_entries(
 /// excluded.
 pub fn list_open_consultations(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     now: Millis,
 ) -> Result<Vec<ListRow>> {
     let rows = named_lists::table
@@ -198,7 +199,7 @@ pub fn list_open_consultations(
 /// excluded.
 pub fn list_consultations_past_deadline(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     now: Millis,
     since: Millis,
 ) -> Result<Vec<ListRow>> {
@@ -219,7 +220,7 @@ pub fn list_consultations_past_deadline(
 /// Returns the duty, subject and time of each duty that a party marked as done, newest first.
 pub fn list_newest_ticks(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     party: DutyHolder,
     limit: i64,
 ) -> Result<Vec<(String, String, Millis)>> {

@@ -3,6 +3,7 @@
 
 use std::collections::HashSet;
 
+use crate::ids::{CommunityId, FileId, NamedListId, PollId};
 use crate::base::guards;
 use crate::base::prelude::*;
 use crate::base::schema::{
@@ -35,14 +36,14 @@ macro_rules! delete {
 
 /// Deletes a rehearsal. Returns false if the community is a real one, or if another instance has
 /// just deleted it.
-pub fn delete_rehearsal(conn: &mut Connection, id: &str) -> Result<bool> {
+pub fn delete_rehearsal(conn: &mut Connection, id: &CommunityId) -> Result<bool> {
     let row = communities::table.find(id).filter(communities::rehearsal_of.is_not_null());
     Ok(row.count().get_result::<i64>(conn)? > 0 && delete_community(conn, id)?)
 }
 
 /// Deletes the rows with personal data of these polls, but not their files. The append-only
 /// triggers must be disabled.
-fn delete_personal_rows(conn: &mut Connection, ids: &[String]) -> Result<()> {
+fn delete_personal_rows(conn: &mut Connection, ids: &[PollId]) -> Result<()> {
     // Tables with foreign keys are listed before the tables they reference.
     delete!(
         conn,
@@ -76,7 +77,7 @@ fn delete_personal_rows(conn: &mut Connection, ids: &[String]) -> Result<()> {
 /// Deletes a poll's rows with personal data, their files, and the text of log entries about
 /// individual voters. Keeps the entries' hashes, and everything that the result and its certificate
 /// need.
-pub fn delete_personal_data(conn: &mut Connection, community: &str, poll: &str) -> Result<()> {
+pub fn delete_personal_data(conn: &mut Connection, community: &CommunityId, poll: &PollId) -> Result<()> {
     let mut file_owner_ids: HashSet<String> = nominations::table
         .filter(nominations::poll_id.eq(poll))
         .select(nominations::id)
@@ -90,7 +91,7 @@ pub fn delete_personal_data(conn: &mut Connection, community: &str, poll: &str) 
             .select(postings::id)
             .load::<String>(conn)?,
     );
-    let community_files: Vec<(String, String)> = files::table
+    let community_files: Vec<(FileId, String)> = files::table
         .filter(files::community_id.eq(community))
         .select((files::id, files::owner_id))
         .load(conn)?;
@@ -100,7 +101,7 @@ pub fn delete_personal_data(conn: &mut Connection, community: &str, poll: &str) 
     delete_personal_rows(conn, &[poll.to_owned()])?;
     // Scans belong to the poll itself or to one of its folders, `POLL/FOLDER`.
     for (id, _) in community_files.into_iter().filter(|(_, owner)| {
-        file_owner_ids.contains(owner) || owner.split('/').next() == Some(poll)
+        file_owner_ids.contains(owner) || owner.split('/').next() == Some(poll.as_str())
     }) {
         crate::base::file::remove(conn, &[id])?;
     }
@@ -115,7 +116,7 @@ pub fn delete_personal_data(conn: &mut Connection, community: &str, poll: &str) 
 
 /// Replaces a poll's candidates with the JSON in `names`, and deletes the announced package, which
 /// also lists them.
-pub fn replace_candidates(conn: &mut Connection, poll: &str, names: &str) -> Result<()> {
+pub fn replace_candidates(conn: &mut Connection, poll: &PollId, names: &str) -> Result<()> {
     diesel::update(polls::table.find(poll)).set(polls::candidates.eq(names)).execute(conn)?;
     delete!(conn, poll_id = [poll], [announced_packages]);
     Ok(())
@@ -123,8 +124,8 @@ pub fn replace_candidates(conn: &mut Connection, poll: &str, names: &str) -> Res
 
 /// Deletes a community and all its data. The community must not have a rehearsal. Returns whether
 /// it existed.
-pub fn delete_community(conn: &mut Connection, id: &str) -> Result<bool> {
-    let ids: Vec<String> =
+pub fn delete_community(conn: &mut Connection, id: &CommunityId) -> Result<bool> {
+    let ids: Vec<PollId> =
         polls::table.filter(polls::community_id.eq(id)).select(polls::id).load(conn)?;
 
     guards::disable_triggers(conn)?;
@@ -157,7 +158,7 @@ pub fn delete_community(conn: &mut Connection, id: &str) -> Result<bool> {
     delete!(conn, community_id = community, [polls, claims, sms_reports, community_rules]);
     delete!(conn, community_id = community, [account_events]);
 
-    let lists: Vec<String> = named_lists::table
+    let lists: Vec<NamedListId> = named_lists::table
         .filter(named_lists::community_id.eq(id))
         .select(named_lists::id)
         .load(conn)?;

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, HashSet};
 
+use yepiao_store::ids::PollId;
 use yepiao_election::language::Language;
 use yepiao_flows::accounts::audit::SERVICE_CHAIN;
 use yepiao_store::accounts::audit;
@@ -20,7 +21,7 @@ pub(super) struct History {
     pub(super) contents: Contents,
     audit_digests: HashSet<String>,
     /// The number of entries in each poll's public log.
-    log_sizes: BTreeMap<String, i64>,
+    log_sizes: BTreeMap<PollId, i64>,
 }
 
 /// How much work a database holds. The fields are compared in order. Dates would mislead, because a

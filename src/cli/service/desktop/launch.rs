@@ -4,6 +4,7 @@ use std::fs;
 use std::io;
 use std::net::{Ipv4Addr, TcpListener};
 
+use yepiao_store::ids::PollId;
 use yepiao_api::{Keys, Rates, Running, Service, Settings, Sms, StartFault, Time};
 use yepiao_api_routes::ROUTES;
 use yepiao_election::log::note::Note;
@@ -104,7 +105,7 @@ fn resume_polls(desktop: &Desktop, data: &DataFolder, service: &Service) -> Resu
         let verdict = service.resume_without_checkpoint(&id, true).explain(lang)?;
         if let Some(RestoreVerdict::Lost { entry_count, .. }) = verdict {
             let poll = poll::by_id(&mut data.connect(lang)?, &id).explain(lang)?;
-            let title = printable(&poll.map_or(id, |poll| poll.title), 60);
+            let title = printable(&poll.map_or(id.into(), |poll| poll.title), 60);
             desktop.dialogue.say([
                 format!(
                     "【注意】“{title}”少了备份以后的 {entry_count} 条记录，选举档案里会写明。请对着纸质材料补登；\
@@ -124,7 +125,7 @@ fn resume_polls(desktop: &Desktop, data: &DataFolder, service: &Service) -> Resu
 }
 
 /// Collects a poll's readable checkpoints from this computer and from every stick.
-pub(super) fn find_checkpoints(desktop: &Desktop, poll: &str) -> Result<Vec<Note>, Unusable> {
+pub(super) fn find_checkpoints(desktop: &Desktop, poll: &PollId) -> Result<Vec<Note>, Unusable> {
     let folders = desktop.all_data_folders()?;
     let files =
         folders.iter().filter_map(|data| fs::read(data.backups().checkpoint_path(poll)).ok());

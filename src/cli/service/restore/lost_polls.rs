@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use yepiao_store::ids::PollId;
 use yepiao_election::language::Language;
 use yepiao_election::log::note::Note;
 use yepiao_store::voting::{log, poll, restoration};
@@ -13,16 +14,16 @@ use crate::cli::terminal::printable;
 #[derive(Default)]
 pub(in crate::cli) struct LostPolls {
     /// The titles, by ID, of the polls that are still being prepared in the restored database.
-    unopened: BTreeMap<String, String>,
+    unopened: BTreeMap<PollId, String>,
     /// Polls that the database does not have. They may have been deleted on purpose.
-    unknown: Vec<String>,
+    unknown: Vec<PollId>,
 }
 
 impl LostPolls {
     /// Looks up the polls in the backup folder, and those of the checkpoints that the user named.
     pub(in crate::cli) fn find(
         conn: &mut Connection,
-        saved_polls: &[String],
+        saved_polls: &[PollId],
         named: &[Note],
     ) -> Result<Self, StoreError> {
         let mut lost = Self::default();
@@ -85,8 +86,8 @@ impl LostPolls {
 }
 
 /// A checkpoint's first line is the log's name, which ends with the poll's ID.
-fn read_poll_id(note: &Note) -> String {
+fn read_poll_id(note: &Note) -> PollId {
     let origin = note.text().lines().next().unwrap_or_default();
 
-    origin.rsplit('/').next().unwrap_or_default().to_owned()
+    PollId::new(origin.rsplit('/').next().unwrap_or_default())
 }

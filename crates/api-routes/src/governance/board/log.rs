@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 use utoipa::ToSchema;
+use yepiao_store::ids::CommunityId;
 use yepiao_api::http::reply;
 use yepiao_api::{
     Answer, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339,
@@ -38,7 +39,7 @@ struct BoardCheckpoint {
 }
 
 impl BoardCheckpoint {
-    fn new(ctx: &Context<'_>, community: &str, board_log: &BoardLog) -> Result<Self, Error> {
+    fn new(ctx: &Context<'_>, community: &CommunityId, board_log: &BoardLog) -> Result<Self, Error> {
         let signer = log::derive_signer(ctx.vault, community)?;
         Ok(Self {
             key: signer.key().to_string(),

@@ -6,6 +6,7 @@ mod views;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{BoardEntryId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::render::print::board::{render_entry, render_stair_poster};
 use yepiao_api::views::agenda::{Annex, convert_all};
@@ -76,7 +77,8 @@ struct NewBoardEntry {
     annexes: Vec<Annex>,
     /// The id of an entry of the same kind that this one replaces. The result of a consultation
     /// cannot be replaced.
-    corrects: Option<String>,
+    #[schema(value_type = Option<String>)]
+    corrects: Option<BoardEntryId>,
     /// Only for the kind `accounts`. The opening balance must match the closing balance of the
     /// previous period.
     accounts: Option<BoardAccounts>,
@@ -95,7 +97,8 @@ struct NewBoardEntry {
 #[serde(deny_unknown_fields)]
 struct NewPollNews {
     /// The poll's id.
-    poll: String,
+    #[schema(value_type = String)]
+    poll: PollId,
     /// What has happened to the poll.
     change: PollChange,
 }
@@ -112,7 +115,8 @@ impl From<NewPollNews> for PollNews {
 #[schema(as = NewFinalSum)]
 struct NewFinalCost {
     /// The id of the poll that approved the project. Its result must be final.
-    poll: String,
+    #[schema(value_type = String)]
+    poll: PollId,
     /// The index of the item on the poll's agenda, from 0.
     item: u16,
     /// The final cost in fen (0.01 yuan). It can exceed the approved amount only with `above_vote`.
@@ -327,7 +331,7 @@ fn show_board_defaults(call: Call, path: PathParams<CommunityPath>) -> PendingAn
 
         let works = shares::list_approved_costs(ctx, access.community())?.into_iter().map(
             |(poll, poll_title, cost)| ApprovedProject {
-                poll,
+                poll: poll.into(),
                 poll_title,
                 item: cost.item,
                 name: cost.name,
@@ -450,7 +454,7 @@ fn take_entry_down(
         take_downs::take_down(
             ctx,
             &access,
-            &Request { subject: Subject::Entry, id, part: 0, scope, ground, reason },
+            &Request { subject: Subject::Entry, id: id.into(), part: 0, scope, ground, reason },
         )?;
 
         let entry = board::load_entry(ctx, access.community(), &path.entry)?;

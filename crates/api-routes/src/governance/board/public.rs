@@ -3,6 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{BoardEntryId, CommunityId};
 use yepiao_api::http::download::send_annex;
 use yepiao_api::http::reply;
 use yepiao_api::render::print::board::render_entry;
@@ -41,9 +42,11 @@ pub(super) fn routes(router: &mut Router) {
 #[derive(Deserialize, utoipa::IntoParams)]
 struct EntryAnnexPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The entry's id.
-    entry: String,
+    #[param(value_type = String)]
+    entry: BoardEntryId,
     /// SHA-256 of the file, as in the entry.
     sha256: String,
 }
@@ -167,9 +170,9 @@ fn list_estates(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
 
-        let to_view = |Community { id, name, address, .. }| EstateInList { id, name, address };
+        let to_view = |Community { id, name, address, .. }| EstateInList { id: id.into(), name, address };
         let rows = communities::public_page(ctx, query.q.as_deref(), &after, limit)?;
-        let page = Page::new(rows, limit, |estate| [estate.id.clone()], to_view);
+        let page = Page::new(rows, limit, |estate| [estate.id.to_string()], to_view);
         Ok(reply::with_one_minute_cache(reply::json(200, &page)?))
     })
 }
@@ -191,7 +194,7 @@ fn show_estate(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
 
         let now = ctx.now;
         let to_view = |poll: &polls::Poll| EstatePoll {
-            id: poll.row.id.clone(),
+            id: poll.row.id.to_string(),
             title: poll.title_with_extent(),
             state: poll.phase(),
             opens: poll.course.announced().map(|announcement| to_rfc3339(announcement.opens)),
@@ -214,7 +217,7 @@ fn show_estate(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
         let phone_change_due = claims::to_due_day(now).map(|day| day.to_string());
 
         let estate = PublicEstate {
-            id,
+            id: id.into(),
             name,
             address,
             owners,

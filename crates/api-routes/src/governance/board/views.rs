@@ -3,6 +3,7 @@
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{BoardEntryId, CommunityId};
 use yepiao_api::views::agenda::{Annex, convert_all};
 use yepiao_api::views::take_downs::TakeDownMark;
 use yepiao_api::{Page, PageQuery, Result, parse_cursor_key, to_rfc3339};
@@ -21,9 +22,11 @@ use yepiao_store::governance::board::EntryState;
 #[derive(Deserialize, utoipa::IntoParams)]
 pub(super) struct EntryPath {
     /// The community's id.
-    pub(super) community: String,
+    #[param(value_type = String)]
+    pub(super) community: CommunityId,
     /// The entry's id.
-    pub(super) entry: String,
+    #[param(value_type = String)]
+    pub(super) entry: BoardEntryId,
 }
 
 /// Query parameters for listing the notice board.
@@ -46,7 +49,7 @@ impl BoardQuery {
     pub(super) fn load_page(
         &self,
         ctx: &mut Context<'_>,
-        community: &str,
+        community: &CommunityId,
     ) -> Result<Page<BoardFeedItem>> {
         let page = PageQuery::new(self.cursor.clone(), self.limit.clone());
         let limit = page.fetch_limit()?;
@@ -144,8 +147,8 @@ impl From<FeedItem> for BoardFeedItem {
         let posted_at = to_rfc3339(at);
 
         Self {
-            id,
-            poll,
+            id: id.map(String::from),
+            poll: poll.map(String::from),
             kind,
             state,
             title,
@@ -236,13 +239,13 @@ pub(super) struct LastAccounts {
 }
 
 impl LastAccounts {
-    pub(super) fn find(ctx: &mut Context<'_>, community: &str) -> Result<Option<Self>, Error> {
+    pub(super) fn find(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<Self>, Error> {
         let Some((entry, (period, accounts))) = board::find_last_accounts(ctx, community)? else {
             return Ok(None);
         };
         let posted = board::load_entry(ctx, community, &entry)?;
         let changed = board::find_first_figures(ctx, &posted)?.is_some();
-        Ok(Some(Self { entry, period: period.into(), accounts: accounts.into(), changed }))
+        Ok(Some(Self { entry: entry.into(), period: period.into(), accounts: accounts.into(), changed }))
     }
 }
 
@@ -424,15 +427,15 @@ impl BoardEntry {
             taken_down: TakeDownMark::of_subject(ctx, &row.id)?,
             remainder: remainder.map(|figures| BoardFigures::new(figures, previous_closing)),
             first_figures,
-            id: row.id,
+            id: row.id.into(),
             number: row.number,
             kind: row.kind,
             state: row.state,
             digest: row.digest,
             posted_at: to_rfc3339(row.posted_at),
             taken_down_at: row.taken_down_at.map(to_rfc3339),
-            corrects: row.corrects,
-            corrected_by,
+            corrects: row.corrects.map(String::from),
+            corrected_by: corrected_by.map(String::from),
         })
     }
 }

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_api::http::reply;
 use yepiao_api::{
     Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router,
@@ -16,9 +17,11 @@ use yepiao_store::accounts::company_staff::CompanyAccount;
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct CompanyAccountPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The account's id.
-    account: String,
+    #[param(value_type = String)]
+    account: AccountId,
 }
 
 /// An account of an employee of the property company.
@@ -59,11 +62,11 @@ fn list_company_staff(
         let [after] = page.after_key()?;
         let rows = company::list_accounts(ctx, &access, &after, limit)?;
         let to_item = |CompanyAccount { id, login, name }: CompanyAccount| CompanyStaffMember {
-            account: id,
+            account: id.into(),
             login,
             name,
         };
-        reply::json(200, &Page::new(rows, limit, |row| [row.id.clone()], to_item))
+        reply::json(200, &Page::new(rows, limit, |row| [row.id.to_string()], to_item))
     })
 }
 

@@ -3,6 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, FileId, NamedListId};
 use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::views::law::DueDay;
@@ -29,19 +30,22 @@ use crate::governance::issues::{
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct IssuePhotoPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The issue's number.
     #[param(value_type = i64, minimum = 1)]
     issue: String,
     /// The photo's id.
-    picture: String,
+    #[param(value_type = String)]
+    picture: FileId,
 }
 
 /// Path parameters of a reply.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct IssueReplyPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The issue's number.
     #[param(value_type = i64, minimum = 1)]
     issue: String,
@@ -56,7 +60,8 @@ struct IssueReplyPath {
 #[serde(deny_unknown_fields)]
 struct IssueQuery {
     /// The id of a consultation. If given, only the objections to that consultation are returned.
-    list: Option<String>,
+    #[param(value_type = Option<String>)]
+    list: Option<NamedListId>,
     /// `true` lists only closed issues, `false` only the others.
     closed: Option<bool>,
     /// The `next` value from the previous page. Omit it for the first page.
@@ -220,7 +225,7 @@ fn list_issues(
 ) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize_issues(ctx, caller, &path.community)?;
-        if let Some(list) = query.list.as_deref().filter(|_| !access.is_company()) {
+        if let Some(list) = query.list.as_ref().filter(|_| !access.is_company()) {
             links::check_list_exists(ctx, access.community(), list)?;
         }
 
@@ -230,7 +235,7 @@ fn list_issues(
         let (rows, count) = issues::list_staff_page(
             ctx,
             &access,
-            query.list.as_deref(),
+            query.list.as_ref(),
             query.closed,
             parse_cursor_key(&before, i64::MAX)?,
             limit,
@@ -286,7 +291,7 @@ fn look_at_issue(call: Call, path: PathParams<IssuePath>) -> PendingAnswer {
             text: statement.text.to_string(),
             signed_in: statement.person.sign_in.is_some(),
             shares,
-            photos: photos.into_iter().map(|photo| photo.id).collect(),
+            photos: photos.into_iter().map(|photo| photo.id.into()).collect(),
             disclosure_due: disclosure_due.map(|due| DueDay::new(due.value, &due)),
         };
         reply::json(200, &details)

@@ -10,6 +10,7 @@ mod public;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::CommunityId;
 use yepiao_api::views::take_downs::TakeDownMark;
 use yepiao_api::{Page, Router, to_rfc3339};
 use yepiao_assembly::relay::Enterer;
@@ -29,7 +30,8 @@ pub(crate) fn routes(router: &mut Router) {
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct IssuePath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The issue's number.
     #[param(value_type = i64, minimum = 1)]
     issue: String,
@@ -178,15 +180,15 @@ impl From<IssueProgress> for PublicIssue {
 
         Self {
             number: row.number,
-            list: row.list_id,
+            list: row.list_id.map(String::from),
             at: to_rfc3339(row.at),
             state: row.state,
             withdrawn_at: withdrawn_at.map(to_rfc3339),
             summary: row.summary,
             summary_replaced: find_mark(0),
             party: row.party,
-            due: row.due,
-            first_due,
+            due: row.due.to_string(),
+            first_due: first_due.map(|day| day.to_string()),
             overdue: is_overdue,
             past_first_due: is_past_first_due,
             replies: (1_i64..).zip(replies).map(to_reply).collect(),
@@ -196,7 +198,7 @@ impl From<IssueProgress> for PublicIssue {
                     kind,
                     id,
                     stage,
-                    entry,
+                    entry: entry.map(String::from),
                 })
                 .collect(),
         }

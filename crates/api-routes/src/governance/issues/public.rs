@@ -3,6 +3,7 @@
 use actix_web::web::Payload;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::NamedListId;
 use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::state::limits::Submission;
@@ -30,7 +31,8 @@ use crate::governance::issues::{
 struct PublicIssueQuery {
     /// The id of a consultation, to get the objections to it. If omitted, the community's general
     /// issues are returned.
-    list: Option<String>,
+    #[param(value_type = Option<String>)]
+    list: Option<NamedListId>,
     /// The `next` value from the previous page. Omit it for the first page.
     #[param(max_length = 4000)]
     cursor: Option<String>,
@@ -46,7 +48,8 @@ struct PublicIssueQuery {
 #[serde(deny_unknown_fields)]
 struct IssueBody {
     /// To object to a published consultation, give its id.
-    list: Option<String>,
+    #[schema(value_type = Option<String>)]
+    list: Option<NamedListId>,
     /// The reporter's name. Stored encrypted, like `room`, `contact` and `text`.
     #[serde(default)]
     #[schema(value_type = String, min_length = 1, max_length = 40)]
@@ -111,7 +114,7 @@ fn list_public_issues(
 ) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let community = communities::load_public(ctx, &path.community)?.id;
-        let list = query.list.as_deref();
+        let list = query.list.as_ref();
         if let Some(list) = list {
             links::check_list_is_public(ctx, &community, list)?;
         }

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_api::http::reply;
 use yepiao_api::views::lists::ListPath;
 use yepiao_api::views::take_downs::TakeDownMark;
@@ -76,7 +77,7 @@ struct ListComments {
 impl ListComments {
     fn new(
         ctx: &mut Context<'_>,
-        list: &str,
+        list: &NamedListId,
         received: usize,
         comments: Vec<Comment>,
     ) -> flows::Result<Self> {
@@ -110,9 +111,11 @@ struct NewListCommentAnswer {
 #[derive(Deserialize, utoipa::IntoParams)]
 struct CommentPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The list's id.
-    list: String,
+    #[param(value_type = String)]
+    list: NamedListId,
     /// The comment's number.
     comment: i64,
 }

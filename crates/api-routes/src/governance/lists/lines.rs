@@ -4,6 +4,7 @@
 use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, FileId, NamedListId};
 use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::parse_time_field;
@@ -88,8 +89,8 @@ struct NewListLine {
     #[schema(max_length = 16000, pattern = "^M[ML0-9 ]*$", example = "M20 150L580 160")]
     signature: Option<String>,
     /// Required for `paper` and `mandate`: the id of the scan.
-    #[schema(max_length = 64)]
-    scan: Option<String>,
+    #[schema(value_type = Option<String>, max_length = 64)]
+    scan: Option<FileId>,
     /// Required for `mandate`: the name of the proxy who signed for the owner.
     #[schema(max_length = 40)]
     agent: Option<String>,
@@ -304,7 +305,7 @@ impl From<LineDetails> for ListLine {
         let Evidence { signature, scan, agent } = evidence;
 
         Self {
-            id: row.id,
+            id: row.id.into(),
             voter: voter_key,
             units: convert_all(units),
             name: names.join("、"),
@@ -320,7 +321,7 @@ impl From<LineDetails> for ListLine {
             status,
             marks,
             signature,
-            scan,
+            scan: scan.map(String::from),
             agent,
             entered_by: entered_by_name,
         }
@@ -346,7 +347,7 @@ struct ListScan {
 impl From<File> for ListScan {
     fn from(file: File) -> Self {
         Self {
-            id: file.id,
+            id: file.id.into(),
             media: file.media,
             bytes: file.bytes,
             created_at: to_rfc3339(file.created_at),
@@ -364,11 +365,14 @@ struct ListScans {
 #[derive(Deserialize, utoipa::IntoParams)]
 struct ScanPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The list's id.
-    list: String,
+    #[param(value_type = String)]
+    list: NamedListId,
     /// The scan's id.
-    scan: String,
+    #[param(value_type = String)]
+    scan: FileId,
 }
 
 pub(super) fn routes(router: &mut Router) {

@@ -11,6 +11,7 @@ mod table;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::CommunityId;
 use yepiao_api::http::body::{IgnoredField, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
 use yepiao_api::views::agenda::{Annex, ExtentPart, convert_all};
@@ -153,7 +154,7 @@ pub(crate) fn routes(router: &mut Router) {
 
 /// Closes the community's expired lists, so that readers do not have to wait for the scheduler.
 /// Errors are ignored here, because the scheduler retries and logs them.
-async fn close_due_lists(call: &Call, community: &str) {
+async fn close_due_lists(call: &Call, community: &CommunityId) {
     let due =
         call.query_anonymous_value(|ctx| Ok(ending::list_due(ctx)?)).await.unwrap_or_default();
     for (estate, id) in due.into_iter().filter(|(estate, _)| estate == community) {

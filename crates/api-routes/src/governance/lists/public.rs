@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_api::http::download::send_annex;
 use yepiao_api::http::reply;
 use yepiao_api::views::agenda::convert_all;
@@ -24,9 +25,11 @@ use crate::governance::lists::{NamedLists, close_due_lists, respond_with_lists};
 #[derive(Deserialize, utoipa::IntoParams)]
 struct ListAnnexPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The list's id.
-    list: String,
+    #[param(value_type = String)]
+    list: NamedListId,
     /// SHA-256 of the file, as in the list.
     sha256: String,
 }

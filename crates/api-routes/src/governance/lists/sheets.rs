@@ -2,6 +2,7 @@
 
 use serde::Deserialize;
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_api::http::reply;
 use yepiao_api::render::print::lists::{ListSheets, TableData};
 use yepiao_api::render::workbook::XLSX_MEDIA_TYPE;
@@ -16,9 +17,11 @@ use yepiao_flows::{CommunityAccess, Context, Right, write_error};
 #[derive(Deserialize, utoipa::IntoParams)]
 struct ListSheetPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The list's id.
-    list: String,
+    #[param(value_type = String)]
+    list: NamedListId,
     /// The sheet's name.
     #[param(inline)]
     sheet: ListSheetName,

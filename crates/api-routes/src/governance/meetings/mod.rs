@@ -6,6 +6,7 @@ use actix_web::web::{Bytes, Payload};
 use serde::Deserialize;
 use utoipa::ToSchema;
 use views::{CommitteeMeeting, MeetingAttendance, MeetingSummary, respond_with_meeting};
+use yepiao_store::ids::{CommunityId, FileId, MeetingId};
 use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::render::print::minutes::render_minutes;
@@ -55,20 +56,25 @@ pub(crate) fn routes(router: &mut Router) {
 #[derive(Deserialize, utoipa::IntoParams)]
 struct MeetingPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The meeting's id.
-    meeting: String,
+    #[param(value_type = String)]
+    meeting: MeetingId,
 }
 
 /// Path parameters of a scan of a meeting's minutes.
 #[derive(Deserialize, utoipa::IntoParams)]
 struct MeetingScanPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The meeting's id.
-    meeting: String,
+    #[param(value_type = String)]
+    meeting: MeetingId,
     /// The scan's id.
-    file: String,
+    #[param(value_type = String)]
+    file: FileId,
 }
 
 /// The date, time, place and agenda of a committee meeting.
@@ -190,7 +196,7 @@ fn list_meetings(
         let limit = page.fetch_limit()?;
         let [day, id] = page.after_key()?;
         let rows = meetings::list_meetings(ctx, &access, &day, &id, limit)?;
-        let key = |meeting: &Meeting| [meeting.row.day.clone(), meeting.row.id.clone()];
+        let key = |meeting: &Meeting| [meeting.row.day.to_string(), meeting.row.id.to_string()];
         reply::json(200, &Page::new(rows, limit, key, |meeting| MeetingSummary::from(&meeting)))
     })
 }

@@ -37,7 +37,7 @@ pub(super) struct MeetingSummary {
 impl From<&Meeting> for MeetingSummary {
     fn from(meeting: &Meeting) -> Self {
         Self {
-            id: meeting.row.id.clone(),
+            id: meeting.row.id.to_string(),
             title: words::title(meeting.day),
             state: meeting.row.state,
             day: meeting.day.to_string(),
@@ -330,7 +330,7 @@ pub(super) fn respond_with_meeting(
         owners_matter_cues: powers::CUES.into_iter().map(OwnersMatterCue::from).collect(),
         scans: minutes::list_scans(ctx, meeting)?
             .into_iter()
-            .map(|file| MeetingScan { id: file.id, media: file.media })
+            .map(|file| MeetingScan { id: file.id.into(), media: file.media })
             .collect(),
         deadlines: list_deadlines(law, meeting),
         next_notice: match meeting.row.state {
@@ -344,8 +344,8 @@ pub(super) fn respond_with_meeting(
         },
         demanded_on: meeting.plan.demanded_on.map(|day| day.to_string()),
         called_on: meeting.called_on.map(|day| day.to_string()),
-        agenda_entry: meeting.row.agenda_entry.clone(),
-        notice_entry: meeting.row.notice_entry.clone(),
+        agenda_entry: meeting.row.agenda_entry.clone().map(String::from),
+        notice_entry: meeting.row.notice_entry.clone().map(String::from),
     };
     Ok(reply::with_version(reply::json(status, &view)?, meeting.row.version))
 }

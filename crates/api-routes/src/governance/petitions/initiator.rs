@@ -4,6 +4,7 @@
 use actix_web::web::Bytes;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{CommunityId, ListLineId, NamedListId};
 use yepiao_api::http::reply;
 use yepiao_api::http::visitor_cookie::VisitorCookie;
 use yepiao_api::render::print::petitions::render_table;
@@ -28,11 +29,14 @@ use crate::governance::petitions::views::{
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct SignaturePath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The petition's id.
-    petition: String,
+    #[param(value_type = String)]
+    petition: NamedListId,
     /// The signature's id.
-    signature: String,
+    #[param(value_type = String)]
+    signature: ListLineId,
 }
 
 /// The phone number that was used to open a petition.

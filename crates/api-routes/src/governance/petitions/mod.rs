@@ -6,15 +6,18 @@ mod staff;
 mod views;
 
 use serde::Deserialize;
+use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_api::Router;
 
 /// Path parameters of a petition.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct PetitionPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The petition's id.
-    petition: String,
+    #[param(value_type = String)]
+    petition: NamedListId,
 }
 
 pub(crate) fn routes(router: &mut Router) {

@@ -219,7 +219,7 @@ impl PetitionView {
         let answer = load_answer(ctx, petition, due.as_ref().map(|due| due.value))?;
 
         Ok(Self {
-            id: row.id.clone(),
+            id: row.id.to_string(),
             kind: row.kind,
             text: list.content.text.clone(),
             taken_down: TakeDownMark::of_subject(ctx, &row.id)?,
@@ -240,8 +240,8 @@ impl PetitionView {
             digest: list.figures.digest.map(|digest| digest.to_string()),
             signed_end: list.figures.end.map(ListSignedEnd::from),
             tells_owner: initiator::can_notify_owners(ctx, petition)?,
-            answering_poll: answer.poll,
-            cancelled_poll: answer.cancelled_poll,
+            answering_poll: answer.poll.map(String::from),
+            cancelled_poll: answer.cancelled_poll.map(String::from),
             voting_day: answer.voting_day.map(|day| day.to_string()),
             days_late: answer.days_late,
         })
@@ -370,7 +370,7 @@ impl PetitionDetails {
             from_changed_number: signatures::is_from_changed_number(&line),
             entered_again: signatures::is_entered_again(&line),
             checked_in_person: signatures::is_checked(&line).then_some(true),
-            id: line.row.id,
+            id: line.row.id.into(),
             units: convert_all(line.content.units),
             name: line.content.names.join("、"),
             area: line.content.area,

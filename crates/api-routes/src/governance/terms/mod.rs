@@ -10,6 +10,7 @@ use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use views::Term;
+use yepiao_store::ids::{AccountId, CommunityId, TermId};
 use yepiao_api::http::body::{Body, IgnoredField, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
 use yepiao_api::views::agenda::{Annex, convert_all};
@@ -31,18 +32,22 @@ use yepiao_flows::{Context, Error, Refusal, Right};
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct TermPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The term's id.
-    term: String,
+    #[param(value_type = String)]
+    term: TermId,
 }
 
 /// Path parameters of a member of the committee.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct MemberPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The term's id.
-    term: String,
+    #[param(value_type = String)]
+    term: TermId,
     /// The member's id.
     member: String,
 }
@@ -51,9 +56,11 @@ struct MemberPath {
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct EventPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The term's id.
-    term: String,
+    #[param(value_type = String)]
+    term: TermId,
     /// The event's id.
     event: String,
 }
@@ -127,7 +134,8 @@ struct TermMemberUpdate {
     unit: Option<Unit>,
     /// The id of the person's account, which must already have the role `chair` or `member`. If
     /// omitted, the linked account stays the same.
-    account: Option<String>,
+    #[schema(value_type = Option<String>)]
+    account: Option<AccountId>,
 
     #[serde(default, rename = "seated_on")]
     _seated_on: IgnoredField,
@@ -238,8 +246,8 @@ fn respond_with_term(
 fn lock_term(
     ctx: &mut Context<'_>,
     caller: &Caller,
-    community: &str,
-    id: &str,
+    community: &CommunityId,
+    id: &TermId,
 ) -> Result<(CommunityAccess, StoredTerm)> {
     let access = access::authorize(ctx, caller, community, Right::KeepTerm)?;
     let stored_term = committee::lock_term(ctx, &access, id)?;
@@ -446,7 +454,7 @@ fn update_member(
             &access,
             &mut stored_term,
             &path.member,
-            account.as_deref(),
+            account.as_ref(),
             &new_member,
         )?;
         respond_with_term(ctx, &access, 200, submission, &stored_term)

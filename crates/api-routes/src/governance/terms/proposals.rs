@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
+use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_api::http::reply;
 use yepiao_api::{Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, add_routes};
 use yepiao_assembly::term::proposal::{Change, Side};
@@ -16,7 +17,8 @@ use yepiao_store::accounts::membership::Role;
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
 struct ProposalPath {
     /// The community's id.
-    community: String,
+    #[param(value_type = String)]
+    community: CommunityId,
     /// The proposal's id.
     proposal: String,
 }
@@ -67,7 +69,7 @@ impl TermProposal {
             Change::Details(details) => details
                 .account
                 .as_deref()
-                .map(|id| account::by_id(ctx.conn, id))
+                .map(|id| account::by_id(ctx.conn, &AccountId::new(id)))
                 .transpose()?
                 .flatten(),
             _ => None,
@@ -77,7 +79,7 @@ impl TermProposal {
             text: notices::describe_proposal(term, &proposal.change),
             account: linked_account.map(|row| format!("{} ({})", row.name, row.login)),
             replaces_term: matches!(proposal.change, Change::NewTerm(_)),
-            proposed_by: account::by_id(ctx.conn, &proposal.by)?
+            proposed_by: account::by_id(ctx.conn, &AccountId::new(&proposal.by))?
                 .map(|row| row.name)
                 .unwrap_or_default(),
             proposed_on: proposal.on.to_string(),

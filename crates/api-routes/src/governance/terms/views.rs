@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 use utoipa::ToSchema;
+use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_api::Result;
 use yepiao_api::views::law::Citation;
 use yepiao_api::views::rolls::Address;
@@ -187,9 +188,9 @@ pub(super) fn build_photo_url(member: &Member) -> Option<String> {
 }
 
 impl TermMember {
-    fn load(ctx: &mut Context<'_>, community: &str, member: &Member) -> Result<Self, Error> {
+    fn load(ctx: &mut Context<'_>, community: &CommunityId, member: &Member) -> Result<Self, Error> {
         let account = match &member.account {
-            Some(account) => membership::list_in_community(ctx.conn, community, account)?
+            Some(account) => membership::list_in_community(ctx.conn, community, &AccountId::new(account))?
                 .pop()
                 .map(|membership| membership.account_id),
             None => None,
@@ -204,7 +205,7 @@ impl TermMember {
             unit: member.holding.as_ref().map(|holding| holding.unit.clone().into()),
             in_doubt: member.is_in_doubt(),
             photo: build_photo_url(member),
-            account,
+            account: account.map(String::from),
             invited: member.invitation.is_some(),
         })
     }
@@ -234,7 +235,7 @@ impl TermOutlook {
         });
 
         let to_poll = |RunningPoll { id, title, purpose, seats, recalled, bound, .. }| TermPoll {
-            id,
+            id: id.into(),
             title,
             purpose,
             seats,
@@ -294,7 +295,7 @@ impl Term {
         let members = members.collect::<Result<_, Error>>()?;
 
         Ok(Self {
-            id: stored_term.id.clone(),
+            id: stored_term.id.to_string(),
             version: stored_term.version,
             number: stored_term.number,
             starts_on: term.starts_on.to_string(),

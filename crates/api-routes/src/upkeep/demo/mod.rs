@@ -28,6 +28,7 @@ use std::sync::Arc;
 use actix_web::HttpResponse;
 use actix_web::http::Method;
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::http::session::session_response;
 use yepiao_api::http::visitor_cookie::VisitorCookie;
@@ -182,7 +183,7 @@ async fn create_session(call: Call, body: Body<DemoSignIn>) -> Answer {
 
 /// Signs an owner in without an SMS code, because all visitors would share that owner's rate limit.
 fn remember_owner(call: Call, body: Body<DemoOwner>, tour: &Tour) -> PendingAnswer {
-    let community = tour.status().community_id;
+    let community = CommunityId::new(tour.status().community_id);
     let cookie = VisitorCookie::of_owner(&call);
 
     call.query_anonymous(move |ctx| {
@@ -197,7 +198,7 @@ fn remember_owner(call: Call, body: Body<DemoOwner>, tour: &Tour) -> PendingAnsw
 
 fn load_candidacy<'s>(
     ctx: &mut Context<'_>,
-    poll: &'s str,
+    poll: &'s PollId,
 ) -> Result<Option<CandidacyStatus<'s>>, Error> {
     let Some(candidacy) = demo::load_candidacy(ctx, poll)? else { return Ok(None) };
     let owner = match &candidacy.claim {
@@ -206,7 +207,7 @@ fn load_candidacy<'s>(
         None => None,
     };
 
-    Ok(Some(CandidacyStatus { community: candidacy.community, poll, step: candidacy.step, owner }))
+    Ok(Some(CandidacyStatus { community: candidacy.community.into(), poll, step: candidacy.step, owner }))
 }
 
 fn get_tour(call: Call, tour: &Tour) -> PendingAnswer {
@@ -214,8 +215,8 @@ fn get_tour(call: Call, tour: &Tour) -> PendingAnswer {
     // changes.
     let status = tour.status();
     call.query_anonymous(move |ctx| {
-        let community = status.community_id.as_str();
-        let poll = status.poll_id.as_str();
+        let community = &status.community_id;
+        let poll = &PollId::new(&status.poll_id);
         let stage = demo::load_stage(ctx, poll)?;
         reply::json(
             200,
@@ -223,7 +224,7 @@ fn get_tour(call: Call, tour: &Tour) -> PendingAnswer {
                 community,
                 poll,
                 stage,
-                candidacy: load_candidacy(ctx, &status.nomination_poll_id)?,
+                candidacy: load_candidacy(ctx, &PollId::new(&status.nomination_poll_id))?,
                 busy: status.job.is_some(),
                 failed: status.failure.as_ref(),
             },
@@ -238,7 +239,9 @@ fn take_unused_slip(call: Call, tour: Arc<Tour>) -> PendingAnswer {
         if status.job == Some(Job::Restart) {
             return Err(Code::Busy.into());
         }
-        match demo::load_stage(ctx, &status.poll_id)? {
+
+        let poll = PollId::new(status.poll_id);
+        match demo::load_stage(ctx, &poll)? {
             TourStage::Voting => {}
             TourStage::Closed | TourStage::Result => return Err(Refusal::VotingEnded.into()),
             TourStage::Stopped => {
@@ -247,7 +250,7 @@ fn take_unused_slip(call: Call, tour: Arc<Tour>) -> PendingAnswer {
         }
 
         let slip = tour
-            .next_slip(|serial| demo::is_slip_unused(ctx, &status.poll_id, serial))?
+            .next_slip(|serial| demo::is_slip_unused(ctx, &poll, serial))?
             .ok_or(Code::NoDemoSlip)?;
         let url = format!("{origin}{}", slip.link);
         let serial = slip.serial.to_string();
@@ -258,7 +261,7 @@ fn take_unused_slip(call: Call, tour: Arc<Tour>) -> PendingAnswer {
 
 /// Lets the front page notice that its slip was used on a phone.
 fn get_slip_status(call: Call, path: PathParams<SlipPath>, tour: &Tour) -> PendingAnswer {
-    let poll = tour.status().poll_id;
+    let poll = PollId::new(tour.status().poll_id);
 
     call.query_anonymous(move |ctx| {
         let serial = Serial::parse(&path.serial).map_err(|_| Error::NotFound)?;

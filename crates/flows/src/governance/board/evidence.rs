@@ -1,5 +1,6 @@
 //! The board's part of `evidence.zip`.
 
+use yepiao_store::ids::{BoardEntryId, CommunityId, NamedListId};
 use yepiao_assembly::board::Origin;
 use yepiao_election::evidence::file::{self, BoardFiles, Contents};
 use yepiao_store::governance::board;
@@ -11,7 +12,7 @@ use crate::{Context, Error, Result, ResultExt as _};
 
 /// Loads the public evidence for an entry: the board's log, the entry's exact JSON, and the
 /// earliest timestamp that covers it.
-pub fn load_board_files(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<BoardFiles> {
+pub fn load_board_files(ctx: &mut Context<'_>, community: &CommunityId, id: &BoardEntryId) -> Result<BoardFiles> {
     let number = board::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?.number;
     let leaves = load_log(ctx, community)?.leaves;
 
@@ -30,17 +31,17 @@ pub fn load_board_files(ctx: &mut Context<'_>, community: &str, id: &str) -> Res
 }
 
 /// Returns the list's id if this entry announces a list's result.
-pub fn find_list(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Option<String>> {
+pub fn find_list(ctx: &mut Context<'_>, community: &CommunityId, id: &BoardEntryId) -> Result<Option<NamedListId>> {
     let entry = load_entry(ctx, community, id)?;
     let link = entry
         .figures()?
         .and_then(|figures| figures.link)
         .filter(|_| entry.row.origin == Origin::Result);
-    Ok(link.and_then(|link| link.strip_prefix("lists/").map(str::to_owned)))
+    Ok(link.and_then(|link| link.strip_prefix("lists/").map(NamedListId::new)))
 }
 
 /// Packs a file and signs it with the community's key.
-pub fn pack(ctx: &Context<'_>, community: &str, contents: Contents) -> Result<Vec<u8>> {
+pub fn pack(ctx: &Context<'_>, community: &CommunityId, contents: Contents) -> Result<Vec<u8>> {
     Ok(file::pack(contents, &derive_signer(ctx.vault, community)?, ctx.now)
         .or_fault("evidence that cannot be packed")?)
 }

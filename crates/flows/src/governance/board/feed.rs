@@ -3,6 +3,7 @@
 
 use std::collections::{HashMap, HashSet};
 
+use yepiao_store::ids::{BoardEntryId, CommunityId, PollId};
 use yepiao_assembly::board::{Content, EntryKind, Origin};
 use yepiao_assembly::extent::add_to_title;
 use yepiao_assembly::notice::{Kind, Part};
@@ -45,7 +46,7 @@ pub enum FeedSource {
     /// A poll's notice. `poll` is set once the poll has a public page.
     Notice {
         digest: String,
-        poll: Option<String>,
+        poll: Option<PollId>,
     },
 }
 
@@ -69,7 +70,7 @@ impl FeedItem {
         let (poll, poll_title) =
             notice.public_since.map(|_| (notice.poll_id, notice.poll_title)).unzip();
         Self {
-            key: (notice.frozen_at, notice.id),
+            key: (notice.frozen_at, notice.id.into()),
             kind: EntryKind::Notice,
             title: String::new(),
             poll_title,
@@ -90,8 +91,8 @@ impl FeedItem {
         if let FeedSource::Entry(row) = &self.source { Some(row) } else { None }
     }
 
-    fn poll(&self) -> Option<&str> {
-        if let FeedSource::Notice { poll, .. } = &self.source { poll.as_deref() } else { None }
+    fn poll(&self) -> Option<&PollId> {
+        if let FeedSource::Notice { poll, .. } = &self.source { poll.as_ref() } else { None }
     }
 }
 
@@ -99,7 +100,7 @@ impl FeedItem {
 /// kind `notice`, and results are listed under `decision` too.
 pub fn list_feed_page(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     kind: Option<EntryKind>,
     before: TimeCursor<'_>,
     limit: usize,
@@ -127,7 +128,7 @@ pub fn list_feed_page(
     Ok(items)
 }
 
-fn list_notices(ctx: &mut Context<'_>, community: &str) -> Result<Vec<FeedItem>> {
+fn list_notices(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<FeedItem>> {
     let mut frozen_notices = notice::list_frozen(ctx.conn, community)?;
     // A correction is frozen after the notice that it corrects, so one pass follows a chain of
     // them.
@@ -153,15 +154,15 @@ fn shows_signer(row: &BoardEntryRow) -> bool {
 
 fn add_entry_details(ctx: &mut Context<'_>, items: &mut [FeedItem]) -> Result<()> {
     let rows = || items.iter().filter_map(FeedItem::as_entry);
-    let ids: Vec<&str> = rows().map(|row| row.id.as_str()).collect();
-    let corrected_ids: HashSet<String> =
+    let ids: Vec<&BoardEntryId> = rows().map(|row| &row.id).collect();
+    let corrected_ids: HashSet<BoardEntryId> =
         board::list_corrected(ctx.conn, &ids)?.into_iter().collect();
 
-    let wanted_ids: Vec<&str> = rows()
+    let wanted_ids: Vec<&BoardEntryId> = rows()
         .filter(|row| shows_signer(row) || row.kind == EntryKind::Fund)
-        .map(|row| row.id.as_str())
+        .map(|row| &row.id)
         .collect();
-    let contents: HashMap<String, String> =
+    let contents: HashMap<BoardEntryId, String> =
         board::list_contents(ctx.conn, &wanted_ids)?.into_iter().collect();
 
     for item in items {
@@ -210,8 +211,8 @@ fn add_notice_details(ctx: &mut Context<'_>, items: &mut [FeedItem]) -> Result<(
 
 /// Adds each poll's scope to its title, because polls in different buildings can share a title.
 fn add_extents(ctx: &mut Context<'_>, items: &mut [FeedItem]) -> Result<()> {
-    let polls: Vec<&str> = items.iter().filter_map(FeedItem::poll).collect();
-    let extents: HashMap<String, String> =
+    let polls: Vec<&PollId> = items.iter().filter_map(FeedItem::poll).collect();
+    let extents: HashMap<PollId, String> =
         poll_agenda::list_extents(ctx.conn, &polls)?.into_iter().collect();
 
     for item in items {

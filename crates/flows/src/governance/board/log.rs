@@ -4,6 +4,7 @@
 //! the root, and contradicts the checkpoints that are printed on notices. The cost is that
 //! posting, printing and downloading evidence get slower as the board grows.
 
+use yepiao_store::ids::CommunityId;
 use yepiao_crypto::ed25519::SigningKey;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::evidence::board::{BoardHead, BoardLeaf};
@@ -37,7 +38,7 @@ impl BoardLog {
 /// It is derived from the `lookup` secret, which never changes. A stored key could be lost by
 /// restoring an older backup, which would invalidate the fingerprint on printed posters. The key's
 /// name omits the host, so that the service can move.
-pub fn derive_signer(vault: &Vault, community: &str) -> Result<NoteSigner> {
+pub fn derive_signer(vault: &Vault, community: &CommunityId) -> Result<NoteSigner> {
     let digest = Zeroizing::new(vault.keyed_digest("estate-key", &[community]));
     let mut seed = Zeroizing::new([0; 32]);
     hex::decode_to_slice(digest.as_bytes(), seed.as_mut_slice())
@@ -49,12 +50,12 @@ pub fn derive_signer(vault: &Vault, community: &str) -> Result<NoteSigner> {
         .or_fault("an estate without a name")?)
 }
 
-pub fn load_log(ctx: &mut Context<'_>, community: &str) -> Result<BoardLog> {
+pub fn load_log(ctx: &mut Context<'_>, community: &CommunityId) -> Result<BoardLog> {
     load_log_until(ctx, community, i64::MAX)
 }
 
 /// The log as it was when the entry with the number `last` had just been posted.
-pub fn load_log_until(ctx: &mut Context<'_>, community: &str, last: i64) -> Result<BoardLog> {
+pub fn load_log_until(ctx: &mut Context<'_>, community: &CommunityId, last: i64) -> Result<BoardLog> {
     let marks = board_mark::list(ctx.conn, community)?;
     let (proved_from, next) = match marks.iter().find(|mark| !mark.is_restore) {
         Some(start) => {

@@ -15,6 +15,7 @@ use std::sync::Arc;
 
 pub use poll_news::{PollChange, PollNews};
 pub use write::{FinalCost, NewEntry, post_entry, post_staff_entry};
+use yepiao_store::ids::{BoardEntryId, CommunityId, PollId};
 use yepiao_assembly::board::{Accounts, Content, EntryKind, Origin, Remainder, Settlement};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
@@ -41,7 +42,7 @@ pub struct PostedEntry {
     /// `None` if the entry was taken down.
     pub content: Option<Content>,
     /// The id of the entry that replaces this one.
-    pub corrected_by: Option<String>,
+    pub corrected_by: Option<BoardEntryId>,
 }
 
 impl PostedEntry {
@@ -73,7 +74,7 @@ fn parse_figures(row: &BoardEntryRow, content: Option<&str>) -> Result<Option<Re
 /// Deletes an entry's content, and leaves `remainder` in its place.
 pub(super) fn replace_content(
     ctx: &mut Context<'_>,
-    id: &str,
+    id: &BoardEntryId,
     remainder: &Remainder,
 ) -> Result<()> {
     Ok(board::take_down(
@@ -85,19 +86,19 @@ pub(super) fn replace_content(
     )?)
 }
 
-fn find_content(ctx: &mut Context<'_>, id: &str) -> Result<Option<Content>> {
+fn find_content(ctx: &mut Context<'_>, id: &BoardEntryId) -> Result<Option<Content>> {
     Ok(board::find_content(ctx.conn, id)?
         .map(|text| column::from_json(CONTENT_COLUMN, &text))
         .transpose()?)
 }
 
 /// The id of the entry that replaces this one.
-pub(crate) fn find_correction(ctx: &mut Context<'_>, id: &str) -> Result<Option<String>> {
+pub(crate) fn find_correction(ctx: &mut Context<'_>, id: &BoardEntryId) -> Result<Option<BoardEntryId>> {
     Ok(board::find_correction(ctx.conn, id)?)
 }
 
 /// Returns an entry. The caller must already have checked that the user may see the community.
-pub fn load_entry(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<PostedEntry> {
+pub fn load_entry(ctx: &mut Context<'_>, community: &CommunityId, id: &BoardEntryId) -> Result<PostedEntry> {
     let row = board::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
     let mut content = find_content(ctx, id)?;
 
@@ -111,7 +112,7 @@ pub fn load_entry(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Po
 }
 
 /// Returns the exact JSON from which an entry's digest was computed.
-pub fn load_entry_json(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<String> {
+pub fn load_entry_json(ctx: &mut Context<'_>, community: &CommunityId, id: &BoardEntryId) -> Result<String> {
     let entry = load_entry(ctx, community, id)?;
     board::find_content(ctx.conn, &entry.row.id)?.ok_or(Error::NotFound)
 }
@@ -120,13 +121,13 @@ pub fn load_entry_json(ctx: &mut Context<'_>, community: &str, id: &str) -> Resu
 /// were taken down count too.
 fn list_current_entries(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     kind: EntryKind,
-) -> Result<Vec<(String, Remainder)>> {
+) -> Result<Vec<(BoardEntryId, Remainder)>> {
     // A correction has the same kind as the entry that it corrects, so these rows include all
     // corrections.
     let rows = board::list_with_contents(ctx.conn, community, kind)?;
-    let corrected_ids: HashSet<&String> =
+    let corrected_ids: HashSet<&BoardEntryId> =
         rows.iter().filter_map(|(row, _)| row.corrects.as_ref()).collect();
 
     let mut entries = Vec::new();
@@ -140,8 +141,8 @@ fn list_current_entries(
 /// Returns the id and content of each list result on the board that has not been taken down.
 pub(super) fn list_results(
     ctx: &mut Context<'_>,
-    community: &str,
-) -> Result<Vec<(String, Content)>> {
+    community: &CommunityId,
+) -> Result<Vec<(BoardEntryId, Content)>> {
     let mut results = Vec::new();
     for row in
         board::list(ctx.conn, community)?.into_iter().filter(|row| row.origin == Origin::Result)
@@ -154,8 +155,8 @@ pub(super) fn list_results(
 /// The posted financial accounts that are not corrected, each with the id of its entry.
 fn list_financial_accounts(
     ctx: &mut Context<'_>,
-    community: &str,
-) -> Result<Vec<(String, (Window, Accounts))>> {
+    community: &CommunityId,
+) -> Result<Vec<(BoardEntryId, (Window, Accounts))>> {
     let entries = list_current_entries(ctx, community, EntryKind::Accounts)?;
     Ok(entries
         .into_iter()
@@ -166,8 +167,8 @@ fn list_financial_accounts(
 /// The financial accounts of the latest period, with the id of their entry.
 pub fn find_last_accounts(
     ctx: &mut Context<'_>,
-    community: &str,
-) -> Result<Option<(String, (Window, Accounts))>> {
+    community: &CommunityId,
+) -> Result<Option<(BoardEntryId, (Window, Accounts))>> {
     Ok(list_financial_accounts(ctx, community)?
         .into_iter()
         .max_by_key(|(_, (period, _))| period.until))
@@ -236,7 +237,7 @@ pub fn load_shares(
     ctx: &mut Context<'_>,
     settlement: &Settlement,
 ) -> Result<(Poll, Arc<ShareTable>)> {
-    let (poll, _) = polls::load_public(ctx, &settlement.poll)?;
+    let (poll, _) = polls::load_public(ctx, &PollId::new(&settlement.poll))?;
     let table =
         shares::split_any_final_sum(ctx, &poll, settlement.item.into(), settlement.final_sum)?;
     Ok((poll, table))
@@ -246,8 +247,8 @@ pub fn load_shares(
 /// down.
 pub fn find_annex(
     ctx: &mut Context<'_>,
-    community: &str,
-    id: &str,
+    community: &CommunityId,
+    id: &BoardEntryId,
     digest: &str,
 ) -> Result<(String, File)> {
     let PostedEntry { row, content, .. } = load_entry(ctx, community, id)?;
@@ -264,7 +265,7 @@ pub fn find_annex(
 
 /// Suggests who should sign an entry. This is the committee, unless none is in office and the
 /// newest poll is an unfinished one convened by the preparatory group.
-pub fn suggest_signer(ctx: &mut Context<'_>, community: &str) -> Result<Convener> {
+pub fn suggest_signer(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Convener> {
     if relay::has_committee_in_office(ctx, community)? {
         return Ok(Convener::OwnersCommittee);
     }
@@ -283,7 +284,7 @@ pub fn suggest_signer(ctx: &mut Context<'_>, community: &str) -> Result<Convener
 /// The digests of all attachments that are currently public on the board.
 pub(crate) fn list_attachment_digests(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
 ) -> Result<HashSet<String>> {
     let mut digests = HashSet::new();
     for row in

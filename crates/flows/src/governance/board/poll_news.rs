@@ -1,6 +1,7 @@
 //! Records that a board entry tells the owners about a cancelled or delayed poll.
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::text_enum;
 use yepiao_store::voting::poll;
 
@@ -17,14 +18,14 @@ text_enum! {
 #[derive(Debug, Serialize, Deserialize)]
 pub struct PollNews {
     /// The poll's id.
-    pub poll: String,
+    pub poll: PollId,
     pub change: PollChange,
 }
 
 /// Checks that the news is about the community's own polls, and serializes it.
 pub(super) fn to_column(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     news: &[PollNews],
 ) -> Result<String> {
     if news.len() > MAX_POLLS {
@@ -34,7 +35,7 @@ pub(super) fn to_column(
     for (index, item) in news.iter().enumerate() {
         // PostgreSQL cannot look up a text that contains NUL.
         let row = if item.poll.contains('\0') { None } else { poll::by_id(ctx.conn, &item.poll)? };
-        if row.is_none_or(|row| row.community_id != community) {
+        if row.is_none_or(|row| row.community_id != *community) {
             let messages = [
                 "本小区没有这次表决，请核对表决的编号",
                 "This community has no such poll. Check the poll's ID",

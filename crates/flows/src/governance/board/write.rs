@@ -1,6 +1,7 @@
 //! Posts entries on the board.
 
 use jiff::civil::Date;
+use yepiao_store::ids::{AccountId, BoardEntryId, CommunityId, PollId};
 use yepiao_assembly::board::{Accounts, Content, EntryKind, Origin, Settlement};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::notice::Window;
@@ -49,7 +50,7 @@ pub struct NewEntry {
     /// A route on the community's page that shows more details, without the leading `#/`.
     pub link: Option<String>,
     /// The id of the entry that this one replaces.
-    pub corrects: Option<String>,
+    pub corrects: Option<BoardEntryId>,
     pub accounts: Option<Accounts>,
     pub final_sum: Option<FinalCost>,
     /// The poll cancellations and delays that the entry announces. If `None`, they are inferred
@@ -59,7 +60,7 @@ pub struct NewEntry {
 
 /// The final cost of a project that a poll's item approved, in fen (0.01 yuan).
 pub struct FinalCost {
-    pub poll: String,
+    pub poll: PollId,
     pub item: u16,
     pub amount: u64,
     /// Whether staff confirm a sum above the approved one, which could otherwise be a typing
@@ -93,8 +94,8 @@ impl NewEntry {
 /// `account` is used for the audit log and the "entered on behalf of" remark (代录).
 pub fn post_entry(
     ctx: &mut Context<'_>,
-    community: &str,
-    account: Option<&str>,
+    community: &CommunityId,
+    account: Option<&AccountId>,
     mut entry: NewEntry,
 ) -> Result<PostedEntry> {
     for annex in &mut entry.annexes {
@@ -121,7 +122,7 @@ pub fn post_entry(
 
     let corrects = entry
         .corrects
-        .as_deref()
+        .as_ref()
         .map(|id| check_correction(ctx, community, id, &entry))
         .transpose()?;
     check_accounts(ctx, community, &entry, today)?;
@@ -142,7 +143,7 @@ pub fn post_entry(
 
     let content = Content {
         version: 1,
-        community: community.to_owned(),
+        community: community.to_string(),
         number: u32::try_from(number)?,
         kind: entry.kind,
         title: title.clone(),
@@ -198,7 +199,7 @@ pub fn post_entry(
     Ok(PostedEntry { row, content: Some(content), corrected_by: None })
 }
 
-fn request_time_stamp(ctx: &mut Context<'_>, community: &str) -> Result<()> {
+fn request_time_stamp(ctx: &mut Context<'_>, community: &CommunityId) -> Result<()> {
     let board_log = log::load_log(ctx, community)?;
     let checkpoint = board_log.sign_head(&log::derive_signer(ctx.vault, community)?)?;
     time_stamps::request(
@@ -227,8 +228,8 @@ pub fn post_staff_entry(
 /// Checks that the entry `id` can be corrected, and returns its number.
 fn check_correction(
     ctx: &mut Context<'_>,
-    community: &str,
-    id: &str,
+    community: &CommunityId,
+    id: &BoardEntryId,
     entry: &NewEntry,
 ) -> Result<u32> {
     let Some(corrected_entry) =
@@ -260,7 +261,7 @@ fn check_correction(
 
 fn check_accounts(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     entry: &NewEntry,
     today: Date,
 ) -> Result<()> {
@@ -303,12 +304,12 @@ fn check_accounts(
 /// project, so that an overrun cannot be hidden by splitting it across entries.
 fn build_settlement(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     entry: &NewEntry,
     sum: &FinalCost,
 ) -> Result<Settlement> {
     let poll = match polls::load_public(ctx, &sum.poll) {
-        Ok((poll, estate)) if estate.id == community && entry.kind == EntryKind::Fund => poll,
+        Ok((poll, estate)) if estate.id == *community && entry.kind == EntryKind::Fund => poll,
         Ok(_) | Err(Error::NotFound) => return Err(Refusal::CostNotCarried.into()),
         Err(error) => return Err(error),
     };
@@ -319,7 +320,7 @@ fn build_settlement(
         if sum.may_exceed_vote { shares::split_any_final_sum } else { shares::split_final_sum };
     split(ctx, &poll, sum.item.into(), sum.amount)?;
 
-    let is_same_project = |other: &Settlement| other.poll == sum.poll && other.item == sum.item;
+    let is_same_project = |other: &Settlement| other.poll == sum.poll.as_str() && other.item == sum.item;
     let fund_entries = list_current_entries(ctx, community, EntryKind::Fund)?;
     if fund_entries.iter().any(|(id, other)| {
         entry.corrects.as_ref() != Some(id)
@@ -333,7 +334,7 @@ fn build_settlement(
     }
 
     Ok(Settlement {
-        poll: sum.poll.clone(),
+        poll: sum.poll.to_string(),
         item: sum.item,
         name: cost.name,
         voted_sum: cost.amount,

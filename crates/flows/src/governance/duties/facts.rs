@@ -3,6 +3,7 @@
 
 use std::collections::{HashMap, HashSet};
 
+use yepiao_store::ids::{BoardEntryId, CommunityId, PollId, TermId};
 use yepiao_assembly::board::{EntryKind, Remainder};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::filing::MEMBERS_FOLDER;
@@ -41,7 +42,7 @@ pub(super) struct Facts {
 }
 
 pub(super) struct PollFacts {
-    pub(super) id: String,
+    pub(super) id: PollId,
     pub(super) phase: Phase,
     pub(super) is_public: bool,
     pub(super) items: Vec<AgendaItem>,
@@ -89,8 +90,8 @@ impl PollFacts {
 }
 
 impl Facts {
-    pub(super) fn find_poll(&self, id: &str) -> Option<&PollFacts> {
-        self.polls.iter().find(|poll| poll.id == id)
+    pub(super) fn find_poll(&self, id: &PollId) -> Option<&PollFacts> {
+        self.polls.iter().find(|poll| poll.id == *id)
     }
 
     /// Lists board entries of one kind with their figures, including corrected and removed entries.
@@ -106,7 +107,7 @@ impl Facts {
         &self,
         kind: EntryKind,
     ) -> impl Iterator<Item = &(BoardEntryRow, Remainder)> {
-        let corrected_ids: HashSet<&String> =
+        let corrected_ids: HashSet<&BoardEntryId> =
             self.list_entries(kind).filter_map(|(row, _)| row.corrects.as_ref()).collect();
         self.list_entries(kind).filter(move |(row, _)| !corrected_ids.contains(&row.id))
     }
@@ -117,11 +118,11 @@ pub(super) fn load_facts(
     ctx: &mut Context<'_>,
     estates: &[(&Community, Option<&StoredTerm>)],
 ) -> Result<Vec<Facts>> {
-    let ids: Vec<&str> = estates.iter().map(|(estate, _)| estate.id.as_str()).collect();
-    let term_ids: Vec<&str> =
-        estates.iter().filter_map(|(_, term)| term.map(|term| term.id.as_str())).collect();
+    let ids: Vec<&CommunityId> = estates.iter().map(|(estate, _)| &estate.id).collect();
+    let term_ids: Vec<&TermId> =
+        estates.iter().filter_map(|(_, term)| term.map(|term| &term.id)).collect();
 
-    let mut facts: HashMap<String, Facts> = HashMap::new();
+    let mut facts: HashMap<CommunityId, Facts> = HashMap::new();
     let poll_rows = duty::list_polls(ctx.conn, &ids, ctx.now.saturating_sub(FOLLOW_UP_MS))?;
     for (community, poll) in load_polls(ctx, poll_rows)? {
         facts.entry(community).or_default().polls.push(poll);
@@ -164,11 +165,11 @@ pub(super) fn load_facts(
 pub(super) fn load_polls(
     ctx: &mut Context<'_>,
     rows: Vec<PollItemsRow>,
-) -> Result<Vec<(String, PollFacts)>> {
+) -> Result<Vec<(CommunityId, PollFacts)>> {
     let is_published =
         |row: &&PollItemsRow| matches!(row.state, Phase::Published | Phase::Final | Phase::Filed);
-    let published: Vec<&str> =
-        rows.iter().filter(is_published).map(|row| row.id.as_str()).collect();
+    let published: Vec<&PollId> =
+        rows.iter().filter(is_published).map(|row| &row.id).collect();
     let mut results = HashMap::new();
     for (id, counted_at, certificate) in duty::list_certificates(ctx.conn, &published)? {
         results.insert(id, PollResult { counted_at, outcomes: read_decisions(&certificate)? });
@@ -178,12 +179,12 @@ pub(super) fn load_polls(
         ctx,
         published.iter().map(|poll| (*poll, MEMBERS_FOLDER)),
     )?;
-    let with_member_list: HashSet<String> =
+    let with_member_list: HashSet<PollId> =
         member_lists.into_iter().map(|(poll, _)| poll.to_owned()).collect();
 
     let unfiled = rows.iter().filter(|row| matches!(row.state, Phase::Published | Phase::Final));
     let filings =
-        filing::load_histories(ctx, &unfiled.map(|row| row.id.as_str()).collect::<Vec<_>>())?;
+        filing::load_histories(ctx, &unfiled.map(|row| &row.id).collect::<Vec<_>>())?;
 
     let mut polls = Vec::new();
     for PollItemsRow { community_id, id, state, public_since, items, meaning } in rows {

@@ -15,6 +15,7 @@ use jiff::civil::Date;
 pub(crate) use rules::find_term_years;
 pub use rules::find_unposted_rules;
 pub(crate) use sources::list_poll_duties;
+use yepiao_store::ids::PollId;
 use yepiao_assembly::duties::{Duty, Law, Offset};
 use yepiao_assembly::notice::Window;
 use yepiao_assembly::term::TermDuty;
@@ -320,9 +321,9 @@ pub fn tick_duty(
 
     let estate = communities::get(ctx, access)?;
     let is_active_poll =
-        task::active_poll_ids(ctx.conn, &estate.id, i64::MAX)?.iter().any(|id| id == subject);
+        task::active_poll_ids(ctx.conn, &estate.id, i64::MAX)?.iter().any(|id| id.as_str() == subject);
     let poll_duties = if is_active_poll {
-        list_poll_duties(law::of_community(&estate)?, &polls::load(ctx, access, subject)?)?
+        list_poll_duties(law::of_community(&estate)?, &polls::load(ctx, access, &PollId::new(subject))?)?
     } else {
         Vec::new()
     };

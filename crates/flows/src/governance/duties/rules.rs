@@ -1,6 +1,7 @@
 //! Reads the rules of procedure (议事规则) and management covenant (管理规约) that the owners have adopted
 //! in polls.
 
+use yepiao_store::ids::CommunityId;
 use yepiao_assembly::term::length::read_years;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::AgendaItem;
@@ -20,7 +21,7 @@ struct AdoptedText {
 }
 
 /// Lists the texts of the proposals that passed in polls on the rules, oldest first.
-fn list_adopted_texts(ctx: &mut Context<'_>, community: &str) -> Result<Vec<AdoptedText>> {
+fn list_adopted_texts(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<AdoptedText>> {
     let rows = duty::list_polls_on_rules(ctx.conn, community)?;
     let mut texts = Vec::new();
     for (_, poll) in facts::load_polls(ctx, rows)? {
@@ -44,7 +45,7 @@ fn list_adopted_texts(ctx: &mut Context<'_>, community: &str) -> Result<Vec<Adop
 /// adopted by `at`.
 pub(crate) fn find_term_years(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     at: Millis,
 ) -> Result<Option<u8>> {
     let texts = list_adopted_texts(ctx, community)?;
@@ -57,7 +58,7 @@ pub(crate) fn find_term_years(
 /// Drafts the title and text of a board entry for rules that have been adopted but not yet posted.
 pub fn find_unposted_rules(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
 ) -> Result<Option<(String, String)>> {
     let posted_at = duty::list_rules_postings(ctx.conn, &[community])?.pop().and_then(|(_, at)| at);
     let mut adopted = list_adopted_texts(ctx, community)?;

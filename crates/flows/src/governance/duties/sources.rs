@@ -1,6 +1,7 @@
 //! Derives duties from the results of polls and from petitions.
 
 use jiff::civil::Date;
+use yepiao_store::ids::PollId;
 use yepiao_assembly::course::{LegalPeriod, Phase};
 use yepiao_assembly::duties::{Duty, Law};
 use yepiao_assembly::petition::PetitionRules;
@@ -27,7 +28,7 @@ pub(crate) fn list_poll_duties(law: &Law, poll: &Poll) -> Result<Vec<OpenDuty>> 
     let Some(filing) = filing.filter(|_| is_counted) else { return Ok(Vec::new()) };
 
     let rules = poll.rules.rules();
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let title = Some(poll.title_with_extent());
     let counted_on = polls::local_day(poll, filing.began)?;
     let by_rule = |duty: Duty, rule: &Ruled<Period>, is_statutory: bool| {
@@ -36,7 +37,7 @@ pub(crate) fn list_poll_duties(law: &Law, poll: &Poll) -> Result<Vec<OpenDuty>> 
         let due = cite_poll_rule(rule, last_day, is_statutory);
         Some(OpenDuty {
             duty,
-            subject: id.to_owned(),
+            subject: id.to_string(),
             about: title.clone(),
             due,
             precedes_term: false,
@@ -68,7 +69,7 @@ pub(crate) fn list_poll_duties(law: &Law, poll: &Poll) -> Result<Vec<OpenDuty>> 
 
 /// Whether a duty from [`list_poll_duties`] applies to the poll's result and is still outstanding.
 pub(super) fn is_outstanding(open_duty: &OpenDuty, facts: &Facts) -> bool {
-    let Some(poll) = facts.find_poll(&open_duty.subject) else { return false };
+    let Some(poll) = facts.find_poll(&PollId::new(&open_duty.subject)) else { return false };
     match open_duty.duty {
         Duty::FileResult | Duty::ReportDecision => !poll.is_handed_in,
         Duty::FirstMeeting => poll.has_elected_committee() && !poll.has_member_list,
@@ -103,7 +104,7 @@ pub(super) fn list_petition_duties(
         let about = Some(row.kind.title().to_owned());
         open_duties.push(OpenDuty {
             duty: row.kind.duty(),
-            subject: row.id.clone(),
+            subject: row.id.to_string(),
             about,
             due,
             precedes_term: false,

@@ -1,6 +1,7 @@
 //! Derives a committee's duties from its term, meetings and financial accounts.
 
 use jiff::civil::Date;
+use yepiao_store::ids::PollId;
 use yepiao_assembly::board::EntryKind;
 use yepiao_assembly::duties::{Duty, Event, Offset, list_ended_periods};
 use yepiao_assembly::meeting::words;
@@ -40,7 +41,7 @@ pub(super) fn list_outstanding(
     let mut duties = term.list_duties(day.law, day.today);
     duties.retain(|open_duty| !is_covered_by_running_election(facts, open_duty.duty));
 
-    let election = term.poll.as_deref().and_then(|id| facts.find_poll(id));
+    let election = term.poll.as_deref().and_then(|id| facts.find_poll(&PollId::new(id)));
     let has_minutes = facts
         .meetings
         .iter()
@@ -90,7 +91,7 @@ pub(super) fn list_meeting_duties(
     let mut open_duties = Vec::new();
     let mut latest_day = stored_term.term.starts_on;
     for row in &facts.meetings {
-        let meets_on = meetings::parse_stored_day(&row.day)?;
+        let meets_on = Date::from(row.day);
         let is_open = |duty: &Duty| match (duty, row.state) {
             (Duty::PostAgenda, MeetingState::Draft)
             | (Duty::TellResidents, MeetingState::Called) => today <= meets_on,

@@ -4,6 +4,7 @@
 //! [`authorize`](crate::accounts::access::authorize) refuses them on every route, including future
 //! ones. Only [`authorize_issues`](crate::accounts::access::authorize_issues) accepts them.
 
+use yepiao_store::ids::AccountId;
 use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::accounts::company_staff::{self, CompanyAccount};
@@ -30,7 +31,7 @@ pub fn list_accounts(
 pub fn remove_account(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    account: &str,
+    account: &AccountId,
 ) -> Result<()> {
     committee::check_not_under_recall(ctx, access)?;
     if !company_staff::remove(ctx.conn, access.community(), account)? {

@@ -6,10 +6,12 @@
 
 use jiff::civil::Date;
 use serde_json::Value;
+use yepiao_store::ids::FileId;
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::relay::Body;
 use yepiao_election::rules::Ruled;
 use yepiao_election::time::DAY_MS;
+use yepiao_store::StoredDate;
 use yepiao_store::accounts::community;
 use yepiao_store::base::file::File;
 use yepiao_store::governance::issue::{self, Issue, IssueState, Party};
@@ -145,12 +147,12 @@ pub fn load_photo_and_log_access(
     ctx: &mut Context<'_>,
     access: &IssueAccess,
     number: i64,
-    id: &str,
+    id: &FileId,
 ) -> Result<(File, Zeroizing<Vec<u8>>)> {
     let row = find_issue(ctx, access, number)?;
     check_company_access(access, &row)?;
     let photo = files::open(ctx, Owner(Kind::Issue, &row.id), id)?;
-    log_action(ctx, access, Action::LookedAtIssue, &row, &[("file", id.into())])?;
+    log_action(ctx, access, Action::LookedAtIssue, &row, &[("file", id.as_str().into())])?;
     Ok(photo)
 }
 
@@ -165,10 +167,10 @@ fn parse_party(row: &Issue, word: &str) -> Result<Party, Refusal> {
 }
 
 /// Parses a new deadline. It must not be in the past, unless it is the issue's current deadline.
-fn parse_deadline(row: &Issue, text: Option<&str>, today: Date) -> Result<String, Refusal> {
-    let Some(text) = text.filter(|text| *text != row.due) else { return Ok(row.due.clone()) };
+fn parse_deadline(row: &Issue, text: Option<&str>, today: Date) -> Result<StoredDate, Refusal> {
+    let Some(text) = text.filter(|text| *text != row.due.to_string()) else { return Ok(row.due) };
     match text.parse::<Date>() {
-        Ok(day) if day >= today => Ok(day.to_string()),
+        Ok(day) if day >= today => Ok(day.into()),
         Ok(_) => Err(Refusal::Field { field: "due", reason: FieldFault::Past }),
         Err(_) => Err(Refusal::Field { field: "due", reason: FieldFault::Unknown }),
     }
@@ -197,11 +199,11 @@ pub fn assign_issue(
         &summary,
     )?;
 
-    let details = [("party", party.as_str().into()), ("due", due.as_str().into())];
+    let details = [("party", party.as_str().into()), ("due", due.to_string().into())];
     take_downs::keep_replaced_summary(ctx, access, &row, &summary)?;
 
     let mut handling_record = HandlingRecord::parse(&row)?;
-    handling_record.first_due = Some(find_first_due(ctx, &row, handling_record.first_due.take())?);
+    handling_record.first_due = Some(find_first_due(ctx, &row, handling_record.first_due)?.into());
     row.handling = handling_record.to_json()?;
     row.summary = Some(summary);
     row.party = Some(party);

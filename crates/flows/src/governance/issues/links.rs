@@ -2,6 +2,7 @@
 //! checks the list that an issue objects to.
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{BoardEntryId, CommunityId, MeetingId, NamedListId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::Purpose;
 use yepiao_store::governance::issue::Issue;
@@ -49,27 +50,27 @@ pub struct Link {
 pub struct LinkTarget {
     pub stage: LinkStage,
     /// For a meeting, the id of its newest board entry.
-    pub entry: Option<String>,
+    pub entry: Option<BoardEntryId>,
 }
 
 /// Returns `None` if the link's target does not exist in this community.
 pub(super) fn find_target(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     link: &Link,
 ) -> Result<Option<LinkTarget>> {
     let stage = match link.kind {
-        LinkKind::Meeting => return find_meeting_target(ctx, community, &link.id),
-        LinkKind::List => find_list_stage(ctx, community, &link.id)?,
-        LinkKind::Poll => find_poll_stage(ctx, community, &link.id)?,
+        LinkKind::Meeting => return find_meeting_target(ctx, community, &MeetingId::new(&link.id)),
+        LinkKind::List => find_list_stage(ctx, community, &NamedListId::new(&link.id))?,
+        LinkKind::Poll => find_poll_stage(ctx, community, &PollId::new(&link.id))?,
     };
     Ok(stage.map(|stage| LinkTarget { stage, entry: None }))
 }
 
 fn find_meeting_target(
     ctx: &mut Context<'_>,
-    community: &str,
-    id: &str,
+    community: &CommunityId,
+    id: &MeetingId,
 ) -> Result<Option<LinkTarget>> {
     let Some(row) = meeting::find(ctx.conn, community, id)? else { return Ok(None) };
     let stage = match row.state {
@@ -83,7 +84,7 @@ fn find_meeting_target(
 }
 
 /// Returns `None` for a petition, because staff must not learn that it exists.
-fn find_list_stage(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Option<LinkStage>> {
+fn find_list_stage(ctx: &mut Context<'_>, community: &CommunityId, id: &NamedListId) -> Result<Option<LinkStage>> {
     let row =
         named_list::by_id(ctx.conn, community, id)?.filter(|row| row.purpose != Purpose::Petition);
     Ok(row.map(|row| match row.state {
@@ -94,8 +95,8 @@ fn find_list_stage(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<O
     }))
 }
 
-fn find_poll_stage(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Option<LinkStage>> {
-    let row = poll::by_id(ctx.conn, id)?.filter(|row| row.community_id == community);
+fn find_poll_stage(ctx: &mut Context<'_>, community: &CommunityId, id: &PollId) -> Result<Option<LinkStage>> {
+    let row = poll::by_id(ctx.conn, id)?.filter(|row| row.community_id == *community);
     Ok(row.map(|row| match row.state {
         Phase::Cancelled => LinkStage::Cancelled,
         _ if row.public_since.is_none() => LinkStage::Preparing,
@@ -105,13 +106,13 @@ fn find_poll_stage(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<O
 }
 
 /// Fails with [`Error::NotFound`] unless staff can see this list.
-pub fn check_list_exists(ctx: &mut Context<'_>, community: &str, list: &str) -> Result<()> {
+pub fn check_list_exists(ctx: &mut Context<'_>, community: &CommunityId, list: &NamedListId) -> Result<()> {
     find_list_stage(ctx, community, list)?.map(drop).ok_or(Error::NotFound)
 }
 
 /// Fails with [`Error::NotFound`] unless this list is public. A closed list still accepts
 /// objections, because a neighbour may first hear of a project, such as a lift, from the result.
-pub fn check_list_is_public(ctx: &mut Context<'_>, community: &str, list: &str) -> Result<()> {
+pub fn check_list_is_public(ctx: &mut Context<'_>, community: &CommunityId, list: &NamedListId) -> Result<()> {
     find_list_stage(ctx, community, list)?
         .filter(|stage| *stage != LinkStage::Preparing)
         .map(drop)

@@ -20,6 +20,8 @@ use std::collections::HashMap;
 
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
+use yepiao_store::StoredDate;
+use yepiao_store::ids::{CommunityId, IssueId, NamedListId};
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::relay::Enterer;
 use yepiao_store::accounts::community;
@@ -72,7 +74,7 @@ pub struct HandlingRecord {
     /// The deadline that the issue had when it was raised. It is recorded when the issue is
     /// accepted.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub first_due: Option<String>,
+    pub first_due: Option<StoredDate>,
     /// When the reporter last added to the text.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub added_at: Option<Millis>,
@@ -99,7 +101,7 @@ pub struct IssueProgress {
     /// Whether the issue would be overdue under its original deadline.
     pub is_past_first_due: bool,
     /// The deadline that the issue had when it was raised, if staff have changed it.
-    pub first_due: Option<String>,
+    pub first_due: Option<Date>,
     pub added_at: Option<Millis>,
     pub withdrawn_at: Option<Millis>,
     /// The take-downs, keyed by reply position. Key 0 refers to the summary.
@@ -120,7 +122,7 @@ pub struct IssueCount {
     pub withdrawn: i64,
 }
 
-fn storage_locations(id: &str) -> Locations<'_> {
+fn storage_locations(id: &IssueId) -> Locations<'_> {
     [StorageLocation(PERSON_COLUMN, id), StorageLocation(TEXT_COLUMN, id)]
 }
 
@@ -128,28 +130,28 @@ fn decrypt_statement(ctx: &Context<'_>, issue: &Issue) -> Result<Statement> {
     Statement::open(ctx, storage_locations(&issue.id), &issue.person, &issue.text)
 }
 
-fn load_today(ctx: &mut Context<'_>, community_id: &str) -> Result<Date> {
+fn load_today(ctx: &mut Context<'_>, community_id: &CommunityId) -> Result<Date> {
     let community = community::by_id(ctx.conn, community_id)?.ok_or(Error::NotFound)?;
     communities::local_date(&community, ctx.now)
 }
 
 /// Selects the objections to `list`, or the community's general issues if `list` is `None`.
-fn public_scope(list: Option<&str>) -> IssueScope<'_> {
+fn public_scope(list: Option<&NamedListId>) -> IssueScope<'_> {
     list.map_or(IssueScope::Estate, IssueScope::List)
 }
 
 /// Counts the objections to `list`, or the community's general issues if `list` is `None`.
 pub fn count_issues(
     ctx: &mut Context<'_>,
-    community: &str,
-    list: Option<&str>,
+    community: &CommunityId,
+    list: Option<&NamedListId>,
 ) -> Result<IssueCount> {
     count_in_scope(ctx, community, public_scope(list))
 }
 
 fn count_in_scope(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     scope: IssueScope<'_>,
 ) -> Result<IssueCount> {
     let mut count_state =
@@ -175,8 +177,8 @@ fn count_in_scope(
 /// and a flood of them would hide the others.
 pub fn list_public_page(
     ctx: &mut Context<'_>,
-    community: &str,
-    list: Option<&str>,
+    community: &CommunityId,
+    list: Option<&NamedListId>,
     before: i64,
     limit: i64,
 ) -> Result<Vec<Issue>> {
@@ -195,7 +197,7 @@ pub fn list_public_page(
 pub fn list_staff_page(
     ctx: &mut Context<'_>,
     access: &IssueAccess,
-    list: Option<&str>,
+    list: Option<&NamedListId>,
     is_closed: Option<bool>,
     before: i64,
     limit: i64,
@@ -216,7 +218,7 @@ pub fn list_staff_page(
 }
 
 /// Returns an issue for the public, in any state.
-pub fn find_public_issue(ctx: &mut Context<'_>, community: &str, number: i64) -> Result<Issue> {
+pub fn find_public_issue(ctx: &mut Context<'_>, community: &CommunityId, number: i64) -> Result<Issue> {
     communities::load_public(ctx, community)?;
     issue::by_number(ctx.conn, community, number)?.ok_or(Error::NotFound)
 }
@@ -231,18 +233,18 @@ pub fn find_issue(ctx: &mut Context<'_>, access: &IssueAccess, number: i64) -> R
 
 /// The deadline that an issue had when it was raised. Older issues have no record of it, so it is
 /// calculated again.
-fn find_first_due(ctx: &mut Context<'_>, row: &Issue, recorded: Option<String>) -> Result<String> {
+fn find_first_due(ctx: &mut Context<'_>, row: &Issue, recorded: Option<StoredDate>) -> Result<Date> {
+    let due = Date::from(row.due);
     if recorded.is_some() || row.state == IssueState::New {
-        return Ok(recorded.unwrap_or_else(|| row.due.clone()));
+        return Ok(recorded.map_or(due, Date::from));
     }
 
     let estate = community::by_id(ctx.conn, &row.community_id)?.ok_or(Error::NotFound)?;
     let statutory_deadline = law::of_community(&estate)?
         .due(Duty::AnswerIssue, communities::local_date(&estate, row.at)?);
     Ok(statutory_deadline
-        .map(|day| day.to_string())
-        .filter(|day| *day < row.due)
-        .unwrap_or_else(|| row.due.clone()))
+        .filter(|day| *day < due)
+        .unwrap_or(due))
 }
 
 pub fn is_withdrawn(row: &Issue) -> bool {
@@ -252,8 +254,9 @@ pub fn is_withdrawn(row: &Issue) -> bool {
 pub fn load_progress(ctx: &mut Context<'_>, row: Issue) -> Result<IssueProgress> {
     let HandlingRecord { replies, links, first_due, added_at, withdrawn_at, .. } =
         HandlingRecord::parse(&row)?;
+    let due = Date::from(row.due);
     let first_due =
-        Some(find_first_due(ctx, &row, first_due)?).filter(|first_due| *first_due != row.due);
+        Some(find_first_due(ctx, &row, first_due)?).filter(|first_due| *first_due != due);
     let take_downs = take_downs::load_marks(ctx, &row.id)?;
 
     // The same condition as in `issue::load_overdue_backlog`.
@@ -261,11 +264,10 @@ pub fn load_progress(ctx: &mut Context<'_>, row: Issue) -> Result<IssueProgress>
         row.state == IssueState::New || (row.state == IssueState::Open && row.list_id.is_none());
     let today = awaits_answer
         .then(|| load_today(ctx, &row.community_id))
-        .transpose()?
-        .map(|day| day.to_string());
-    let is_past = |due: &String| today.as_ref().is_some_and(|today| due < today);
-    let is_overdue = is_past(&row.due);
-    let is_past_first_due = first_due.as_ref().is_some_and(is_past);
+        .transpose()?;
+    let is_past = |due: Date| today.is_some_and(|today| due < today);
+    let is_overdue = is_past(due);
+    let is_past_first_due = first_due.is_some_and(is_past);
 
     let mut links_with_targets = Vec::new();
     for link in links {
@@ -293,18 +295,18 @@ pub fn load_progress(ctx: &mut Context<'_>, row: Issue) -> Result<IssueProgress>
 /// issues.
 pub(crate) fn load_backlogs(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
 ) -> Result<[yepiao_store::upkeep::task::Backlog; 3]> {
-    let today = load_today(ctx, community)?.to_string();
+    let today = load_today(ctx, community)?.into();
     Ok([
         issue::load_backlog(ctx.conn, community, IssueScope::All, IssueState::New)?,
         issue::load_backlog(ctx.conn, community, IssueScope::Estate, IssueState::Open)?,
-        issue::load_overdue_backlog(ctx.conn, community, &today)?,
+        issue::load_overdue_backlog(ctx.conn, community, today)?,
     ])
 }
 
 /// Erases the reporter's details, text and photos. The published summary and replies are kept.
-pub(crate) fn erase_personal_data(ctx: &mut Context<'_>, id: &str) -> Result<()> {
+pub(crate) fn erase_personal_data(ctx: &mut Context<'_>, id: &IssueId) -> Result<()> {
     let [person, text] = Statement::erased().seal(ctx, storage_locations(id))?;
     issue::erase(ctx.conn, id, &person, &text)?;
     raiser::delete(ctx.conn, id)?;
@@ -314,8 +316,8 @@ pub(crate) fn erase_personal_data(ctx: &mut Context<'_>, id: &str) -> Result<()>
 /// Restores a reply's text. `position` counts from 1. The community must be locked.
 pub(super) fn restore_reply_text(
     ctx: &mut Context<'_>,
-    community: &str,
-    id: &str,
+    community: &CommunityId,
+    id: &IssueId,
     position: i64,
     text: String,
 ) -> Result<()> {

@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use yepiao_store::ids::{CommunityId, IssueId};
 use yepiao_store::accounts::community;
 use yepiao_store::governance::issue::{self, IssueState};
 use yepiao_store::owners::raiser::StatementKind;
@@ -24,10 +25,11 @@ pub struct OwnIssue {
 }
 
 /// The owner's issues and objections to lists, newest first.
-pub fn list_own(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result<Vec<OwnIssue>> {
+pub fn list_own(ctx: &mut Context<'_>, community: &CommunityId, owner: &Owner) -> Result<Vec<OwnIssue>> {
     let ids = raisers::list_own_ids(ctx, community, owner, StatementKind::Issue)?;
+    let ids: Vec<IssueId> = ids.into_iter().map(IssueId::new).collect();
     let mut rows =
-        issue::list_by_ids(ctx.conn, &ids.iter().map(String::as_str).collect::<Vec<_>>())?;
+        issue::list_by_ids(ctx.conn, &ids.iter().collect::<Vec<_>>())?;
     rows.sort_by_key(|row| Reverse(row.number));
 
     let open = |row| {
@@ -40,7 +42,7 @@ pub fn list_own(ctx: &mut Context<'_>, community: &str, owner: &Owner) -> Result
 /// Adds a follow-up to the owner's open issue. Withdrawing an objection closes it permanently.
 pub fn add_to_issue(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     owner: &Owner,
     number: i64,
     addition: &Addition,

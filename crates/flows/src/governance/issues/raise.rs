@@ -1,5 +1,6 @@
 //! Lets a visitor raise an issue or object to a list, and add photos.
 
+use yepiao_store::ids::{CommunityId, IssueId, NamedListId};
 use yepiao_assembly::duties::Duty;
 use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::community;
@@ -25,7 +26,7 @@ const MAX_WAITING_PHOTO_BYTES: i64 = 256 << 20;
 
 pub struct IssueInput {
     /// The id of the named list, if the issue is an objection to one.
-    pub list: Option<String>,
+    pub list: Option<NamedListId>,
     pub statement: Statement,
     /// The details that the property company may see, as names of [`ReporterDetail`] variants.
     pub shares: Vec<String>,
@@ -35,7 +36,7 @@ pub struct IssueInput {
 /// issue that is not accepted yet gets the existing number and a new secret.
 pub fn submit_issue(
     ctx: &mut Context<'_>,
-    community_id: &str,
+    community_id: &CommunityId,
     input: &IssueInput,
     submitter: Submitter,
 ) -> Result<(i64, Zeroizing<String>)> {
@@ -74,7 +75,7 @@ pub fn submit_issue(
     }
 
     // Each list has its own limit, so that a flood of other issues cannot block an objection.
-    let scope = input.list.as_deref().map_or(IssueScope::Estate, IssueScope::List);
+    let scope = input.list.as_ref().map_or(IssueScope::Estate, IssueScope::List);
     if !submitter.may_submit(
         issue::load_backlog(ctx.conn, community_id, scope, IssueState::New)?.0,
         MAX_UNANSWERED,
@@ -87,7 +88,7 @@ pub fn submit_issue(
         .due(Duty::AnswerIssue, today)
         .ok_or(Fault::Impossible("no period for issues"))?;
 
-    let id = ctx.new_id();
+    let id: IssueId = ctx.new_id();
     let [person, text] = statement.seal(ctx, storage_locations(&id))?;
     let row = Issue {
         id,
@@ -102,7 +103,7 @@ pub fn submit_issue(
         secret_digest,
         state: IssueState::New,
         party: None,
-        due: due_day.to_string(),
+        due: due_day.into(),
         summary: None,
         handling: handling_record,
         erase_at: Some(expiry::issue_erasure_time(ctx.now)),
@@ -125,7 +126,7 @@ pub fn submit_issue(
 /// gives the same error as an unknown number.
 pub fn authorize_photo_upload(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     number: i64,
     secret: &str,
 ) -> Result<Issue> {
@@ -139,7 +140,7 @@ pub fn authorize_photo_upload(
 /// Adds a photo, unless the issue already has the same one.
 pub fn add_photo(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     number: i64,
     secret: &str,
     photo: &SanitisedFile,

@@ -6,6 +6,7 @@
 use std::collections::HashSet;
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::IdentityCheckId;
 use yepiao_assembly::list::Status;
 use yepiao_election::language::Text;
 
@@ -58,8 +59,8 @@ impl CheckedResponses {
     }
 }
 
-fn find_device(line: &RankedLine) -> Option<&str> {
-    line.content.sender.as_ref()?.device.as_deref()
+fn find_device(line: &RankedLine) -> Option<&IdentityCheckId> {
+    line.content.sender.as_ref()?.device.as_ref()
 }
 
 /// Refuses a checked owner if the voter has already responded from another phone. The owner can

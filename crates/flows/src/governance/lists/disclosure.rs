@@ -155,8 +155,8 @@ fn compare_electorates(
         .count();
 
     let mut find_number = |electorate: &Electorate| -> Result<i64> {
-        let version =
-            roll::by_id(ctx.conn, community, electorate.roll_id.as_deref().unwrap_or_default())?;
+        let Some(id) = &electorate.roll_id else { return Ok(0) };
+        let version = roll::by_id(ctx.conn, community, id)?;
         Ok(version.map_or(0, |version| version.number))
     };
     let roll_versions = find_number(at_end)?.abs_diff(find_number(published)?);

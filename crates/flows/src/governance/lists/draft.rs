@@ -1,5 +1,6 @@
 //! Drafts of named lists. The staff can change or delete a list until it is published.
 
+use yepiao_store::ids::CommunityId;
 use yepiao_assembly::english::english_part;
 use yepiao_assembly::list::{Content, Purpose, Question};
 use yepiao_assembly::pasted::clean_document;
@@ -93,7 +94,7 @@ pub(super) fn check_is_draft(list: &NamedList) -> Result<(), Refusal> {
 
 fn validate_content(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     purpose: Purpose,
     input: Content,
 ) -> Result<Content> {

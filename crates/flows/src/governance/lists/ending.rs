@@ -1,5 +1,6 @@
 //! Closes or cancels a list. A list also closes automatically when its late entry period ends.
 
+use yepiao_store::ids::{AccountId, CommunityId, NamedListId};
 use yepiao_assembly::board::{EntryKind, Origin};
 use yepiao_assembly::list::disclosure::{Ending, HeadCount};
 use yepiao_assembly::list::result::{write_cancellation, write_result};
@@ -42,12 +43,12 @@ pub fn find_entry_end(list: &NamedList, now: Millis) -> Option<Millis> {
 }
 
 /// Returns the community id and list id of each list that is due for [`close_due_list`].
-pub fn list_due(ctx: &mut Context<'_>) -> Result<Vec<(String, String)>> {
+pub fn list_due(ctx: &mut Context<'_>) -> Result<Vec<(CommunityId, NamedListId)>> {
     Ok(named_list::list_due(ctx.conn, ctx.now)?)
 }
 
 /// Locks a list and closes it, unless another transaction already has.
-pub fn close_due_list(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<()> {
+pub fn close_due_list(ctx: &mut Context<'_>, community: &CommunityId, id: &NamedListId) -> Result<()> {
     // Posting the result needs the community lock. Take it first, in the same order as erasure.
     community::lock(ctx.conn, community)?;
     let mut list = lists::lock_unchecked(ctx, community, id)?;
@@ -129,7 +130,7 @@ pub fn close_list(
 /// Stores, posts and logs a list's result. `account` is `None` if the list closes automatically.
 fn finish(
     ctx: &mut Context<'_>,
-    account: Option<&str>,
+    account: Option<&AccountId>,
     list: &mut NamedList,
     tally: &Tally,
     ending: Ending,
@@ -162,7 +163,7 @@ pub(crate) fn write_entry(ctx: &mut Context<'_>, list: &NamedList) -> Result<(St
     Ok((title, lines.join("\n")))
 }
 
-fn post_entry(ctx: &mut Context<'_>, account: Option<&str>, list: &NamedList) -> Result<()> {
+fn post_entry(ctx: &mut Context<'_>, account: Option<&AccountId>, list: &NamedList) -> Result<()> {
     let (title, text) = write_entry(ctx, list)?;
     let has_verdict = list.figures.totals.as_ref().is_some_and(|totals| totals.verdict.is_some());
     let entry = NewEntry {

@@ -5,6 +5,7 @@
 
 use std::collections::HashMap;
 
+use yepiao_store::ids::OwnerId;
 use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::list::{Purpose, Status, Way};
 use yepiao_assembly::search::Search;
@@ -107,7 +108,7 @@ fn build_households(
     voters: &[(usize, &ListVoter)],
     lines: &[RankedLine],
 ) -> Result<Vec<Household>> {
-    let holders: Vec<String> =
+    let holders: Vec<OwnerId> =
         voters.iter().flat_map(|(_, voter)| voter.holders.iter().cloned()).collect();
     let phones = rolls::load_sms_numbers(ctx, access.community(), &holders)?;
 

@@ -1,6 +1,7 @@
 //! Builds a list's `evidence.zip`. The public version contains only hashes of the responses, while
 //! the full version allows a recount.
 
+use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_election::evidence::file::{Contents, FullListFiles, ListFiles};
 use yepiao_election::log::note::Note;
 use yepiao_election::time::MINUTE_MS;
@@ -65,7 +66,7 @@ fn pack(
     let community = &list.row.community_id;
     let board_files = end
         .entry_id
-        .as_deref()
+        .as_ref()
         .map(|entry| board::evidence::load_board_files(ctx, community, entry))
         .transpose()?;
     let list_files = ListFiles { full, ..to_public_files(ctx, list, end)? };
@@ -95,8 +96,8 @@ pub fn load_public_form(ctx: &mut Context<'_>, list: &NamedList) -> Result<Vec<u
 /// Returns the public evidence for a list's result, or `None` if an older release closed the list.
 pub fn find_result_file(
     ctx: &mut Context<'_>,
-    community: &str,
-    id: &str,
+    community: &CommunityId,
+    id: &NamedListId,
 ) -> Result<Option<Vec<u8>>> {
     let list = lists::load_public(ctx, community, id)?;
     list.figures.end.is_some().then(|| load_public_form(ctx, &list)).transpose()

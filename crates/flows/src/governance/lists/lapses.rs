@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_assembly::list::{Purpose, Status};
 use yepiao_election::roll::Roll;
 
@@ -14,9 +15,9 @@ use crate::{Context, Result};
 /// lookup keys of its right holders.
 pub(crate) fn count_lapsing_responses(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     roll: &Roll,
-    holder_keys: &[String],
+    holder_keys: &[OwnerId],
 ) -> Result<u64> {
     let mut running =
         lists::list_newest(ctx, community, |row| lists::is_public(row) && row.ended_at.is_none())?;
@@ -41,7 +42,7 @@ pub(crate) fn count_lapsing_responses(
             ctx,
             &version.id,
             roll,
-            &|holder| holder_keys.get(holder).map(String::as_str),
+            &|holder| holder_keys.get(holder),
             extent,
         )?;
 

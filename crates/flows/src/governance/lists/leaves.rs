@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, HashMap};
 
 use rand_core::Rng as _;
+use yepiao_store::ids::{FileId, ListLineId};
 use yepiao_assembly::list::{Content, Question};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::evidence::list::{
@@ -48,7 +49,7 @@ pub(super) fn build_opening(NamedList { row, content, figures }: &NamedList) -> 
         allows_several: question.allows_several,
     };
     Ok(Opening {
-        list: row.id.clone(),
+        list: row.id.to_string(),
         purpose: row.purpose,
         subject: content.subject,
         extent: content.extent.clone(),
@@ -73,13 +74,13 @@ pub(super) fn build_leaves<'l>(
     ctx: &mut Context<'_>,
     list: &NamedList,
     lines: impl IntoIterator<Item = (&'l LineRow, &'l LineContent)>,
-    evidence_by_line: &HashMap<String, Evidence>,
+    evidence_by_line: &HashMap<ListLineId, Evidence>,
 ) -> Result<Vec<LineLeaf>> {
     let has_scans = evidence_by_line.values().any(|evidence| evidence.scan.is_some());
     let files = if has_scans { scans::list_scans(ctx, list)? } else { Vec::new() };
-    let scan_digests: HashMap<&str, Digest> = files
+    let scan_digests: HashMap<&FileId, Digest> = files
         .iter()
-        .filter_map(|file| Some((file.id.as_str(), file.digest.parse().ok()?)))
+        .filter_map(|file| Some((&file.id, file.digest.parse().ok()?)))
         .collect();
 
     let mut leaves = BTreeMap::new();
@@ -92,7 +93,7 @@ pub(super) fn build_leaves<'l>(
             .unwrap_or_else(|| ctx.vault.keyed_digest("list_line_salt", &[&row.id]));
         let evidence = evidence_by_line.get(&row.id);
         let scan =
-            evidence.and_then(|evidence| scan_digests.get(evidence.scan.as_deref()?)).copied();
+            evidence.and_then(|evidence| scan_digests.get(evidence.scan.as_ref()?)).copied();
         leaves.insert(row.number, to_leaf(row, content.clone(), salt, evidence, scan));
     }
 
@@ -124,7 +125,7 @@ fn to_leaf(
         voter: row.voter.clone(),
         units,
         names,
-        holders,
+        holders: holders.into_iter().map(String::from).collect(),
         area,
         answers: statement.answers.iter().map(|answer| answer.options().to_vec()).collect(),
         comment: statement
@@ -134,10 +135,10 @@ fn to_leaf(
         way,
         signed_at: row.signed_at,
         recorded_at: row.recorded_at,
-        entered_by: row.entered_by.clone(),
+        entered_by: row.entered_by.clone().map(String::from),
         corrects,
         sender: sender.map(|Sender { holder, name, phone, is_number_changed, .. }| LineSender {
-            holder,
+            holder: holder.into(),
             name,
             phone,
             is_number_changed,

@@ -3,6 +3,7 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{AccountId, FileId, IdentityCheckId, ListLineId, NamedListId, OwnerId};
 use yepiao_assembly::list::{
     self, Answer, Line, LineMark, Purpose, Signer, Source, Status, Totals, Way,
 };
@@ -50,7 +51,7 @@ pub struct Evidence {
     /// The signature drawn on the screen, as an SVG path in a 600 × 300 box.
     pub signature: Option<String>,
     /// The id of the scan of the signed sheet or the proxy authorisation.
-    pub scan: Option<String>,
+    pub scan: Option<FileId>,
     /// The name of the proxy who signed for the owner.
     pub agent: Option<String>,
 }
@@ -59,7 +60,7 @@ pub struct Evidence {
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Sender {
     /// The right holder's lookup key.
-    pub(super) holder: String,
+    pub(super) holder: OwnerId,
     pub(super) name: String,
     /// A keyed digest of the phone number.
     pub(super) phone: String,
@@ -71,7 +72,7 @@ pub struct Sender {
     pub(super) is_remembered: bool,
     /// The browser in which the owner was checked in person, if they did not sign in with a code.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub(super) device: Option<String>,
+    pub(super) device: Option<IdentityCheckId>,
 }
 
 /// The details entered for a petition signature, with flags that indicate how reliable it is.
@@ -100,7 +101,7 @@ pub struct NewLine {
     pub statement: Response,
     pub evidence: Evidence,
     /// The staff account that entered the response.
-    pub entered_by: Option<String>,
+    pub entered_by: Option<AccountId>,
     /// The number of the same voter's earlier response, if this response corrects a typing error in
     /// it.
     pub corrects: Option<i64>,
@@ -120,7 +121,7 @@ pub struct LineContent {
     pub(super) corrects: Option<i64>,
     /// The lookup keys of the right holders.
     #[serde(default)]
-    pub(super) holders: Vec<String>,
+    pub(super) holders: Vec<OwnerId>,
     /// Prevents guessing the response from its public hash. Responses from earlier releases have no
     /// salt.
     #[serde(default)]
@@ -134,7 +135,7 @@ pub struct LineContent {
 impl LineContent {
     /// The lookup keys and names of those who may have signed: the sender if that is known,
     /// otherwise all right holders.
-    pub(super) fn signers(&self) -> (&[String], &[String]) {
+    pub(super) fn signers(&self) -> (&[OwnerId], &[String]) {
         match &self.sender {
             Some(sender) => {
                 (std::slice::from_ref(&sender.holder), std::slice::from_ref(&sender.name))
@@ -201,7 +202,7 @@ impl RankedLine {
 
 /// The id of a stored response, and whether this call created it.
 pub struct AppendOutcome {
-    pub id: String,
+    pub id: ListLineId,
     pub is_new: bool,
 }
 
@@ -220,7 +221,7 @@ pub(crate) fn append_response(
     }
 
     let list_id = &list.row.id;
-    let id = ctx.vault.keyed_digest("list_line", &[list_id, &voter.key, &id]);
+    let id = ListLineId::new(ctx.vault.keyed_digest("list_line", &[list_id, &voter.key, &id]));
     if named_list::has_response(ctx.conn, &id)? {
         return Ok(AppendOutcome { id, is_new: false });
     }
@@ -282,7 +283,7 @@ pub(crate) fn append_response(
 /// the owner are counted separately, so that nobody else can use up the owner's allowance.
 fn check_response_limit(
     ctx: &mut Context<'_>,
-    list: &str,
+    list: &NamedListId,
     voter: &str,
     is_entered: bool,
     content: &LineContent,
@@ -565,7 +566,7 @@ pub fn load_current_totals(ctx: &mut Context<'_>, list: &NamedList) -> Result<To
 
 /// Returns the evidence of each response, by response id. The caller must have checked the
 /// permission.
-pub fn load_evidence(ctx: &mut Context<'_>, list: &NamedList) -> Result<HashMap<String, Evidence>> {
+pub fn load_evidence(ctx: &mut Context<'_>, list: &NamedList) -> Result<HashMap<ListLineId, Evidence>> {
     let rows = named_list::list_evidence(ctx.conn, &list.row.id)?;
     decrypt_evidence(ctx, rows)
 }
@@ -573,16 +574,16 @@ pub fn load_evidence(ctx: &mut Context<'_>, list: &NamedList) -> Result<HashMap<
 /// Like [`load_evidence`], for the few responses with these ids.
 pub(super) fn load_response_evidence(
     ctx: &mut Context<'_>,
-    ids: &[&str],
-) -> Result<HashMap<String, Evidence>> {
+    ids: &[&ListLineId],
+) -> Result<HashMap<ListLineId, Evidence>> {
     let rows = named_list::list_response_evidence(ctx.conn, ids)?;
     decrypt_evidence(ctx, rows)
 }
 
 fn decrypt_evidence(
     ctx: &Context<'_>,
-    rows: Vec<(String, String)>,
-) -> Result<HashMap<String, Evidence>> {
+    rows: Vec<(ListLineId, String)>,
+) -> Result<HashMap<ListLineId, Evidence>> {
     let mut evidence_by_line = HashMap::new();
     for (id, sealed_evidence) in rows {
         let evidence =
@@ -611,11 +612,11 @@ pub fn load_and_log_access(
     let electorate = Electorate::for_list(ctx, list)?;
     let lines = load_ranked_responses(ctx, list, &electorate)?;
 
-    let mut accounts: Vec<&str> =
-        lines.iter().filter_map(|line| line.row.entered_by.as_deref()).collect();
+    let mut accounts: Vec<&AccountId> =
+        lines.iter().filter_map(|line| line.row.entered_by.as_ref()).collect();
     accounts.sort_unstable();
     accounts.dedup();
-    let names: HashMap<String, String> = account::names(ctx.conn, &accounts)?.into_iter().collect();
+    let names: HashMap<AccountId, String> = account::names(ctx.conn, &accounts)?.into_iter().collect();
 
     let mut evidence_by_line = load_evidence(ctx, list)?;
     let mut details: Vec<LineDetails> = Vec::new();

@@ -29,6 +29,7 @@ pub mod voters;
 use std::collections::HashSet;
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{AccountId, CommunityId, NamedListId, RollId};
 use yepiao_assembly::duties::PhoneVotes;
 use yepiao_assembly::list::disclosure::{Disclosure, HeadCount};
 use yepiao_assembly::list::{Content, Purpose, State, Totals};
@@ -75,7 +76,7 @@ pub struct PublishedTotals {
     pub head_count: Option<HeadCount>,
     /// The roll version at publication. It is saved here when closing overwrites the row's version.
     #[serde(default)]
-    published_roll_id: Option<String>,
+    published_roll_id: Option<RollId>,
     /// Whether local law allowed voting by phone when the list was published.
     #[serde(default)]
     phone_votes: PhoneVotes,
@@ -139,8 +140,8 @@ impl NamedList {
     }
 
     /// The roll version at the time of publication.
-    fn published_roll_id(&self) -> Option<&str> {
-        self.figures.published_roll_id.as_deref().or(self.row.roll_id.as_deref())
+    fn published_roll_id(&self) -> Option<&RollId> {
+        self.figures.published_roll_id.as_ref().or(self.row.roll_id.as_ref())
     }
 
     /// Stores the changes as the next version. The list must be locked.
@@ -167,10 +168,10 @@ impl NamedList {
 /// Stores a new draft. The caller must have validated the content.
 pub(crate) fn insert_draft(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     purpose: Purpose,
     content: Content,
-    created_by: Option<&str>,
+    created_by: Option<&AccountId>,
 ) -> Result<NamedList> {
     let row = ListRow {
         id: ctx.new_id(),
@@ -182,7 +183,7 @@ pub(crate) fn insert_draft(
         roll_id: None,
         opens_at: None,
         closes_at: None,
-        created_by: created_by.map(str::to_owned),
+        created_by: created_by.cloned(),
         created_at: ctx.now,
         published_at: None,
         ended_at: None,
@@ -197,8 +198,8 @@ pub(crate) fn insert_draft(
 /// Loads a list of any purpose, including a petition. It checks no permission.
 pub(crate) fn load_unchecked(
     ctx: &mut Context<'_>,
-    community: &str,
-    id: &str,
+    community: &CommunityId,
+    id: &NamedListId,
 ) -> Result<NamedList> {
     NamedList::from_row(named_list::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?)
 }
@@ -206,8 +207,8 @@ pub(crate) fn load_unchecked(
 /// Like [`load_unchecked`], and locks the list until the transaction ends.
 pub(crate) fn lock_unchecked(
     ctx: &mut Context<'_>,
-    community: &str,
-    id: &str,
+    community: &CommunityId,
+    id: &NamedListId,
 ) -> Result<NamedList> {
     named_list::lock(ctx.conn, community, id)?;
     load_unchecked(ctx, community, id)
@@ -229,7 +230,7 @@ fn require_visible(list: NamedList, is_visible: fn(&ListRow) -> bool) -> Result<
 pub fn load_for_staff(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &NamedListId,
 ) -> Result<NamedList> {
     require_visible(load_unchecked(ctx, access.community(), id)?, is_visible_to_staff)
 }
@@ -239,7 +240,7 @@ pub fn load_for_staff(
 pub fn lock_for_staff(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &NamedListId,
 ) -> Result<NamedList> {
     if named_list::by_id(ctx.conn, access.community(), id)?
         .is_some_and(|row| ending::is_due(&row, ctx.now))
@@ -254,7 +255,7 @@ pub fn lock_for_staff(
 pub fn lock_for_ending(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &NamedListId,
 ) -> Result<NamedList> {
     community::lock(ctx.conn, access.community())?;
     let mut list =
@@ -264,14 +265,14 @@ pub fn lock_for_ending(
 }
 
 /// Loads a list that everybody may see.
-pub fn load_public(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<NamedList> {
+pub fn load_public(ctx: &mut Context<'_>, community: &CommunityId, id: &NamedListId) -> Result<NamedList> {
     communities::load_public(ctx, community)?;
     require_visible(load_unchecked(ctx, community, id)?, is_public)
 }
 
 fn list_newest(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     is_visible: fn(&ListRow) -> bool,
 ) -> Result<Vec<NamedList>> {
     named_list::list_by_community(ctx.conn, community)?
@@ -288,7 +289,7 @@ pub fn list_for_staff(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result
 }
 
 /// The lists that everybody may see, newest first.
-pub fn list_public(ctx: &mut Context<'_>, community: &str) -> Result<Vec<NamedList>> {
+pub fn list_public(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<NamedList>> {
     communities::load_public(ctx, community)?;
     list_newest(ctx, community, is_public)
 }
@@ -296,8 +297,8 @@ pub fn list_public(ctx: &mut Context<'_>, community: &str) -> Result<Vec<NamedLi
 /// Returns the title and the file of an attachment of a public list.
 pub fn find_public_attachment(
     ctx: &mut Context<'_>,
-    community: &str,
-    id: &str,
+    community: &CommunityId,
+    id: &NamedListId,
     digest: &str,
 ) -> Result<(String, File)> {
     let list = load_public(ctx, community, id)?;
@@ -314,13 +315,13 @@ pub fn find_public_attachment(
 /// The digests of all lists' attachments, except for the lists whose ids are in `erased_ids`.
 pub(crate) fn list_attachment_digests(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     erased_ids: &HashSet<String>,
 ) -> Result<HashSet<String>> {
     let mut digests = HashSet::new();
     for row in named_list::list_by_community(ctx.conn, community)?
         .into_iter()
-        .filter(|row| !erased_ids.contains(&row.id))
+        .filter(|row| !erased_ids.contains(row.id.as_str()))
     {
         digests.extend(
             NamedList::from_row(row)?.content.annexes.iter().map(|annex| annex.sha256.to_string()),
@@ -331,7 +332,7 @@ pub(crate) fn list_attachment_digests(
 
 /// Erases the names, salts, signatures and scans of a list. Its text, its totals, its signed tally
 /// and the published comments stay.
-pub(crate) fn erase_personal_data(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<()> {
+pub(crate) fn erase_personal_data(ctx: &mut Context<'_>, community: &CommunityId, id: &NamedListId) -> Result<()> {
     named_list::lock(ctx.conn, community, id)?;
     list_share::erase_payers(ctx.conn, id)?;
     scans::delete_all(ctx, id)?;

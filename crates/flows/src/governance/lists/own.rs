@@ -1,5 +1,6 @@
 //! Lets a signed-in owner respond to a list and see their own response.
 
+use yepiao_store::ids::{IdentityCheckId, OwnerId};
 use yepiao_assembly::list::disclosure::DAYS_BEFORE_PUBLICATION;
 use yepiao_assembly::list::{Purpose, Way};
 use yepiao_assembly::roll_import::typed;
@@ -133,26 +134,26 @@ fn identify_sender(
     let number = rolls::find_sms_number(ctx, &list.row.community_id, owner.phone_holder())?
         .unwrap_or_default();
 
-    let is_same_roll = list.published_roll_id() == electorate.roll_id.as_deref();
+    let is_same_roll = list.published_roll_id() == electorate.roll_id.as_ref();
     // Removing an owner's number sends their codes to a co-owner's.
     let used_new_number = owner.check.is_none()
         && (has_new_phone_number(ctx, list, &owner.holder)?
             || owner
                 .phone_lender
-                .as_deref()
+                .as_ref()
                 .map_or(Ok(false), |lender| has_new_phone_number(ctx, list, lender))?);
     let is_number_changed = used_new_number
         || !(is_same_roll || held_at_publication(ctx, list, voter, owner, &number)?);
 
     // Owners who were checked in person may have no number, and must not appear to share a phone.
-    let source = owner.checked_device().unwrap_or(number.as_str());
+    let source = owner.checked_device().map_or(number.as_str(), IdentityCheckId::as_str);
     Ok(Sender {
         holder: owner.holder.clone(),
         name: owner.name.as_str().to_owned(),
         phone: ctx.vault.keyed_digest("list_phone", &[list.row.id.as_str(), source]),
         is_number_changed,
         is_remembered: owner.is_remembered,
-        device: owner.checked_device().map(str::to_owned),
+        device: owner.checked_device().cloned(),
     })
 }
 
@@ -161,7 +162,7 @@ fn identify_sender(
 /// A number that the owner had shortly before publication does not count as new. Otherwise staff
 /// could swap in their own number just before publishing, and the owner's real number would be
 /// flagged when it was restored.
-fn has_new_phone_number(ctx: &mut Context<'_>, list: &NamedList, holder: &str) -> Result<bool> {
+fn has_new_phone_number(ctx: &mut Context<'_>, list: &NamedList, holder: &OwnerId) -> Result<bool> {
     let community = &list.row.community_id;
     let published_at = list.row.published_at.unwrap_or(ctx.now);
     let earlier = add_days(published_at, DAYS_BEFORE_PUBLICATION.saturating_neg());
@@ -192,7 +193,7 @@ fn held_at_publication(
             // Correcting an ID number changes the key, so also match by name. Staff can enter any
             // name, so the phone number must match too.
             has_held = has_held
-                || key == owner.phone_holder()
+                || key == *owner.phone_holder()
                 || (typed::name(&earlier.name) == typed::name(&owner.name)
                     && rolls::find_sms_number(ctx, community, &key)?
                         .is_some_and(|known| known.as_str() == number)

@@ -3,6 +3,7 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use yepiao_store::ids::{CommunityId, ListLineId, NamedListId};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::evidence::list::{LineLeaf, LineReceipt, Purpose, Restore};
 use yepiao_election::log::note::Note;
@@ -45,7 +46,7 @@ fn load_leaves(
     list: &NamedList,
     lines: &[(&LineRow, &LineContent)],
 ) -> Result<Vec<LineLeaf>> {
-    let ids: Vec<&str> = lines.iter().map(|(row, _)| row.id.as_str()).collect();
+    let ids: Vec<&ListLineId> = lines.iter().map(|(row, _)| &row.id).collect();
     let evidence_by_line = lines::load_response_evidence(ctx, &ids)?;
     leaves::build_leaves(ctx, list, lines.iter().copied(), &evidence_by_line)
 }
@@ -72,7 +73,7 @@ pub fn issue_receipts(
         let number = leaf.number;
         let hash = leaves::hash_response(&leaf)?;
         let receipt = LineReceipt {
-            list: list.row.id.clone(),
+            list: list.row.id.to_string(),
             opening,
             number,
             hash,
@@ -92,7 +93,7 @@ pub fn issue_receipts(
 /// exists.
 pub fn find_place(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     encoded_note: &str,
 ) -> Result<ReceiptPlace> {
     let signer = derive_signer(ctx.vault, community).ok();
@@ -102,7 +103,7 @@ pub fn find_place(
     let receipt =
         note.and_then(|note| LineReceipt::parse(note.text())).ok_or(Refusal::ReceiptUnknown)?;
 
-    let list = lists::load_unchecked(ctx, community, &receipt.list)?;
+    let list = lists::load_unchecked(ctx, community, &NamedListId::new(&receipt.list))?;
     // A restore can turn a list back into a draft.
     list.row.published_at.ok_or(Error::NotFound)?;
     let restores = signed_end::list_restores(ctx, &list)?;

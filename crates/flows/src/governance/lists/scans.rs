@@ -1,6 +1,7 @@
 //! Scans of signed sheets and proxy authorisations. One scan can be the evidence for many
 //! responses. Staff cannot delete scans.
 
+use yepiao_store::ids::{FileId, NamedListId};
 use yepiao_store::base::file::File;
 use zeroize::Zeroizing;
 
@@ -9,7 +10,7 @@ use crate::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::governance::lists::{NamedList, steps, trace};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
-const fn file_owner(list: &str) -> Owner<'_> {
+fn file_owner(list: &NamedListId) -> Owner<'_> {
     Owner(Kind::ListScan, list)
 }
 
@@ -47,7 +48,7 @@ pub fn load_and_log_access(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     list: &NamedList,
-    id: &str,
+    id: &FileId,
 ) -> Result<(File, Zeroizing<Vec<u8>>)> {
     list.check_not_erased(ctx)?;
     let scan = files::open(ctx, file_owner(&list.row.id), id)?;
@@ -55,6 +56,6 @@ pub fn load_and_log_access(
     Ok(scan)
 }
 
-pub(super) fn delete_all(ctx: &mut Context<'_>, list: &str) -> Result<()> {
+pub(super) fn delete_all(ctx: &mut Context<'_>, list: &NamedListId) -> Result<()> {
     files::delete_all(ctx, file_owner(list))
 }

@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{BoardEntryId, NamedListId, OwnerId};
 use yepiao_assembly::list::{Purpose, Totals};
 use yepiao_assembly::roll_import::typed;
 use yepiao_crypto::hash::Digest;
@@ -44,7 +45,7 @@ pub(super) struct StoredEnd {
     pub(super) hashes: LineHashes,
     pub(super) note: String,
     /// The board entry that refers to the signed tally.
-    pub(super) entry_id: Option<String>,
+    pub(super) entry_id: Option<BoardEntryId>,
 }
 
 /// The electorate as it appears in the full evidence file, with the corresponding totals.
@@ -73,7 +74,7 @@ impl SignedCount {
             if list.row.purpose != Purpose::Petition || respondents.contains(&position) {
                 let units = voter.units.clone();
                 let names = voter.names.clone();
-                let holders = voter.holders.clone();
+                let holders = voter.holders.iter().map(OwnerId::to_string).collect();
                 voters.push(Voter {
                     key: voter.key.clone(),
                     units,
@@ -163,7 +164,7 @@ pub(super) fn sign_end(
     let community = community::by_id(ctx.conn, &list.row.community_id)?.ok_or(Error::NotFound)?;
 
     let end = End {
-        list: list.row.id.clone(),
+        list: list.row.id.to_string(),
         estate: community.name,
         state: if count.is_some() { EndState::Closed } else { EndState::Cancelled },
         ended_at: ctx.now,
@@ -190,14 +191,14 @@ pub(super) fn sign_end(
     let hashes = column::to_json(HASHES_COLUMN, &hashes)?;
     list_end::add(
         ctx.conn,
-        &EndRow { id: end.list, opening, hashes, note: note.to_string(), entry_id: None },
+        &EndRow { id: list.row.id.clone(), opening, hashes, note: note.to_string(), entry_id: None },
     )?;
 
     list.figures.end = Some(EndSummary { digest: digest_note(&note), proved_from });
     time_stamps::request(ctx, &community.id, Subject::ListEnd, note.text())
 }
 
-pub(super) fn find_end(ctx: &mut Context<'_>, list: &str) -> Result<Option<StoredEnd>> {
+pub(super) fn find_end(ctx: &mut Context<'_>, list: &NamedListId) -> Result<Option<StoredEnd>> {
     let Some(EndRow { opening, hashes, note, entry_id, .. }) = list_end::find(ctx.conn, list)?
     else {
         return Ok(None);

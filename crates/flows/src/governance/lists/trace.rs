@@ -2,6 +2,7 @@
 //! here for a petition.
 
 use serde_json::Value;
+use yepiao_store::ids::OwnerId;
 use yepiao_assembly::list::Purpose;
 use yepiao_assembly::message::set::Decision;
 
@@ -49,7 +50,7 @@ pub(crate) fn notify_owner(
 pub(super) fn notify_of_answer(
     ctx: &mut Context<'_>,
     list: &NamedList,
-    authors: &[String],
+    authors: &[OwnerId],
 ) -> Result<()> {
     notify_holders(ctx, list, authors, Topic::Decision(Decision::IssueAnswered)).map(drop)
 }
@@ -57,7 +58,7 @@ pub(super) fn notify_of_answer(
 fn notify_holders(
     ctx: &mut Context<'_>,
     list: &NamedList,
-    holders: &[String],
+    holders: &[OwnerId],
     kind: Topic,
 ) -> Result<bool> {
     if list.row.purpose == Purpose::Petition || !ctx.sms.includes(kind) {

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use yepiao_store::ids::{CommunityId, OwnerId, RollId};
 use yepiao_assembly::list::Purpose;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::evidence::signers::{People, VoterIndex};
@@ -31,15 +32,17 @@ pub struct ListVoter {
     /// Whether the roll has only a placeholder for the owner.
     pub is_owner_unknown: bool,
     /// The keys under which the right holders are found on the roll.
-    pub holders: Vec<String>,
+    pub holders: Vec<OwnerId>,
     pub area: u64,
 }
 
 impl ListVoter {
     /// Whether one of these people is a right holder.
-    fn includes_any(&self, holders: &[String], names: &[String]) -> bool {
-        People { holders: &self.holders, names: &self.names }
-            .includes_any(People { holders, names }, typed::name)
+    fn includes_any(&self, holders: &[OwnerId], names: &[String]) -> bool {
+        let to_text = |keys: &[OwnerId]| keys.iter().map(OwnerId::to_string).collect::<Vec<_>>();
+
+        People { holders: &to_text(&self.holders), names: &self.names }
+            .includes_any(People { holders: &to_text(holders), names }, typed::name)
     }
 }
 
@@ -54,7 +57,7 @@ fn sum_voters<'v>(voters: impl IntoIterator<Item = &'v ListVoter>) -> Result<Wei
 /// so that a buyer can respond and a seller's response stops counting. From its deadline on, it
 /// keeps the roll of that moment. A petition keeps its original roll, because staff can change the
 /// newest one.
-fn find_current_version(ctx: &mut Context<'_>, list: &NamedList) -> Result<String> {
+fn find_current_version(ctx: &mut Context<'_>, list: &NamedList) -> Result<RollId> {
     list.check_not_erased(ctx)?;
     let row = &list.row;
     let version = if row.purpose == Purpose::Petition || row.ended_at.is_some() {
@@ -69,14 +72,14 @@ fn find_current_version(ctx: &mut Context<'_>, list: &NamedList) -> Result<Strin
 /// A list's voters, ordered by their first unit. After a lookup, it holds only a subset of them.
 pub struct Electorate {
     /// The id of the roll version. `None` for a petition without a roll.
-    pub roll_id: Option<String>,
+    pub roll_id: Option<RollId>,
     pub voters: Vec<ListVoter>,
     pub total: Weight,
     index: VoterIndex,
 }
 
 impl Electorate {
-    pub fn new(roll_id: Option<String>, voters: Vec<ListVoter>, total: Weight) -> Self {
+    pub fn new(roll_id: Option<RollId>, voters: Vec<ListVoter>, total: Weight) -> Self {
         let index = VoterIndex::new(
             roll_id.is_some(),
             voters.iter().map(|voter| (voter.key.as_str(), voter.units.as_slice())),
@@ -86,8 +89,8 @@ impl Electorate {
 
     pub fn load(
         ctx: &mut Context<'_>,
-        community: &str,
-        version: &str,
+        community: &CommunityId,
+        version: &RollId,
         extent: &[Part],
     ) -> Result<Self> {
         let stored_roll = rolls::open_part(ctx, community, version, extent)?;
@@ -105,9 +108,9 @@ impl Electorate {
     /// roll to their lookup key.
     pub(super) fn from_roll<'k>(
         ctx: &Context<'_>,
-        version: &str,
+        version: &RollId,
         roll: &Roll,
-        holder_key: &dyn Fn(usize) -> Option<&'k str>,
+        holder_key: &dyn Fn(usize) -> Option<&'k OwnerId>,
         extent: &[Part],
     ) -> Result<Self> {
         let mut voters = Vec::new();
@@ -120,7 +123,7 @@ impl Electorate {
                 continue;
             }
 
-            let mut keys: Vec<&str> =
+            let mut keys: Vec<&OwnerId> =
                 voter.holders.iter().filter_map(|holder| holder_key(*holder)).collect();
             keys.sort_unstable();
             let people: Vec<_> =
@@ -137,7 +140,7 @@ impl Electorate {
                     .first()
                     .map(|holder| masked_name(&holder.name, holder.kind()))
                     .unwrap_or_default(),
-                holders: keys.into_iter().map(str::to_owned).collect(),
+                holders: keys.into_iter().cloned().collect(),
                 area: voter.area,
             });
         }
@@ -159,7 +162,7 @@ impl Electorate {
         list: &NamedList,
     ) -> Result<Option<Self>> {
         let version =
-            list.published_roll_id().filter(|version| Some(*version) != self.roll_id.as_deref());
+            list.published_roll_id().filter(|version| Some(*version) != self.roll_id.as_ref());
         version
             .map(|version| Self::load(ctx, &list.row.community_id, version, &list.content.extent))
             .transpose()
@@ -184,14 +187,14 @@ impl Electorate {
         wanted: VoterCriteria<'_>,
     ) -> Result<Option<Self>> {
         let version =
-            list.published_roll_id().filter(|version| Some(*version) != self.roll_id.as_deref());
+            list.published_roll_id().filter(|version| Some(*version) != self.roll_id.as_ref());
         version.map(|version| Self::look_up_in(ctx, list, version, wanted)).transpose()
     }
 
     fn look_up_in(
         ctx: &mut Context<'_>,
         list: &NamedList,
-        version: &str,
+        version: &RollId,
         wanted: VoterCriteria<'_>,
     ) -> Result<Self> {
         let (roll, holder_keys) = lookup::load_voters(
@@ -205,7 +208,7 @@ impl Electorate {
             ctx,
             version,
             &roll,
-            &|holder| holder_keys.get(holder).map(String::as_str),
+            &|holder| holder_keys.get(holder),
             &[],
         )
     }
@@ -269,7 +272,7 @@ impl Electorate {
         &self,
         key: &str,
         units: &[UnitAddress],
-        holders: &[String],
+        holders: &[OwnerId],
         names: &[String],
     ) -> BTreeSet<usize> {
         let has_signer = |position: usize| {

@@ -2,6 +2,7 @@
 //! and the full `evidence.zip` contains the files.
 
 use serde_json::{Value, json};
+use yepiao_store::ids::MeetingId;
 use yepiao_assembly::meeting::{Attendee, Minutes, Resolution};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::evidence::file::Contents;
@@ -39,7 +40,7 @@ fn serialize_minutes(ctx: &Context<'_>, meeting: &Meeting, minutes: &Minutes) ->
     let document = json!({
         "format": "yepiao/minutes/v1",
         "salt": ctx.vault.keyed_digest("minutes-salt", &[&meeting.row.id]),
-        "day": meeting.row.day,
+        "day": meeting.day.to_string(),
         "time": plan.time,
         "place": plan.place,
         "agenda": plan.agenda,
@@ -76,14 +77,14 @@ pub(super) fn list_digests(
 pub fn pack_and_log_access(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &MeetingId,
 ) -> Result<Vec<u8>> {
     let community = access.community();
     let meeting = load_meeting(ctx, access, id)?;
     let (entry, minutes) = meeting
         .row
         .notice_entry
-        .as_deref()
+        .as_ref()
         .zip(meeting.minutes.as_ref())
         .ok_or(Refusal::MeetingState)?;
 

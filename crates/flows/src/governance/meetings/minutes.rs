@@ -1,6 +1,7 @@
 //! The steps after a meeting: entering the minutes, storing signed scans, and posting the
 //! resolutions.
 
+use yepiao_store::ids::{FileId, MeetingId};
 use yepiao_assembly::duties::{Law, Offset};
 use yepiao_assembly::meeting::{Absence, Attendee, Minutes, Needed, Resolution, words};
 use yepiao_store::base::file::File;
@@ -76,7 +77,7 @@ fn check_resolution(
 pub fn record_minutes(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &MeetingId,
     version: i64,
     input: &MinutesInput,
 ) -> Result<Meeting> {
@@ -139,7 +140,7 @@ pub fn record_minutes(
 pub fn post_resolutions(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &MeetingId,
     version: i64,
 ) -> Result<Meeting> {
     let mut meeting = lock_meeting(ctx, access, id, Some(version), &[MeetingState::Held])?;
@@ -166,7 +167,7 @@ pub fn post_resolutions(
     save_and_log(ctx, access, meeting, Action::MeetingPosted)
 }
 
-fn scan_folder(meeting: &str) -> String {
+fn scan_folder(meeting: &MeetingId) -> String {
     format!("meetings/{meeting}")
 }
 
@@ -184,7 +185,7 @@ pub(super) fn check_minutes_unsigned(ctx: &mut Context<'_>, meeting: &Meeting) -
 pub fn add_scan(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &MeetingId,
     upload: &SanitisedFile,
 ) -> Result<Meeting> {
     let meeting = lock_meeting(ctx, access, id, None, &[MeetingState::Held, MeetingState::Posted])?;
@@ -202,7 +203,7 @@ pub fn add_scan(
             access,
             Action::DocumentAdded,
             id,
-            &[("file", file.id.into()), ("digest", digest.into())],
+            &[("file", file.id.as_str().into()), ("digest", digest.into())],
         )?;
     }
     Ok(meeting)
@@ -211,7 +212,7 @@ pub fn add_scan(
 pub(super) fn open_scan(
     ctx: &mut Context<'_>,
     meeting: &Meeting,
-    file: &str,
+    file: &FileId,
 ) -> Result<(File, Zeroizing<Vec<u8>>)> {
     files::open(ctx, Owner(Kind::Document, &scan_folder(&meeting.row.id)), file)
 }
@@ -219,8 +220,8 @@ pub(super) fn open_scan(
 pub fn load_scan_and_log_access(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
-    file: &str,
+    id: &MeetingId,
+    file: &FileId,
 ) -> Result<(File, Zeroizing<Vec<u8>>)> {
     let meeting = load_meeting(ctx, access, id)?;
     let scan = open_scan(ctx, &meeting, file)?;
@@ -229,7 +230,7 @@ pub fn load_scan_and_log_access(
         access,
         Action::LookedAtDocument,
         id,
-        &[("file", file.into())],
+        &[("file", file.as_str().into())],
     )?;
     Ok(scan)
 }
@@ -237,12 +238,12 @@ pub fn load_scan_and_log_access(
 pub fn remove_scan(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
-    file: &str,
+    id: &MeetingId,
+    file: &FileId,
 ) -> Result<()> {
     lock_meeting(ctx, access, id, None, &[MeetingState::Held])?;
     files::delete(ctx, Owner(Kind::Document, &scan_folder(id)), file)?;
-    audit::record_in_community(ctx, access, Action::DocumentRemoved, id, &[("file", file.into())])
+    audit::record_in_community(ctx, access, Action::DocumentRemoved, id, &[("file", file.as_str().into())])
 }
 
 /// Counts the meetings of this term that each member missed in the last twelve months.
@@ -255,7 +256,7 @@ pub fn count_absences(
     let year_ago = Offset::Months(-12).add_to(law_and_date.today).unwrap_or(law_and_date.today);
     let mut past_minutes = Vec::new();
     for row in
-        meeting::list_held(ctx.conn, access.community(), &stored_term.id, &year_ago.to_string())?
+        meeting::list_held(ctx.conn, access.community(), &stored_term.id, year_ago.into())?
     {
         past_minutes.extend(decode_meeting(ctx, row)?.minutes);
     }

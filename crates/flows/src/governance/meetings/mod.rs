@@ -6,10 +6,12 @@ pub mod minutes;
 pub mod plan;
 
 use jiff::civil::Date;
+use yepiao_store::ids::{MeetingId, PollId};
 use yepiao_assembly::board::{EntryKind, Origin};
 use yepiao_assembly::duties::Law;
 use yepiao_assembly::meeting::{Attendee, Minutes, Plan};
 use yepiao_assembly::term::Term;
+use yepiao_store::StoredDate;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::meeting::{self, MeetingRow, MeetingState};
 use yepiao_store::voting::count;
@@ -18,7 +20,7 @@ use crate::accounts::audit::{self, Action};
 use crate::accounts::{committee, communities};
 use crate::base::{column, law};
 use crate::governance::board::NewEntry;
-use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result, StorageLocation};
+use crate::{CommunityAccess, Context, Error, Refusal, Result, StorageLocation};
 
 const PLAN_COLUMN: &str = "meetings.plan";
 const MINUTES_COLUMN: &str = "meetings.minutes";
@@ -45,10 +47,6 @@ pub fn load_law_and_date(ctx: &mut Context<'_>, access: &CommunityAccess) -> Res
     })
 }
 
-pub(crate) fn parse_stored_day(text: &str) -> Result<Date> {
-    Ok(text.parse().ok().ok_or(Fault::Impossible("a meeting on a day that is none"))?)
-}
-
 pub(crate) fn parse_stored_plan(text: &str) -> Result<Plan> {
     Ok(column::from_json(PLAN_COLUMN, text)?)
 }
@@ -57,7 +55,7 @@ pub(crate) fn parse_stored_plan(text: &str) -> Result<Plan> {
 /// which is before the result is final and the term begins.
 fn find_first_day(ctx: &mut Context<'_>, access: &CommunityAccess, term: &Term) -> Result<Date> {
     let outcome =
-        term.poll.as_deref().map(|poll| count::outcome(ctx.conn, poll)).transpose()?.flatten();
+        term.poll.as_deref().map(|poll| count::outcome(ctx.conn, &PollId::new(poll))).transpose()?.flatten();
     let Some(outcome) = outcome else { return Ok(term.starts_on) };
     Ok(communities::local_date(&communities::get(ctx, access)?, outcome.counted_at)?
         .min(term.starts_on))
@@ -73,17 +71,16 @@ fn decode_meeting(ctx: &Context<'_>, row: MeetingRow) -> Result<Meeting> {
         ctx.vault.open_json::<Minutes>(StorageLocation(MINUTES_COLUMN, &row.id), sealed_minutes)
     };
     let minutes = row.minutes.as_deref().map(decrypt_minutes).transpose()?;
-    let called_on = row.called_on.as_deref().map(parse_stored_day).transpose()?;
     Ok(Meeting {
-        day: parse_stored_day(&row.day)?,
-        called_on,
+        day: row.day.into(),
+        called_on: row.called_on.map(Date::from),
         plan: parse_stored_plan(&row.plan)?,
         minutes,
         row,
     })
 }
 
-pub fn load_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<Meeting> {
+pub fn load_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, id: &MeetingId) -> Result<Meeting> {
     let row = meeting::find(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
     decode_meeting(ctx, row)
 }
@@ -107,7 +104,7 @@ pub fn list_meetings(
 fn lock_meeting(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &MeetingId,
     version: Option<i64>,
     states: &[MeetingState],
 ) -> Result<Meeting> {
@@ -131,8 +128,8 @@ fn save_and_log(
 ) -> Result<Meeting> {
     let row = &mut meeting.row;
     row.version = row.version.saturating_add(1);
-    row.day = meeting.day.to_string();
-    row.called_on = meeting.called_on.map(|day| day.to_string());
+    row.day = meeting.day.into();
+    row.called_on = meeting.called_on.map(StoredDate::from);
     row.plan = column::to_json(PLAN_COLUMN, &meeting.plan)?;
     if let Some(minutes) = &meeting.minutes {
         row.minutes = Some(ctx.vault.seal_json(

@@ -1,6 +1,7 @@
 //! The steps before a meeting: drafting it, posting its agenda, and cancelling it.
 
 use jiff::civil::{Date, Time};
+use yepiao_store::ids::MeetingId;
 use yepiao_assembly::english::english_date;
 use yepiao_assembly::meeting::{Plan, words};
 use yepiao_assembly::notice::draft::spoken;
@@ -152,7 +153,7 @@ pub fn create_meeting(
         term_id: stored_term.id,
         version: 1,
         state: MeetingState::Draft,
-        day: day.to_string(),
+        day: day.into(),
         plan: column::to_json(PLAN_COLUMN, &plan)?,
         minutes: None,
         called_on: None,
@@ -169,7 +170,7 @@ pub fn create_meeting(
 pub fn update_meeting(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &MeetingId,
     version: i64,
     input: &PlanInput,
 ) -> Result<Meeting> {
@@ -181,7 +182,7 @@ pub fn update_meeting(
 }
 
 /// Deletes a meeting that has no posted notice and no signed minutes.
-pub fn discard_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<()> {
+pub fn discard_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, id: &MeetingId) -> Result<()> {
     let meeting = lock_meeting(ctx, access, id, None, &[MeetingState::Draft, MeetingState::Held])?;
     if meeting.called_on.is_some() {
         return Err(Refusal::MeetingState.into());
@@ -197,7 +198,7 @@ pub fn discard_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str
 pub fn post_agenda(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &MeetingId,
     version: i64,
 ) -> Result<Meeting> {
     let mut meeting = lock_meeting(ctx, access, id, Some(version), &[MeetingState::Draft])?;
@@ -221,7 +222,7 @@ pub fn post_agenda(
 pub fn cancel_meeting(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &MeetingId,
     reason: &str,
 ) -> Result<Meeting> {
     let mut meeting = lock_meeting(ctx, access, id, None, &[MeetingState::Called])?;
@@ -232,7 +233,7 @@ pub fn cancel_meeting(
     let agenda = meeting
         .row
         .agenda_entry
-        .as_deref()
+        .as_ref()
         .map(|entry| board::load_entry(ctx, access.community(), entry))
         .transpose()?;
     let corrects = agenda.filter(|entry| entry.corrected_by.is_none()).map(|entry| entry.row.id);

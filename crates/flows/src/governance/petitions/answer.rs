@@ -1,6 +1,7 @@
 //! Finds the poll that responds to a submitted petition, and checks whether it meets the deadline.
 
 use jiff::civil::Date;
+use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::community;
@@ -16,9 +17,9 @@ use crate::{Context, Error, Result};
 #[derive(Default)]
 pub struct Answer {
     /// The id of the public poll that responds to the petition.
-    pub poll: Option<String>,
+    pub poll: Option<PollId>,
     /// The id of the latest responding poll, if it was cancelled and no replacement is public yet.
-    pub cancelled_poll: Option<String>,
+    pub cancelled_poll: Option<PollId>,
     /// The first day of the voting, once it is announced.
     pub voting_day: Option<Date>,
     /// Days from the deadline to the start of voting, or to today if no date is set. `None` if not
@@ -57,7 +58,7 @@ pub fn load_answer(
 
     // The assembly may have met without this service, but only a supervisor can confirm that.
     let is_tick =
-        |(duty, subject): &(String, String)| duty == row.kind.duty().as_str() && *subject == row.id;
+        |(duty, subject): &(String, String)| duty == row.kind.duty().as_str() && *subject == row.id.as_str();
     if answer.voting_day.is_none()
         && duty_tick::list(ctx.conn, &row.community_id, DutyHolder::Supervisor)?.iter().any(is_tick)
     {

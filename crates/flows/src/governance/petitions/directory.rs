@@ -4,6 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{CommunityId, NamedListId, OwnerId, RollId};
 use yepiao_assembly::spelling::address;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::roll::UnitAddress;
@@ -26,18 +27,21 @@ const HOLDERS_PER_PART: usize = 64;
 #[derive(Default, Serialize, Deserialize)]
 pub(super) struct Numbers {
     /// The phone numbers, by the right holder's lookup key.
-    phones: BTreeMap<String, Zeroizing<String>>,
+    phones: BTreeMap<OwnerId, Zeroizing<String>>,
     /// The right holders whose phone number staff changed within [`phone_changes::MARKED_FOR_MS`]
     /// before the petition.
     #[serde(default)]
-    changed_holders: BTreeSet<String>,
+    changed_holders: BTreeSet<OwnerId>,
+}
+
+pub(super) struct PhoneDirectory {
+    petition_id: NamedListId,
+    stored: StoredDirectory,
 }
 
 #[derive(Serialize, Deserialize)]
-pub(super) struct PhoneDirectory {
-    #[serde(skip)]
-    petition_id: String,
-    roll_id: String,
+struct StoredDirectory {
+    roll_id: RollId,
     /// The building names, spelled as in that version of the roll.
     buildings: Vec<String>,
     /// The number of parts. It is 0 for petitions from older releases, which store everything in
@@ -50,7 +54,7 @@ pub(super) struct PhoneDirectory {
 
 /// Assigns a holder to a part. Keys are digests, so parts fill evenly and reveal nothing about
 /// flats.
-fn find_part_index(holder: &str, part_count: usize) -> Option<usize> {
+fn find_part_index(holder: &OwnerId, part_count: usize) -> Option<usize> {
     let Digest([first, second, ..]) = Digest::of(holder.as_bytes());
     usize::from(u16::from_be_bytes([first, second])).checked_rem(part_count)
 }
@@ -60,12 +64,12 @@ impl PhoneDirectory {
     /// if there is no roll.
     pub(super) fn copy(
         ctx: &mut Context<'_>,
-        community: &str,
-        petition: &str,
+        community: &CommunityId,
+        petition: &NamedListId,
         electorate: &Electorate,
     ) -> Result<Option<(Self, Vec<Numbers>)>> {
         let Some(roll_id) = electorate.roll_id.clone() else { return Ok(None) };
-        let holders: Vec<String> =
+        let holders: Vec<OwnerId> =
             electorate.voters.iter().flat_map(|voter| voter.holders.iter().cloned()).collect();
         let part_count = holders.len().div_ceil(HOLDERS_PER_PART).max(1);
         let mut parts: Vec<Numbers> =
@@ -98,17 +102,15 @@ impl PhoneDirectory {
             .collect();
         let petition_id = petition.to_owned();
         let buildings = buildings.into_iter().cloned().collect();
-        Ok(Some((
-            Self { petition_id, roll_id, buildings, part_count, numbers: Numbers::default() },
-            parts,
-        )))
+        let stored = StoredDirectory { roll_id, buildings, part_count, numbers: Numbers::default() };
+        Ok(Some((Self { petition_id, stored }, parts)))
     }
 
     pub(super) fn seal(&self, ctx: &mut Context<'_>) -> Result<String> {
         Ok(ctx.vault.seal_json(
             ctx.rng,
             StorageLocation(DIRECTORY_COLUMN, &self.petition_id),
-            self,
+            &self.stored,
         )?)
     }
 
@@ -127,10 +129,10 @@ impl PhoneDirectory {
     pub(super) fn open(ctx: &mut Context<'_>, petition: &Petition) -> Result<Self> {
         let sealed_directory =
             petition::find_directory(ctx.conn, &petition.row.id)?.ok_or(Refusal::Erased)?;
-        let directory: Self = ctx
+        let stored = ctx
             .vault
             .open_json(StorageLocation(DIRECTORY_COLUMN, &petition.row.id), &sealed_directory)?;
-        Ok(Self { petition_id: petition.row.id.clone(), ..directory })
+        Ok(Self { petition_id: petition.row.id.clone(), stored })
     }
 
     fn to_part_id(&self, index: usize) -> String {
@@ -138,8 +140,8 @@ impl PhoneDirectory {
     }
 
     /// Decrypts the part that has this right holder. `None` if the directory has no parts.
-    fn open_part(&self, ctx: &mut Context<'_>, holder: &str) -> Result<Option<Numbers>> {
-        let Some(id) = find_part_index(holder, self.part_count).map(|index| self.to_part_id(index))
+    fn open_part(&self, ctx: &mut Context<'_>, holder: &OwnerId) -> Result<Option<Numbers>> {
+        let Some(id) = find_part_index(holder, self.stored.part_count).map(|index| self.to_part_id(index))
         else {
             return Ok(None);
         };
@@ -150,10 +152,10 @@ impl PhoneDirectory {
     pub(super) fn find_phone(
         &self,
         ctx: &mut Context<'_>,
-        holder: &str,
+        holder: &OwnerId,
     ) -> Result<Option<Zeroizing<String>>> {
         let part = self.open_part(ctx, holder)?;
-        Ok(part.as_ref().unwrap_or(&self.numbers).phones.get(holder).cloned())
+        Ok(part.as_ref().unwrap_or(&self.stored.numbers).phones.get(holder).cloned())
     }
 
     /// Whether staff changed the owner's number, or that of the co-owner whose phone they used,
@@ -167,7 +169,7 @@ impl PhoneDirectory {
             if self
                 .open_part(ctx, holder)?
                 .as_ref()
-                .unwrap_or(&self.numbers)
+                .unwrap_or(&self.stored.numbers)
                 .changed_holders
                 .contains(holder)
             {
@@ -183,11 +185,11 @@ impl PhoneDirectory {
     pub(super) fn find_owner(
         &self,
         ctx: &mut Context<'_>,
-        community: &str,
+        community: &CommunityId,
         identity: &ClaimedIdentity,
     ) -> Result<Option<OwnerContact>> {
         for address in self.list_spellings(&identity.unit) {
-            if let Some(unit) = rolls::find_unit(ctx, community, &self.roll_id, &address)? {
+            if let Some(unit) = rolls::find_unit(ctx, community, &self.stored.roll_id, &address)? {
                 return identity.find_in_unit(
                     ctx,
                     community,
@@ -202,12 +204,12 @@ impl PhoneDirectory {
 
     fn list_spellings(&self, unit: &UnitAddress) -> Vec<UnitAddress> {
         let mut addresses = address::exact_addresses(unit);
-        if let [building] = self.buildings.as_slice() {
+        if let [building] = self.stored.buildings.as_slice() {
             addresses.extend(address::addresses_in_only_building(unit, building));
         }
         let wanted_address = address::full_address(unit);
         addresses.push(UnitAddress {
-            building: address::building_on_roll(&wanted_address.building, &self.buildings),
+            building: address::building_on_roll(&wanted_address.building, &self.stored.buildings),
             ..wanted_address
         });
         addresses

@@ -8,6 +8,7 @@
 use std::collections::HashMap;
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{AccountId, CommunityId, ListLineId, NamedListId};
 use yepiao_assembly::list::Way;
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::spelling::flat;
@@ -44,14 +45,14 @@ pub(super) const OPENING_PASS_DAYS: u16 = OPEN_DAYS + 30;
 pub struct Initiator(String);
 
 impl Initiator {
-    pub(crate) fn from_phone(ctx: &Context<'_>, community: &str, phone: &str) -> Self {
+    pub(crate) fn from_phone(ctx: &Context<'_>, community: &CommunityId, phone: &str) -> Self {
         Self(ctx.vault.keyed_digest("petition_initiator", &[community, phone]))
     }
 
     /// Identifies the holder of a pass from a fresh in-person check.
     pub fn from_check(
         ctx: &mut Context<'_>,
-        community: &str,
+        community: &CommunityId,
         secret: &str,
     ) -> Result<(Self, pass::Owner)> {
         let owner = pass::authenticate(ctx, community, secret)?;
@@ -74,7 +75,7 @@ impl Initiator {
     pub(super) fn find_token_cutoff(
         &self,
         ctx: &mut Context<'_>,
-        community: &str,
+        community: &CommunityId,
     ) -> Result<Option<Millis>> {
         let rows = petition::list_by_community(ctx.conn, community)?;
 
@@ -83,7 +84,7 @@ impl Initiator {
 
     /// Revokes all cookies and earlier passes. Nothing is logged, because staff must not learn of
     /// a petition.
-    pub fn sign_out_everywhere(&self, ctx: &mut Context<'_>, community: &str) -> Result<()> {
+    pub fn sign_out_everywhere(&self, ctx: &mut Context<'_>, community: &CommunityId) -> Result<()> {
         Ok(petition::revoke_access(ctx.conn, community, self.digest(), ctx.now)?)
     }
 
@@ -95,7 +96,7 @@ impl Initiator {
     pub fn write_pass(
         &self,
         ctx: &Context<'_>,
-        community: &str,
+        community: &CommunityId,
     ) -> Result<(Zeroizing<String>, Millis)> {
         let until = ctx.now.saturating_add(PASS_TTL_MS);
         Ok((pass::write_pass(ctx, &pass_scope(community), &self.to_claims(ctx.now), until)?, until))
@@ -107,7 +108,7 @@ impl Initiator {
     pub fn write_long_lived_pass(
         &self,
         ctx: &Context<'_>,
-        community: &str,
+        community: &CommunityId,
     ) -> Result<(Zeroizing<String>, Millis)> {
         let until = ctx.now.saturating_add(DAY_MS.saturating_mul(OPENING_PASS_DAYS.into()));
         Ok((pass::write_pass(ctx, &pass_scope(community), &self.to_claims(ctx.now), until)?, until))
@@ -126,7 +127,7 @@ enum Claims {
     Undated(String),
 }
 
-fn pass_scope(community: &str) -> String {
+fn pass_scope(community: &CommunityId) -> String {
     format!("initiator|{community}")
 }
 
@@ -135,11 +136,11 @@ enum PetitionAccess {
     /// All petitions started with this phone number.
     Phone(Initiator),
     /// The petitions started in one browser.
-    Browser(Vec<String>),
+    Browser(Vec<NamedListId>),
 }
 
 impl PetitionAccess {
-    fn read(ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<Self> {
+    fn read(ctx: &mut Context<'_>, community: &CommunityId, pass: &str) -> Result<Self> {
         let Ok(claims) = pass::read_pass::<Claims>(ctx, &pass_scope(community), pass) else {
             return remembered::read_pass(ctx, community, pass).map(Self::Browser);
         };
@@ -166,7 +167,7 @@ impl PetitionAccess {
 
 /// Sends an SMS code if this phone has opened a petition, and returns the challenge. The result
 /// looks the same if it has not.
-pub fn send_code(ctx: &mut Context<'_>, community: &str, phone: &str) -> Result<Zeroizing<String>> {
+pub fn send_code(ctx: &mut Context<'_>, community: &CommunityId, phone: &str) -> Result<Zeroizing<String>> {
     communities::load_public(ctx, community)?;
     let phone = proof::parse_phone(phone)?;
     let initiator = Initiator::from_phone(ctx, community, &phone);
@@ -180,7 +181,7 @@ pub fn send_code(ctx: &mut Context<'_>, community: &str, phone: &str) -> Result<
 /// commits and the attempt is counted.
 pub fn verify_phone(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     phone: &str,
     challenge: &str,
     code: &str,
@@ -193,7 +194,7 @@ pub fn verify_phone(
 /// The petitions opened by the holder of this pass, newest first.
 pub fn list_own_petitions(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     pass: &str,
 ) -> Result<Vec<Petition>> {
     let access = PetitionAccess::read(ctx, community, pass)?;
@@ -207,8 +208,8 @@ pub fn list_own_petitions(
 /// Loads a petition if the pass belongs to its initiator. The functions below rely on this check.
 pub fn load_own_petition(
     ctx: &mut Context<'_>,
-    community: &str,
-    id: &str,
+    community: &CommunityId,
+    id: &NamedListId,
     pass: &str,
 ) -> Result<Petition> {
     let access = PetitionAccess::read(ctx, community, pass)?;
@@ -229,8 +230,8 @@ pub fn find_street_office(ctx: &mut Context<'_>, petition: &Petition) -> Result<
 /// access.
 pub fn list_readers(ctx: &mut Context<'_>, petition: &Petition) -> Result<Vec<(String, Millis)>> {
     let accesses = petition::list_name_accesses(ctx.conn, &petition.row.id)?;
-    let accounts: Vec<&str> = accesses.iter().map(|(account, _)| account.as_str()).collect();
-    let names: HashMap<String, String> = account::names(ctx.conn, &accounts)?.into_iter().collect();
+    let accounts: Vec<&AccountId> = accesses.iter().map(|(account, _)| account).collect();
+    let names: HashMap<AccountId, String> = account::names(ctx.conn, &accounts)?.into_iter().collect();
     Ok(accesses
         .iter()
         .map(|(account, at)| (names.get(account).cloned().unwrap_or_default(), *at))
@@ -337,7 +338,7 @@ pub fn may_remove_signature(petition: &Petition, signature: &RankedLine) -> bool
     signature.content.way != Way::Phone || !petition.has_roll()
 }
 
-pub fn remove_signature(ctx: &mut Context<'_>, petition: &mut Petition, id: &str) -> Result<()> {
+pub fn remove_signature(ctx: &mut Context<'_>, petition: &mut Petition, id: &ListLineId) -> Result<()> {
     petition.lock_if_open(ctx)?;
     let signature = signatures::find_valid_signature(ctx, petition, id)?.ok_or(Error::NotFound)?;
     if !may_remove_signature(petition, &signature) {

@@ -29,6 +29,7 @@ pub mod supervision;
 pub mod tally;
 
 use jiff::civil::Date;
+use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_assembly::duties::Threshold;
 use yepiao_assembly::petition::PetitionRules;
 use yepiao_election::rules::Ruled;
@@ -142,7 +143,7 @@ impl Petition {
 
 /// Loads a petition without checking any permission, because anybody who has its link may see its
 /// text.
-pub fn load_petition(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<Petition> {
+pub fn load_petition(ctx: &mut Context<'_>, community: &CommunityId, id: &NamedListId) -> Result<Petition> {
     let row = petition::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
     Petition::from_row(ctx, row)
 }
@@ -162,7 +163,7 @@ fn load_newest(ctx: &mut Context<'_>, rows: Vec<PetitionRow>) -> Result<Vec<Peti
 
 /// The petitions for the community's public page: those that were submitted. Petitions without a
 /// roll are left out, because anybody could fake one.
-pub fn list_public(ctx: &mut Context<'_>, community: &str) -> Result<Vec<Petition>> {
+pub fn list_public(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<Petition>> {
     let rows = petition::list_handed_in(ctx.conn, community)?;
     Ok(load_newest(ctx, rows)?.into_iter().filter(Petition::has_roll).collect())
 }

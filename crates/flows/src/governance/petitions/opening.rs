@@ -2,6 +2,7 @@
 
 use std::net::IpAddr;
 
+use yepiao_store::ids::{CommunityId, RollId};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::list::{Content, Purpose, Way};
 use yepiao_assembly::petition::{PetitionKind, PetitionRules};
@@ -67,13 +68,13 @@ pub enum OpeningProof<'p> {
 /// A person who wants to open a petition, with their data from the newest roll if there is one.
 struct Applicant {
     identity: ClaimedIdentity,
-    roll_id: Option<String>,
+    roll_id: Option<RollId>,
     owner: Option<Owner>,
     phone: Option<Zeroizing<String>>,
 }
 
 impl Applicant {
-    fn find(ctx: &mut Context<'_>, community: &str, claimant: &Claimant) -> Result<Self> {
+    fn find(ctx: &mut Context<'_>, community: &CommunityId, claimant: &Claimant) -> Result<Self> {
         let identity = claimant.identity.validate()?;
         let Some(version) = rolls::latest(ctx, community)? else {
             claimant.validate_declared_area(None)?;
@@ -93,7 +94,7 @@ impl Applicant {
     fn prove(
         &mut self,
         ctx: &mut Context<'_>,
-        community: &str,
+        community: &CommunityId,
         given: OpeningProof<'_>,
     ) -> Result<Result<Initiator, Refusal>> {
         match given {
@@ -130,7 +131,7 @@ impl Applicant {
 /// Sends the SMS code for opening a petition, and returns its challenge.
 pub fn send_code(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     claimant: &Claimant,
     address: Option<IpAddr>,
 ) -> Result<Zeroizing<String>> {
@@ -147,7 +148,7 @@ pub fn send_code(
 /// commits and the attempt is counted.
 pub fn open_petition(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     claimant: &Claimant,
     submitter: Submitter,
     given: OpeningProof<'_>,
@@ -287,7 +288,7 @@ fn validate_declared_totals(declared_totals: Option<Weight>) -> Result<Weight> {
 
 fn check_initiator_limit(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     initiator: &Initiator,
 ) -> Result<()> {
     let mut own_count = 0_usize;
@@ -312,7 +313,7 @@ fn check_initiator_limit(
 
 fn check_community_limit(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     submitter: Submitter,
 ) -> Result<()> {
     let rows = petition::list_by_community(ctx.conn, community)?;

@@ -2,6 +2,7 @@
 
 use std::net::IpAddr;
 
+use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_assembly::message::phone::takes_sms;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::flat;
@@ -64,13 +65,13 @@ pub(super) fn parse_phone(text: &str) -> Result<Zeroizing<String>> {
 /// The voter key of a signer in a petition without a roll. `source` is the phone number that
 /// received the code, or the flat for a signature that the initiator entered. The name is not used,
 /// because anybody could then withdraw a neighbour's signature.
-pub(super) fn derive_signer_key(ctx: &Context<'_>, petition: &str, source: &str) -> String {
+pub(super) fn derive_signer_key(ctx: &Context<'_>, petition: &NamedListId, source: &str) -> String {
     ctx.vault.keyed_digest("petition_signer", &[petition, source])
 }
 
 pub(super) fn build_declared_voter(
     ctx: &Context<'_>,
-    petition: &str,
+    petition: &NamedListId,
     source: &str,
     identity: &ClaimedIdentity,
     area: u64,
@@ -91,7 +92,7 @@ pub(super) fn build_declared_voter(
 /// has just requested a code.
 pub(super) fn send_code(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     subject: &str,
     phone: Option<&str>,
 ) -> Result<Zeroizing<String>> {
@@ -103,7 +104,7 @@ pub(super) fn send_code(
 /// Like [`send_code`], for a community without a roll. `address` is the visitor's IP address.
 pub(super) fn send_code_to_typed_number(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     subject: &str,
     phone: &str,
     address: Option<IpAddr>,
@@ -128,7 +129,7 @@ fn take_challenge(ctx: &mut Context<'_>, sent: Result<SentCode>) -> Result<Zeroi
 /// [`send_code`].
 pub(super) fn check_code(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     subject: &str,
     challenge: &str,
     code: &str,

@@ -2,6 +2,7 @@
 //! quota, so each petition has a cookie that grants access without a code. The cookie identifies
 //! the petition rather than the phone, so it gives no access to the same person's other petitions.
 
+use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::governance::petition;
@@ -13,20 +14,20 @@ use crate::owners::pass;
 use crate::owners::remembered::{NewCookie, SEPARATOR};
 use crate::{Context, Refusal, Result};
 
-fn cookie_scope(community: &str) -> String {
+fn cookie_scope(community: &CommunityId) -> String {
     format!("opened cookie|{community}")
 }
 
-fn pass_scope(community: &str) -> String {
+fn pass_scope(community: &CommunityId) -> String {
     format!("opened|{community}")
 }
 
-fn build_expired_cookie(petition: &str) -> NewCookie {
+fn build_expired_cookie(petition: &NamedListId) -> NewCookie {
     NewCookie { name_end: format!("_{petition}"), ..NewCookie::default() }
 }
 
 /// The ids of the petitions in a browser's cookies.
-fn read_cookies(ctx: &mut Context<'_>, community: &str, cookies: &str) -> Result<Vec<String>> {
+fn read_cookies(ctx: &mut Context<'_>, community: &CommunityId, cookies: &str) -> Result<Vec<NamedListId>> {
     communities::load_public(ctx, community)?;
     let scope = cookie_scope(community);
     Ok(cookies
@@ -36,7 +37,7 @@ fn read_cookies(ctx: &mut Context<'_>, community: &str, cookies: &str) -> Result
 }
 
 /// Writes the cookie for a petition that was just opened.
-pub fn remember(ctx: &Context<'_>, community: &str, petition: &str) -> Result<NewCookie> {
+pub fn remember(ctx: &Context<'_>, community: &CommunityId, petition: &NamedListId) -> Result<NewCookie> {
     let until = ctx.now.saturating_add(DAY_MS.saturating_mul(OPENING_PASS_DAYS.into()));
     let value = pass::write_pass(ctx, &cookie_scope(community), &petition, until)?;
     Ok(NewCookie { value, until, ..build_expired_cookie(petition) })
@@ -46,7 +47,7 @@ pub fn remember(ctx: &Context<'_>, community: &str, petition: &str) -> Result<Ne
 /// Writes nothing.
 pub fn resume(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     cookies: &str,
 ) -> Result<Option<(Zeroizing<String>, Millis)>> {
     let ids = read_cookies(ctx, community, cookies)?;
@@ -59,12 +60,12 @@ pub fn resume(
 }
 
 /// Returns expired cookies that clear the petition cookies from the browser.
-pub fn forget(ctx: &mut Context<'_>, community: &str, cookies: &str) -> Result<Vec<NewCookie>> {
-    Ok(read_cookies(ctx, community, cookies)?.iter().map(|id| build_expired_cookie(id)).collect())
+pub fn forget(ctx: &mut Context<'_>, community: &CommunityId, cookies: &str) -> Result<Vec<NewCookie>> {
+    Ok(read_cookies(ctx, community, cookies)?.iter().map(build_expired_cookie).collect())
 }
 
 /// Returns the ids of the petitions that a token from [`resume`] grants access to.
-pub(super) fn read_pass(ctx: &mut Context<'_>, community: &str, pass: &str) -> Result<Vec<String>> {
+pub(super) fn read_pass(ctx: &mut Context<'_>, community: &CommunityId, pass: &str) -> Result<Vec<NamedListId>> {
     let ids = pass::read_pass(ctx, &pass_scope(community), pass)?;
     let ids = drop_revoked(ctx, community, ids)?;
 
@@ -72,7 +73,7 @@ pub(super) fn read_pass(ctx: &mut Context<'_>, community: &str, pass: &str) -> R
 }
 
 /// Leaves out the petitions whose initiator has signed out everywhere.
-fn drop_revoked(ctx: &mut Context<'_>, community: &str, ids: Vec<String>) -> Result<Vec<String>> {
+fn drop_revoked(ctx: &mut Context<'_>, community: &CommunityId, ids: Vec<NamedListId>) -> Result<Vec<NamedListId>> {
     let mut active_ids = Vec::new();
     for id in ids {
         if petition::by_id(ctx.conn, community, &id)?.is_none_or(|row| !row.cookie_revoked) {

@@ -9,6 +9,7 @@
 use std::collections::HashSet;
 
 use rand_core::Rng as _;
+use yepiao_store::ids::ListLineId;
 use yepiao_assembly::list::Way;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::flat::{self, CountedFlats};
@@ -95,17 +96,17 @@ pub(super) fn find_latest_response(
 pub(super) fn find_valid_signature(
     ctx: &mut Context<'_>,
     petition: &Petition,
-    id: &str,
+    id: &ListLineId,
 ) -> Result<Option<RankedLine>> {
     if !petition.has_roll() {
         return Ok(list_valid_signatures(ctx, petition)?
             .into_iter()
-            .find(|line| line.row.id == id));
+            .find(|line| line.row.id == *id));
     }
 
     let Some(row) = named_list::find_line(ctx.conn, &petition.row.id, id)? else { return Ok(None) };
     Ok(find_latest_response(ctx, petition, &row.voter)?
-        .filter(|line| line.row.id == id && is_signature(line)))
+        .filter(|line| line.row.id == *id && is_signature(line)))
 }
 
 pub const fn is_signature(line: &RankedLine) -> bool {

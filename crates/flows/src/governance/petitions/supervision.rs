@@ -3,6 +3,7 @@
 
 use std::collections::HashSet;
 
+use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_election::weight::Weight;
 use yepiao_store::accounts::membership;
 use yepiao_store::governance::petition;
@@ -55,7 +56,7 @@ pub fn list_visible_petitions(
 pub fn load_and_record_access(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &NamedListId,
 ) -> Result<Petition> {
     if !may_read_names(access) {
         return Err(Refusal::Forbidden.into());
@@ -92,7 +93,7 @@ pub fn check_against_roll(
     Ok(Some(RollComparison { is_on_roll, signed: signed_weight, entitled: electorate.total }))
 }
 
-fn find_owner(ctx: &mut Context<'_>, community: &str, line: &RankedLine) -> Result<Option<Owner>> {
+fn find_owner(ctx: &mut Context<'_>, community: &CommunityId, line: &RankedLine) -> Result<Option<Owner>> {
     let (Some(unit), Some(name)) = (line.content.units.first(), line.content.names.first()) else {
         return Ok(None);
     };

@@ -1,6 +1,7 @@
 //! Encrypted copies of removed content, which supervisors can read until they are erased.
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{AccountId, CommunityId, TakeDownId};
 use yepiao_election::package::Annex;
 use yepiao_store::accounts::{account, community};
 use yepiao_store::base::file::File;
@@ -44,16 +45,16 @@ pub struct RetainedCopy {
     pub reason: String,
     /// Each account that has read the copy, and when it last did. For a petition, this is the only
     /// log.
-    pub readers: Vec<(String, Millis)>,
+    pub readers: Vec<(AccountId, Millis)>,
 }
 
-fn seal(ctx: &mut Context<'_>, id: &str, copy: &RetainedCopy) -> Result<()> {
+fn seal(ctx: &mut Context<'_>, id: &TakeDownId, copy: &RetainedCopy) -> Result<()> {
     let sealed_copy = ctx.vault.seal_json(ctx.rng, StorageLocation(COPY_COLUMN, id), copy)?;
     Ok(take_down::set_copy(ctx.conn, id, &sealed_copy)?)
 }
 
 /// Fails with [`Refusal::Erased`] if there is no copy.
-pub(super) fn open(ctx: &mut Context<'_>, id: &str) -> Result<RetainedCopy> {
+pub(super) fn open(ctx: &mut Context<'_>, id: &TakeDownId) -> Result<RetainedCopy> {
     let sealed_copy = take_down::find_copy(ctx.conn, id)?.ok_or(Refusal::Erased)?;
     let copy = ctx.vault.open_json(StorageLocation(COPY_COLUMN, id), &sealed_copy)?;
     Ok(copy)
@@ -61,7 +62,7 @@ pub(super) fn open(ctx: &mut Context<'_>, id: &str) -> Result<RetainedCopy> {
 
 pub(super) fn seal_new(
     ctx: &mut Context<'_>,
-    id: &str,
+    id: &TakeDownId,
     original: Original,
     reason: &str,
 ) -> Result<()> {
@@ -88,7 +89,7 @@ pub(super) fn list_page(
 }
 
 /// Returns an account's name, or an empty string if the account no longer exists.
-pub fn load_name(ctx: &mut Context<'_>, account: &str) -> Result<String> {
+pub fn load_name(ctx: &mut Context<'_>, account: &AccountId) -> Result<String> {
     Ok(account::by_id(ctx.conn, account)?.map(|account| account.name).unwrap_or_default())
 }
 
@@ -96,7 +97,7 @@ pub fn load_name(ctx: &mut Context<'_>, account: &str) -> Result<String> {
 pub fn load_and_log_access(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &TakeDownId,
 ) -> Result<(TakeDownRow, RetainedCopy)> {
     // Erasure takes the same lock, so an erased copy is not written back.
     community::lock(ctx.conn, access.community())?;
@@ -136,7 +137,7 @@ pub(super) fn open_and_log_access(
 pub fn load_file_and_log_access(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &TakeDownId,
     digest: &str,
 ) -> Result<(File, Zeroizing<Vec<u8>>)> {
     let (row, _) = load_and_log_access(ctx, access, id)?;
@@ -147,14 +148,14 @@ pub fn load_file_and_log_access(
 }
 
 /// Returns whether erasure is on hold, and the copies that are due to be postponed or erased.
-fn list_due(ctx: &mut Context<'_>, community: &str) -> Result<(bool, Vec<String>)> {
+fn list_due(ctx: &mut Context<'_>, community: &CommunityId) -> Result<(bool, Vec<TakeDownId>)> {
     let is_held = erasure::find_hold(ctx.conn, community)?.is_some();
     let until = if is_held { add_days(ctx.now, ERASURE_NOTICE_DAYS) } else { ctx.now };
     Ok((is_held, take_down::list_expiring(ctx.conn, community, until)?))
 }
 
 /// Whether [`erase_or_postpone`] has anything to do.
-pub fn has_pending_work(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
+pub fn has_pending_work(ctx: &mut Context<'_>, community: &CommunityId) -> Result<bool> {
     Ok(!list_due(ctx, community)?.1.is_empty())
 }
 
@@ -162,7 +163,7 @@ pub fn has_pending_work(ctx: &mut Context<'_>, community: &str) -> Result<bool> 
 ///
 /// During a hold, their expiry is postponed instead, so that lifting the hold does not erase them
 /// immediately. Nothing is logged, because a copy may belong to a petition.
-pub(crate) fn erase_or_postpone(ctx: &mut Context<'_>, community: &str) -> Result<()> {
+pub(crate) fn erase_or_postpone(ctx: &mut Context<'_>, community: &CommunityId) -> Result<()> {
     let (is_held, ids) = list_due(ctx, community)?;
     for id in &ids {
         if is_held {

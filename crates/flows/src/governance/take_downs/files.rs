@@ -5,6 +5,7 @@
 
 use std::collections::HashSet;
 
+use yepiao_store::ids::CommunityId;
 use yepiao_election::package::Annex;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::base::file::File;
@@ -20,12 +21,12 @@ use crate::{Context, Error, Result};
 /// polls and lists in `erased_ids`.
 pub(crate) fn list_referenced_files(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     erased_ids: &HashSet<String>,
 ) -> Result<HashSet<String>> {
     let mut digests = board::list_attachment_digests(ctx, community)?;
     for row in poll::page(ctx.conn, community, false, TimeCursor::START, i64::MAX)? {
-        if !erased_ids.contains(&row.id) {
+        if !erased_ids.contains(row.id.as_str()) {
             digests.extend(
                 annexes::list(&Poll::read(ctx, row)?)
                     .iter()
@@ -40,7 +41,7 @@ pub(crate) fn list_referenced_files(
 /// The digests of the attachments that are kept with a copy.
 pub(crate) fn list_retained_digests(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
 ) -> Result<HashSet<String>> {
     let rows = take_down::list_with_files(ctx.conn, community)?;
     Ok(rows.iter().flat_map(|row| row.files.split_whitespace()).map(str::to_owned).collect())
@@ -49,7 +50,7 @@ pub(crate) fn list_retained_digests(
 /// Returns those of the removed attachments that are still referenced elsewhere.
 pub fn list_still_referenced(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     mut annexes: Vec<Annex>,
 ) -> Result<Vec<Annex>> {
     if !annexes.is_empty() {

@@ -5,6 +5,7 @@
 
 use std::mem;
 
+use yepiao_store::ids::{BoardEntryId, NamedListId};
 use yepiao_assembly::board::{Content, Origin, Remainder};
 use yepiao_assembly::list::{self, Purpose};
 use yepiao_assembly::meeting::words;
@@ -34,7 +35,7 @@ const REMOVED_TITLE: &str = "（标题已撤下）";
 pub(super) fn hide_entry(
     ctx: &mut Context<'_>,
     moderator: &Moderator<'_>,
-    id: &str,
+    id: &BoardEntryId,
     scope: Scope,
 ) -> Result<Vec<Annex>> {
     community::lock(ctx.conn, moderator.access.community())?;
@@ -80,7 +81,7 @@ pub(super) fn hide_entry(
     Ok(annexes)
 }
 
-fn copy_entry(ctx: &mut Context<'_>, id: &str, content: &Content) -> Result<Original> {
+fn copy_entry(ctx: &mut Context<'_>, id: &BoardEntryId, content: &Content) -> Result<Original> {
     let text = [content.text.as_str(), &content.signature, &content.date].join("\n");
     Ok(Original {
         frozen: board_rows::find_content(ctx.conn, id)?,
@@ -90,9 +91,9 @@ fn copy_entry(ctx: &mut Context<'_>, id: &str, content: &Content) -> Result<Orig
 
 /// Summarizes the attendance and votes of the meeting behind this entry, without names or free
 /// text.
-fn describe_votes(ctx: &mut Context<'_>, moderator: &Moderator<'_>, entry: &str) -> Result<String> {
+fn describe_votes(ctx: &mut Context<'_>, moderator: &Moderator<'_>, entry: &BoardEntryId) -> Result<String> {
     let rows = meeting::page(ctx.conn, moderator.access.community(), "9999-12-31", "", i64::MAX)?;
-    let Some(row) = rows.into_iter().find(|row| row.notice_entry.as_deref() == Some(entry)) else {
+    let Some(row) = rows.into_iter().find(|row| row.notice_entry.as_ref() == Some(entry)) else {
         return Ok(String::new());
     };
     let Some(minutes) = meetings::load_meeting(ctx, moderator.access, &row.id)?.minutes else {
@@ -111,7 +112,7 @@ fn describe_votes(ctx: &mut Context<'_>, moderator: &Moderator<'_>, entry: &str)
 pub(super) fn hide_list(
     ctx: &mut Context<'_>,
     moderator: &Moderator<'_>,
-    id: &str,
+    id: &NamedListId,
     scope: Scope,
 ) -> Result<Vec<Annex>> {
     let mut list = lists::lock_for_staff(ctx, moderator.access, id)?;
@@ -221,7 +222,7 @@ fn rewrite_results(
 pub(super) fn hide_comment(
     ctx: &mut Context<'_>,
     moderator: &Moderator<'_>,
-    list: &str,
+    list: &NamedListId,
     number: i64,
 ) -> Result<()> {
     let list = lists::lock_for_staff(ctx, moderator.access, list)?;
@@ -269,7 +270,7 @@ pub(super) fn copy_answer(number: i64, answer: &CommentAnswer) -> Original {
 pub(super) fn hide_petition(
     ctx: &mut Context<'_>,
     moderator: &Moderator<'_>,
-    id: &str,
+    id: &NamedListId,
 ) -> Result<()> {
     // Check this before loading the petition, so that the committee cannot test whether an id
     // exists.

@@ -3,6 +3,7 @@
 
 use std::collections::HashMap;
 
+use yepiao_store::ids::Id;
 use yepiao_assembly::board::EntryKind;
 use yepiao_store::governance::take_down::{self, Subject, TakeDownRow};
 use yepiao_store::governance::{board, issue, named_list};
@@ -52,33 +53,31 @@ pub fn list_page(
 }
 
 fn load_names(ctx: &mut Context<'_>, rows: &[TakeDownRow]) -> Result<HashMap<String, SubjectName>> {
-    let list_ids = |subjects: &[Subject]| -> Vec<&str> {
-        rows.iter()
-            .filter(|row| subjects.contains(&row.subject))
-            .map(|row| row.subject_id.as_str())
-            .collect()
-    };
-
     let mut names = HashMap::new();
-    for entry in board::list_by_ids(ctx.conn, &list_ids(&[Subject::Entry]))? {
+    let entries = list_subject_ids(rows, &[Subject::Entry]);
+    for entry in board::list_by_ids(ctx.conn, &Vec::from_iter(&entries))? {
         names.insert(
-            entry.id,
+            entry.id.into(),
             SubjectName { number: Some(entry.number), kind: Some(entry.kind), title: entry.title },
         );
     }
+
+    let lists = list_subject_ids(rows, &[Subject::List, Subject::Comment, Subject::Petition]);
     for row in named_list::list_by_ids(
         ctx.conn,
-        &list_ids(&[Subject::List, Subject::Comment, Subject::Petition]),
+        &Vec::from_iter(&lists),
     )? {
         let list = NamedList::from_row(row)?;
         names.insert(
-            list.row.id,
+            list.row.id.into(),
             SubjectName { title: list.content.title, ..SubjectName::default() },
         );
     }
-    for issue in issue::list_by_ids(ctx.conn, &list_ids(&[Subject::Issue]))? {
+
+    let issues = list_subject_ids(rows, &[Subject::Issue]);
+    for issue in issue::list_by_ids(ctx.conn, &Vec::from_iter(&issues))? {
         names.insert(
-            issue.id,
+            issue.id.into(),
             SubjectName {
                 number: Some(issue.number),
                 kind: None,
@@ -88,4 +87,11 @@ fn load_names(ctx: &mut Context<'_>, rows: &[TakeDownRow]) -> Result<HashMap<Str
     }
 
     Ok(names)
+}
+
+fn list_subject_ids<T: Id>(rows: &[TakeDownRow], subjects: &[Subject]) -> Vec<T> {
+    rows.iter()
+        .filter(|row| subjects.contains(&row.subject))
+        .map(|row| T::from_text(row.subject_id.clone()))
+        .collect()
 }

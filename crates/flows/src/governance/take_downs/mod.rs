@@ -14,6 +14,7 @@ pub mod undo;
 
 use std::collections::HashMap;
 
+use yepiao_store::ids::{BoardEntryId, NamedListId};
 use yepiao_assembly::relay::Enterer;
 use yepiao_election::package::Annex;
 use yepiao_store::Millis;
@@ -136,16 +137,16 @@ pub fn take_down(
     let id = request.id.as_str();
     match (request.subject, request.scope) {
         (Subject::Entry, Scope::Files | Scope::Text) => {
-            hide::hide_entry(ctx, &moderator, id, request.scope)
+            hide::hide_entry(ctx, &moderator, &BoardEntryId::new(id), request.scope)
         }
         (Subject::List, Scope::Files | Scope::Text | Scope::Everything) => {
-            hide::hide_list(ctx, &moderator, id, request.scope)
+            hide::hide_list(ctx, &moderator, &NamedListId::new(id), request.scope)
         }
         (Subject::Comment, Scope::Text) => {
-            hide::hide_comment(ctx, &moderator, id, request.part).map(|()| Vec::new())
+            hide::hide_comment(ctx, &moderator, &NamedListId::new(id), request.part).map(|()| Vec::new())
         }
         (Subject::Petition, Scope::Text) => {
-            hide::hide_petition(ctx, &moderator, id).map(|()| Vec::new())
+            hide::hide_petition(ctx, &moderator, &NamedListId::new(id)).map(|()| Vec::new())
         }
         (Subject::Issue, Scope::Text) => {
             hide::hide_reply(ctx, &moderator, id, request.part).map(|()| Vec::new())
@@ -252,7 +253,7 @@ fn list_in_effect(ctx: &mut Context<'_>, subject_id: &str, part: i64) -> Result<
 }
 
 /// Returns the notes to add to a list's result if any of its content is or was taken down.
-pub(crate) fn list_remarks_on_result(ctx: &mut Context<'_>, list: &str) -> Result<Vec<String>> {
+pub(crate) fn list_remarks_on_result(ctx: &mut Context<'_>, list: &NamedListId) -> Result<Vec<String>> {
     let Some(Mark { row, last_undoing, .. }) = load_marks(ctx, list)?.remove(&0) else {
         return Ok(Vec::new());
     };

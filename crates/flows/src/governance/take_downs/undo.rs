@@ -4,6 +4,7 @@
 //! Restoring a text publishes it, so nobody can undo a superior's take-down, and the committee can
 //! only correct a recent mistake.
 
+use yepiao_store::ids::{BoardEntryId, IssueId, NamedListId, TakeDownId};
 use yepiao_assembly::board::Content;
 use yepiao_assembly::list;
 use yepiao_assembly::relay::Enterer;
@@ -71,7 +72,7 @@ fn check_undo(
     }
 
     if matches!(row.subject, Subject::List | Subject::Comment | Subject::Petition) {
-        named_list::lock(ctx.conn, access.community(), &row.subject_id)?;
+        named_list::lock(ctx.conn, access.community(), &NamedListId::new(&row.subject_id))?;
     }
     let is_newest = list_in_effect(ctx, &row.subject_id, row.part)?
         .last()
@@ -84,7 +85,7 @@ fn check_undo(
 pub fn load_text_and_log_access(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &TakeDownId,
 ) -> Result<Original> {
     committee::check_not_under_recall(ctx, access)?;
     community::lock(ctx.conn, access.community())?;
@@ -94,7 +95,7 @@ pub fn load_text_and_log_access(
 }
 
 /// Restores the content that a take-down removed. Repeating this has no effect.
-pub fn undo(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<()> {
+pub fn undo(ctx: &mut Context<'_>, access: &CommunityAccess, id: &TakeDownId) -> Result<()> {
     committee::check_not_under_recall(ctx, access)?;
     let community = access.community();
     // This lock guards entries, replies and the copies.
@@ -130,13 +131,13 @@ fn restore_content(
 
     let id = row.subject_id.as_str();
     match row.subject {
-        Subject::Entry => restore_entry(ctx, id, &frozen.ok_or(Refusal::TakeDownStays)?),
+        Subject::Entry => restore_entry(ctx, &BoardEntryId::new(id), &frozen.ok_or(Refusal::TakeDownStays)?),
         Subject::List => {
-            restore_list(ctx, access, role, id, &fields.ok_or(Refusal::TakeDownStays)?)
+            restore_list(ctx, access, role, &NamedListId::new(id), &fields.ok_or(Refusal::TakeDownStays)?)
         }
         Subject::Comment => {
             let comment =
-                named_list::find_comment(ctx.conn, id, row.part)?.ok_or(Error::NotFound)?;
+                named_list::find_comment(ctx.conn, &NamedListId::new(id), row.part)?.ok_or(Error::NotFound)?;
             Ok(named_list::set_answer(
                 ctx.conn,
                 &comment.id,
@@ -144,18 +145,18 @@ fn restore_content(
             )?)
         }
         Subject::Petition => {
-            let mut list = lists::load_unchecked(ctx, access.community(), id)?;
+            let mut list = lists::load_unchecked(ctx, access.community(), &NamedListId::new(id))?;
             if list.content.text != REMOVED_TEXT {
                 return Err(Refusal::TakeDownStays.into());
             }
             list.content.text = text;
             list.save(ctx)
         }
-        Subject::Issue => issues::restore_reply_text(ctx, access.community(), id, row.part, text),
+        Subject::Issue => issues::restore_reply_text(ctx, access.community(), &IssueId::new(id), row.part, text),
     }
 }
 
-fn restore_entry(ctx: &mut Context<'_>, id: &str, frozen: &str) -> Result<()> {
+fn restore_entry(ctx: &mut Context<'_>, id: &BoardEntryId, frozen: &str) -> Result<()> {
     let content: Content = column::from_json(COPY_COLUMN, frozen)?;
     // The only take-down that can still be in effect is an earlier one of the entry's files.
     let files_taken_down_at = list_in_effect(ctx, id, 0)?.last().map(|earlier| earlier.taken_at);
@@ -166,7 +167,7 @@ fn restore_list(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     role: Enterer,
-    id: &str,
+    id: &NamedListId,
     fields: &str,
 ) -> Result<()> {
     let mut list = lists::load_unchecked(ctx, access.community(), id)?;
@@ -186,7 +187,7 @@ fn restore_results(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     role: Enterer,
-    list: &str,
+    list: &NamedListId,
 ) -> Result<()> {
     let community = access.community();
     let link = format!("lists/{list}");
@@ -195,7 +196,7 @@ fn restore_results(
     rows.retain(|row| row.scope == Scope::Everything && row.undone_at.is_none());
 
     for row in rows {
-        let figures = board::load_entry(ctx, community, &row.subject_id)?.figures()?;
+        let figures = board::load_entry(ctx, community, &BoardEntryId::new(&row.subject_id))?.figures()?;
         if figures.is_some_and(|figures| figures.link.as_ref() == Some(&link)) {
             restore_content(ctx, access, role, &row)?;
         }

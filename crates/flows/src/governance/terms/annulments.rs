@@ -3,6 +3,7 @@
 //! Nobody regains access to the staff console this way, and an earlier committee does not return.
 
 use jiff::civil::Date;
+use yepiao_store::ids::AccountId;
 use yepiao_assembly::term::EventKind;
 use yepiao_election::package::AgendaItem;
 use yepiao_store::governance::term;
@@ -26,7 +27,7 @@ pub(crate) fn follow_annulment(
     if !term::is_applied(ctx.conn, &poll.row.id)? {
         return Ok(());
     }
-    let community = poll.row.community_id.as_str();
+    let community = &poll.row.community_id;
     let Some(mut stored_term) = lock_current(ctx, community)? else { return Ok(()) };
     let (law, today) = load_law_and_today(ctx, community)?;
     let actor = Some(people.second().account());
@@ -66,10 +67,10 @@ fn annul_election(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
     poll: &Poll,
-    actor: Option<&str>,
+    actor: Option<&AccountId>,
     today: Date,
 ) -> Result<Option<String>> {
-    if stored_term.term.poll.as_ref() == Some(&poll.row.id) {
+    if stored_term.term.poll.as_deref() == Some(&poll.row.id) {
         stored_term.term.annul(today);
         return Ok(Some("选举结果已被依法撤销，本届业主委员会的任期即日终止。".to_owned()));
     }
@@ -91,7 +92,7 @@ fn annul_recall(stored_term: &mut StoredTerm, poll: &Poll, item: usize) -> Optio
     let (event, name) = term.events.iter().find_map(|event| {
         let member = term.find_member(&event.member)?;
         let is_this_recall = event.kind == EventKind::Recalled
-            && event.poll.as_ref() == Some(&poll.row.id)
+            && event.poll.as_deref() == Some(&poll.row.id)
             && recall.is_about(term, member);
         is_this_recall.then(|| (event.id.clone(), member.name.clone()))
     })?;

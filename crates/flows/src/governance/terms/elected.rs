@@ -37,7 +37,7 @@ pub fn load_elected_people(
         let member =
             terms.iter().flat_map(|stored_term| &stored_term.term.members).find(|member| {
                 member.candidacy.as_ref().is_some_and(|candidacy| {
-                    candidacy.poll == poll.row.id && candidacy.position == position
+                    candidacy.poll == poll.row.id.as_str() && candidacy.position == position
                 })
             });
         let office = member

@@ -5,6 +5,7 @@
 //! terms.
 
 use jiff::civil::Date;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::term::{
     Candidacy, Event, EventKind, Member, Standing, Term, TiedSeats, add_years,
 };
@@ -34,8 +35,8 @@ struct Ranking {
 }
 
 /// The communities that have a final poll whose result is not applied yet.
-pub fn list_communities_with_unapplied_polls(ctx: &mut Context<'_>) -> Result<Vec<String>> {
-    let mut communities: Vec<String> = term::list_unapplied_polls(ctx.conn, None)?
+pub fn list_communities_with_unapplied_polls(ctx: &mut Context<'_>) -> Result<Vec<CommunityId>> {
+    let mut communities: Vec<CommunityId> = term::list_unapplied_polls(ctx.conn, None)?
         .into_iter()
         .map(|(community, _)| community)
         .collect();
@@ -45,7 +46,7 @@ pub fn list_communities_with_unapplied_polls(ctx: &mut Context<'_>) -> Result<Ve
 }
 
 /// Applies the community's final polls that have not been applied, oldest first.
-pub fn apply_final_polls(ctx: &mut Context<'_>, community: &str) -> Result<()> {
+pub fn apply_final_polls(ctx: &mut Context<'_>, community: &CommunityId) -> Result<()> {
     if term::list_unapplied_polls(ctx.conn, Some(community))?.is_empty() {
         return Ok(());
     }
@@ -66,7 +67,7 @@ pub fn apply_final_polls(ctx: &mut Context<'_>, community: &str) -> Result<()> {
 }
 
 /// Adds the winners of a draw by lot to the term, if the election was applied before the draw.
-pub(crate) fn apply_tie_draw(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
+pub(crate) fn apply_tie_draw(ctx: &mut Context<'_>, poll: &PollId) -> Result<()> {
     if !term::is_applied(ctx.conn, poll)? {
         return Ok(());
     }
@@ -74,13 +75,13 @@ pub(crate) fn apply_tie_draw(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
     let poll = polls::load_as_system(ctx, poll)?;
     let Some(mut stored_term) = lock_current(ctx, &poll.row.community_id)? else { return Ok(()) };
     let was_candidate_in_poll = |member: &Member| {
-        member.candidacy.as_ref().is_some_and(|candidacy| candidacy.poll == poll.row.id)
+        member.candidacy.as_ref().is_some_and(|candidacy| candidacy.poll == poll.row.id.as_str())
     };
     let awaits_tie_draw = stored_term
         .term
         .tied_seats
         .as_ref()
-        .is_some_and(|tie_record| tie_record.poll == poll.row.id);
+        .is_some_and(|tie_record| tie_record.poll == poll.row.id.as_str());
 
     let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
     if (awaits_tie_draw || stored_term.term.members.iter().any(was_candidate_in_poll))
@@ -100,8 +101,8 @@ pub(crate) fn apply_tie_draw(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
 }
 
 fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    let id = poll.row.id.as_str();
-    let community = poll.row.community_id.as_str();
+    let id = &poll.row.id;
+    let community = &poll.row.community_id;
     let final_at = poll_step::ended_at(ctx.conn, id)?
         .ok_or(Fault::Impossible("a final poll without its step"))?;
     let (law, day) = load_law_and_day(ctx, community, final_at)?;
@@ -137,7 +138,7 @@ fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
             ctx,
             community,
             current_term,
-            Term::new(day, ends_on, election.seats, Some(id.to_owned())),
+            Term::new(day, ends_on, election.seats, Some(id.to_string())),
         )?;
         audit::record(
             ctx,
@@ -145,7 +146,7 @@ fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
             None,
             Action::TermBegun,
             &stored_term.id,
-            &[("poll", id.into())],
+            &[("poll", id.as_str().into())],
         )?;
 
         seat_winners(ctx, &mut stored_term, poll, &ranking, &names, None)?;
@@ -185,7 +186,7 @@ pub(super) fn apply_recalls(
         let member = recall.find_sitting(&stored_term.term).map(|member| member.id.clone());
         if let Some(member) = member.filter(|_| item.readings.by_rule.verdict == Verdict::Carried) {
             let event = Event {
-                poll: Some(poll.row.id.clone()),
+                poll: Some(poll.row.id.to_string()),
                 ..new_event(ctx, EventKind::Recalled, &member, day)
             };
             apply_event(ctx, stored_term, None, &event)?;
@@ -257,7 +258,7 @@ fn seat_winners(
 ) -> Result<()> {
     let tied_count = ranking.ties.iter().map(|tie| tie.seats).fold(0, u16::saturating_add);
     stored_term.term.tied_seats =
-        (tied_count > 0).then(|| TiedSeats { poll: poll.row.id.clone(), count: tied_count });
+        (tied_count > 0).then(|| TiedSeats { poll: poll.row.id.to_string(), count: tied_count });
 
     let mut ranked_members = Vec::new();
     for position in ranking.elected.iter().chain(&ranking.alternates) {
@@ -271,7 +272,7 @@ fn seat_winners(
     // A by-election's alternates rank after the existing ones. A re-vote's alternates rank before
     // them, because they tied for a seat.
     let is_by_election =
-        poll.revote_of.is_none() && stored_term.term.poll.as_ref() != Some(&poll.row.id);
+        poll.revote_of.is_none() && stored_term.term.poll.as_deref() != Some(&poll.row.id);
     let may_follow_revote = poll.revote_of.is_none() && tied_count > 0;
     let ranks_last = is_by_election || may_follow_revote;
     let members = &mut stored_term.term.members;
@@ -295,7 +296,7 @@ fn seat_winners(
                 let day =
                     stored_term.term.events.iter().map(|event| event.day).fold(day, Date::max);
                 let event = Event {
-                    poll: Some(poll.row.id.clone()),
+                    poll: Some(poll.row.id.to_string()),
                     ..new_event(ctx, EventKind::Elected, &id, day)
                 };
                 apply_event(ctx, stored_term, None, &event)?;
@@ -316,7 +317,7 @@ fn take_or_build_member(
 ) -> Result<Member> {
     let candidate = poll.election().and_then(|election| election.candidates.get(position));
     let photo = candidate.and_then(|candidate| candidate.photo).map(|digest| digest.to_string());
-    let candidacy = Some(Candidacy { poll: poll.row.id.clone(), position, photo });
+    let candidacy = Some(Candidacy { poll: poll.row.id.to_string(), position, photo });
 
     // The name on the ballot is fixed, but the member's record uses any later correction.
     let on_roll = nominations::trace_candidate(ctx, poll, position)?;
@@ -353,5 +354,5 @@ fn take_or_build_member(
         Some(current) if has_namesake => format!("{name}（{}）", current.building),
         _ => name.to_owned(),
     };
-    Ok(Member { id: ctx.new_id(), name, candidacy, holding, ..Member::default() })
+    Ok(Member { id: ctx.new_uuid(), name, candidacy, holding, ..Member::default() })
 }

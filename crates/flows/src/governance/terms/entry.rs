@@ -2,6 +2,7 @@
 //! and members' details.
 
 use jiff::civil::Date;
+use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_assembly::duties::Law;
 use yepiao_assembly::english::english_flat;
 use yepiao_assembly::term::proposal::{Change, Details, Settings, Typist};
@@ -70,7 +71,7 @@ fn check_dates(law: &Law, today: Date, starts_on: Date, ends_on: Date) -> Result
 /// rest of the committee.
 fn build_member(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     pointer: &str,
     new_member: &NewMember,
     others: &[Member],
@@ -117,14 +118,14 @@ fn build_member(
         }
     };
 
-    Ok(Member { id: ctx.new_id(), name, holding, ..Member::default() })
+    Ok(Member { id: ctx.new_uuid(), name, holding, ..Member::default() })
 }
 
 /// Posts the committee's members, their offices and the term's dates on the board.
 pub(super) fn announce_members(
     ctx: &mut Context<'_>,
-    community: &str,
-    by: &str,
+    community: &CommunityId,
+    by: &AccountId,
     term: &mut Term,
 ) -> Result<()> {
     let (law, _) = load_law_and_today(ctx, community)?;
@@ -133,7 +134,7 @@ pub(super) fn announce_members(
         days: law.members_notice_days.value,
         corrects: None,
     };
-    term.notice = Some(post_announcement(ctx, community, Some(by), announcement)?);
+    term.notice = Some(post_announcement(ctx, community, Some(by), announcement)?.into());
     Ok(())
 }
 
@@ -164,7 +165,7 @@ fn check_member_counts(new_term: &NewTerm) -> Result<()> {
     ])
 }
 
-fn build_term(ctx: &mut Context<'_>, community: &str, new_term: &NewTerm) -> Result<Term> {
+fn build_term(ctx: &mut Context<'_>, community: &CommunityId, new_term: &NewTerm) -> Result<Term> {
     check_member_counts(new_term)?;
 
     let mut term = Term::new(new_term.starts_on, new_term.ends_on, new_term.seats, None);
@@ -201,7 +202,7 @@ pub fn create_term(
     new_term: &NewTerm,
 ) -> Result<(StoredTerm, Submission)> {
     let community = access.community();
-    let caller = access.caller().account.as_str();
+    let caller = &access.caller().account;
     let previous_term = lock_current(ctx, community)?;
     let (law, today) = load_law_and_today(ctx, community)?;
     if let Some(previous_term) = &previous_term {
@@ -230,15 +231,15 @@ pub fn create_term(
 /// needed a second approver.
 pub(super) fn begin_term(
     ctx: &mut Context<'_>,
-    community: &str,
-    by: &str,
+    community: &CommunityId,
+    by: &AccountId,
     previous_term: Option<StoredTerm>,
     mut term: Term,
     is_checked: bool,
 ) -> Result<StoredTerm> {
     let (_, today) = load_law_and_today(ctx, community)?;
     term.typist = Some(Typist {
-        account: by.to_owned(),
+        account: by.to_string(),
         on: today,
         latest_end: is_checked.then_some(term.ends_on),
     });
@@ -254,7 +255,7 @@ pub(super) fn begin_term(
 fn save_change(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
-    by: &str,
+    by: &AccountId,
     before: &(String, String),
 ) -> Result<()> {
     if notices::describe_members(&stored_term.term) != *before {
@@ -320,7 +321,7 @@ pub(super) fn set_settings(term: &mut Term, settings: &Settings) -> Result<()> {
 pub(super) fn apply_settings(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
-    by: &str,
+    by: &AccountId,
     settings: &Settings,
 ) -> Result<()> {
     let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
@@ -330,7 +331,7 @@ pub(super) fn apply_settings(
 
     if settings.ends_on != term.ends_on && term.find_typist(by, today).is_none() {
         term.typist =
-            Some(Typist { account: by.to_owned(), on: today, latest_end: Some(term.ends_on) });
+            Some(Typist { account: by.to_string(), on: today, latest_end: Some(term.ends_on) });
     }
     set_settings(term, settings)?;
     if old_director != settings.director {
@@ -373,7 +374,7 @@ pub fn update_member(
     access: &CommunityAccess,
     stored_term: &mut StoredTerm,
     id: &str,
-    account: Option<&str>,
+    account: Option<&AccountId>,
     new_member: &NewMember,
 ) -> Result<Submission> {
     let old_account = stored_term.term.find_member(id).ok_or(Error::NotFound)?.account.clone();
@@ -383,7 +384,7 @@ pub fn update_member(
     sales::match_flats_by_name(ctx, access.community(), std::slice::from_mut(&mut corrected))?;
     check_details(ctx, stored_term, id, &corrected.name)?;
 
-    let account = account.filter(|account| old_account.as_deref() != Some(*account));
+    let account = account.filter(|account| old_account.as_deref() != Some(account.as_str()));
     if let Some(account) = account {
         if old_account.is_some() {
             roles::check_may_replace_account(ctx, access, stored_term)?;
@@ -395,7 +396,7 @@ pub fn update_member(
         member: id.to_owned(),
         name: corrected.name,
         holding: corrected.holding,
-        account: account.map(str::to_owned),
+        account: account.map(AccountId::to_string),
     };
     submit(ctx, access, stored_term, Change::Details(details))
 }
@@ -403,7 +404,7 @@ pub fn update_member(
 pub(super) fn apply_details(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
-    by: &str,
+    by: &AccountId,
     details: Details,
 ) -> Result<()> {
     check_details(ctx, stored_term, &details.member, &details.name)?;
@@ -413,8 +414,8 @@ pub(super) fn apply_details(
         member.name = details.name;
         member.holding = details.holding;
     }
-    if let Some(account) = &details.account {
-        roles::link_staff_account(ctx, stored_term, by, &details.member, account)?;
+    if let Some(account) = details.account.map(AccountId::new) {
+        roles::link_staff_account(ctx, stored_term, by, &details.member, &account)?;
     }
     save_change(ctx, stored_term, by, &before)
 }

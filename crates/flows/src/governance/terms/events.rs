@@ -1,6 +1,7 @@
 //! Records membership changes, posts them on the board, and updates the members' access.
 
 use jiff::civil::Date;
+use yepiao_store::ids::{AccountId, BoardEntryId};
 use yepiao_assembly::term::proposal::Change;
 use yepiao_assembly::term::{Event, EventKind, TermFault, notices};
 
@@ -28,7 +29,7 @@ pub(super) fn convert_fault(fault: TermFault) -> Error {
 
 pub(super) fn new_event(ctx: &mut Context<'_>, kind: EventKind, member: &str, day: Date) -> Event {
     Event {
-        id: ctx.new_id(),
+        id: ctx.new_uuid(),
         kind,
         member: member.to_owned(),
         day,
@@ -43,7 +44,7 @@ pub(super) fn new_event(ctx: &mut Context<'_>, kind: EventKind, member: &str, da
 pub(super) fn apply_event(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
-    actor: Option<&str>,
+    actor: Option<&AccountId>,
     event: &Event,
 ) -> Result<()> {
     stored_term.term.apply(event.clone()).map_err(convert_fault)?;
@@ -63,7 +64,7 @@ pub(super) fn apply_event(
         Announcement { title_and_text, days: days.value, corrects: None },
     )?;
     if let Some(recorded_event) = stored_term.term.events.last_mut() {
-        recorded_event.notice = Some(notice);
+        recorded_event.notice = Some(notice.into());
         recorded_event.posted_on = Some(today);
     }
 
@@ -128,7 +129,7 @@ pub fn record_event(
 pub(super) fn apply_manual_event(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
-    by: &str,
+    by: &AccountId,
     event: &Event,
 ) -> Result<()> {
     apply_event(ctx, stored_term, Some(by), event)?;
@@ -151,7 +152,7 @@ pub fn withdraw_event(
 pub(super) fn apply_withdrawal(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
-    by: &str,
+    by: &AccountId,
     id: &str,
 ) -> Result<()> {
     let actor = Some(by);
@@ -185,7 +186,7 @@ pub(super) fn apply_withdrawal(
     let correction = Announcement {
         title_and_text,
         days: law.members_notice_days.value,
-        corrects: event.notice,
+        corrects: event.notice.map(BoardEntryId::new),
     };
     post_announcement(ctx, &stored_term.community, actor, correction)?;
 

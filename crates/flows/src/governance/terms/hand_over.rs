@@ -1,6 +1,7 @@
 //! Identifies the parties to a handover (交接), for the form that both sign and for outgoing staff.
 
 use jiff::civil::Date;
+use yepiao_store::ids::{AccountId, CommunityId, PollId};
 use yepiao_assembly::convener::Convener;
 use yepiao_store::accounts::{account, audit, community, membership};
 
@@ -37,7 +38,7 @@ fn list_names<'a>(
 ) -> Result<Vec<String>> {
     let mut names = Vec::new();
     for id in accounts {
-        names.extend(account::by_id(ctx.conn, id)?.map(|row| row.name));
+        names.extend(account::by_id(ctx.conn, &AccountId::new(id))?.map(|row| row.name));
     }
     Ok(names)
 }
@@ -50,7 +51,7 @@ fn find_predecessor_name(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Res
     let Some(poll) = &stored_term.term.poll else {
         return Ok("筹备组或上一届业主委员会");
     };
-    let convener = polls::load_as_system(ctx, poll)?.origin.convener;
+    let convener = polls::load_as_system(ctx, &PollId::new(poll))?.origin.convener;
     Ok(if convener == Convener::OwnersCommittee { EARLIER_COMMITTEE } else { convener.name() })
 }
 
@@ -85,7 +86,7 @@ pub fn load_hand_over_parties(
         )
     };
     let taker = match done {
-        Some(hand_over) => find_successor_name(ctx, stored_term, &hand_over.taker)?,
+        Some(hand_over) => find_successor_name(ctx, stored_term, &AccountId::new(&hand_over.taker))?,
         None => expected_taker,
     };
 
@@ -103,7 +104,7 @@ pub fn load_hand_over_parties(
 fn find_successor_name(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
-    taker: &str,
+    taker: &AccountId,
 ) -> Result<Option<String>> {
     match stored_term.term.members.iter().find(|member| member.account.as_deref() == Some(taker)) {
         Some(member) => Ok(Some(member.name.clone())),
@@ -115,7 +116,8 @@ fn find_successor_name(
 pub fn list_own_hand_overs(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec<OwnHandOver>> {
     let memberships = membership::list_by_account(ctx.conn, &caller.account)?;
     // Joining a community adds an entry to its audit log.
-    let mut community_ids = audit::chains_by_account(ctx.conn, &caller.account)?;
+    let chains = audit::chains_by_account(ctx.conn, &caller.account)?;
+    let mut community_ids: Vec<CommunityId> = chains.into_iter().map(CommunityId::new).collect();
     community_ids.retain(|id| memberships.iter().all(|held| held.community_id != *id));
     community_ids.sort();
 
@@ -127,12 +129,12 @@ pub fn list_own_hand_overs(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec
                 .term
                 .hand_overs
                 .iter()
-                .rfind(|hand_over| hand_over.givers.contains(&caller.account))?;
+                .rfind(|hand_over| hand_over.givers.iter().any(|giver| giver == caller.account.as_str()))?;
             Some((stored_term, own))
         });
         if let Some((stored_term, hand_over)) = newest
             && let Some(estate) = community::by_id(ctx.conn, id)?
-            && let Some(taker) = find_successor_name(ctx, stored_term, &hand_over.taker)?
+            && let Some(taker) = find_successor_name(ctx, stored_term, &AccountId::new(&hand_over.taker))?
         {
             found.push(OwnHandOver { estate, day: hand_over.day, taker });
         }

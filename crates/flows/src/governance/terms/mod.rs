@@ -24,6 +24,7 @@ pub use proposals::{
     reject_proposal,
 };
 pub(crate) use sales::compare_with_roll;
+use yepiao_store::ids::{AccountId, BoardEntryId, CommunityId};
 use yepiao_assembly::board::{EntryKind, Origin};
 use yepiao_assembly::notice::Window;
 use yepiao_assembly::plan::Planner;
@@ -41,17 +42,17 @@ struct Announcement {
     /// The number of days for which the notice must be displayed.
     days: u16,
     /// The id of the earlier notice that this one corrects.
-    corrects: Option<String>,
+    corrects: Option<BoardEntryId>,
 }
 
 /// Posts a notice on the community's board, and returns its id. `actor` is the account that caused
 /// it.
 fn post_announcement(
     ctx: &mut Context<'_>,
-    community: &str,
-    actor: Option<&str>,
+    community: &CommunityId,
+    actor: Option<&AccountId>,
     announcement: Announcement,
-) -> Result<String> {
+) -> Result<BoardEntryId> {
     let Announcement { title_and_text: (title, text), days, corrects } = announcement;
     let (_, today) = load_law_and_today(ctx, community)?;
     let estate = community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;

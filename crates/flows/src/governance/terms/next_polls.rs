@@ -1,6 +1,7 @@
 //! Drafts the polls that change a committee: a recall (罢免), a by-election (补选) and the election
 //! of the next committee (换届).
 
+use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::meaning::{ItemMeaning, PollMeaning};
@@ -145,16 +146,16 @@ pub fn create_poll_draft(
 }
 
 /// Returns the id of the recall petition that the committee must answer first.
-fn find_recall_petition(ctx: &mut Context<'_>, community: &Community) -> Result<Option<String>> {
+fn find_recall_petition(ctx: &mut Context<'_>, community: &Community) -> Result<Option<NamedListId>> {
     let handed_in = petition::list_handed_in(ctx.conn, &community.id)?;
     let is_recall =
-        |id: &String| handed_in.iter().any(|row| row.id == *id && row.kind == PetitionKind::Recall);
+        |id: &NamedListId| handed_in.iter().any(|row| row.id == *id && row.kind == PetitionKind::Recall);
     let open_duties = duties::list_duties_of(ctx, DutyHolder::Committee, community, Vec::new())?;
-    Ok(open_duties.into_iter().map(|open_duty| open_duty.subject).find(is_recall))
+    Ok(open_duties.into_iter().map(|open_duty| NamedListId::new(open_duty.subject)).find(is_recall))
 }
 
 /// The newest poll that was public and not cancelled.
-fn find_last_poll(ctx: &mut Context<'_>, community: &str) -> Result<Option<Poll>> {
+fn find_last_poll(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<Poll>> {
     let rows = poll::page(ctx.conn, community, true, TimeCursor::START, i64::MAX)?;
     rows.into_iter()
         .rfind(|row| row.state != Phase::Cancelled)

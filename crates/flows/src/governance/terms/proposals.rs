@@ -16,6 +16,7 @@
 //! the committee has lapsed.
 
 use jiff::civil::Date;
+use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_assembly::duties::Law;
 use yepiao_assembly::term::proposal::{Change, Proposal, Side};
 use yepiao_assembly::term::{EventKind, Member, Office, Term, add_years};
@@ -78,13 +79,13 @@ impl Effect<'_> {
     }
 
     /// The accounts that lose their seat, or the director's office.
-    fn list_demoted_accounts(&self) -> Vec<&str> {
+    fn list_demoted_accounts(&self) -> Vec<AccountId> {
         let keeps_rank = |old: &Member, new: &Member| {
             new.account == old.account
                 && (old.office != Office::Director || new.office == Office::Director)
         };
         let demoted = self.pairs().filter(|(old, new)| new.is_none_or(|new| !keeps_rank(old, new)));
-        demoted.filter_map(|(old, _)| old.account.as_deref()).collect()
+        demoted.filter_map(|(old, _)| old.account.as_deref()).map(AccountId::new).collect()
     }
 
     fn unseats_director(&self) -> bool {
@@ -131,7 +132,7 @@ impl Effect<'_> {
 /// Whether a change entered by the subdistrict office's side needs the committee's consent.
 fn needs_committee(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     effect: &Effect<'_>,
     committee_status: CommitteeStatus,
     law: &Law,
@@ -154,7 +155,7 @@ fn needs_committee(
         (Some(old), Some(new)) if old.id == new.id => match &new.account {
             // Linking the chair to their own seat grants no new rights.
             Some(account) if old.account.is_none() => {
-                before.is_caretaker(account) || !roles::is_chair(ctx, community, account)?
+                before.is_caretaker(account) || !roles::is_chair(ctx, community, &AccountId::new(account))?
             }
             _ => false,
         },
@@ -176,7 +177,7 @@ fn find_second_approver(
     after: &Term,
 ) -> Result<Option<Side>> {
     let community = access.community();
-    let caller = access.caller().account.as_str();
+    let caller = &access.caller().account;
     let before = &stored_term.term;
     let (law, today) = load_law_and_today(ctx, community)?;
     let side = sides::find_side(access, Some(stored_term));
@@ -199,7 +200,7 @@ fn find_second_approver(
     }
 
     let effect = Effect { before, after };
-    for account in effect.list_demoted_accounts() {
+    for account in &effect.list_demoted_accounts() {
         if account != caller
             && committee_status != CommitteeStatus::Lapsed
             && roles::is_chair(ctx, community, account)?
@@ -235,7 +236,7 @@ fn find_second_approver(
 fn apply(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
-    by: &str,
+    by: &AccountId,
     change: Change,
     is_checked: bool,
 ) -> Result<()> {
@@ -272,10 +273,10 @@ fn apply(
 fn apply_unconfirmed(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
-    by: &str,
+    by: &AccountId,
     mut change: Change,
 ) -> Result<()> {
-    let id = ctx.new_id();
+    let id = ctx.new_uuid();
     let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
     let term = match &mut change {
         Change::NewTerm(new_term) => &mut **new_term,
@@ -285,7 +286,7 @@ fn apply_unconfirmed(
     term.is_unconfirmed = true;
     term.propose(Proposal {
         id,
-        by: by.to_owned(),
+        by: by.to_string(),
         on: today,
         waits_for: Side::Street,
         change: Change::InForce,
@@ -300,7 +301,7 @@ pub(super) fn submit(
     stored_term: &mut StoredTerm,
     change: Change,
 ) -> Result<Submission> {
-    let by = access.caller().account.as_str();
+    let by = &access.caller().account;
     let after = preview(&stored_term.term, &change)?;
 
     match find_second_approver(ctx, access, stored_term, &change, &after)? {
@@ -309,7 +310,7 @@ pub(super) fn submit(
             apply_unconfirmed(ctx, stored_term, by, change)?;
         }
         Some(waits_for) => {
-            let id = ctx.new_id();
+            let id = ctx.new_uuid();
             let (_, today) = load_law_and_today(ctx, access.community())?;
             audit::record_in_community(
                 ctx,
@@ -320,7 +321,7 @@ pub(super) fn submit(
             )?;
             stored_term.term.propose(Proposal {
                 id,
-                by: by.to_owned(),
+                by: by.to_string(),
                 on: today,
                 waits_for,
                 change,
@@ -343,7 +344,7 @@ fn describe_options(
         && !guards::is_account_being_recalled(ctx, stored_term, caller)?;
     // A change that is already in force can only be corrected by another entry. Until then its
     // proposal stays open, so that the "unconfirmed" mark can still be removed.
-    let may_reject = (may_confirm || proposal.by == *caller) && !proposal.is_in_force();
+    let may_reject = (may_confirm || proposal.by == caller.as_str()) && !proposal.is_in_force();
     Ok(OpenProposal { proposal, may_confirm, may_reject })
 }
 
@@ -419,6 +420,7 @@ pub fn confirm_proposal(ctx: &mut Context<'_>, access: &CommunityAccess, id: &st
     )?;
 
     let Proposal { by, waits_for, change, .. } = proposal;
+    let by = AccountId::new(by);
     // The operator can stand in for a missing supervisor, but the change is not shown as approved
     // by the subdistrict office.
     if waits_for == Side::Street && !roles::is_supervisor(access) {

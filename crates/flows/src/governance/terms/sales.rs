@@ -1,6 +1,7 @@
 //! Matches members to flats on the roll, and detects when a new roll version shows that a member
 //! has sold their flat.
 
+use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::term::ownership::{Holder, Holding, Ownership, find_only_holding};
 use yepiao_assembly::term::{EventKind, Member, Office};
@@ -18,7 +19,7 @@ use crate::{Context, Result};
 /// as the user typed it.
 pub(super) fn find_holding(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     number: i64,
     unit: &UnitAddress,
     name: &str,
@@ -31,7 +32,7 @@ pub(super) fn find_holding(
 /// Looks up a flat by name in the newest roll for each member who has no flat yet.
 pub(super) fn match_flats_by_name(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     members: &mut [Member],
 ) -> Result<()> {
     let names: Vec<String> = members
@@ -71,7 +72,7 @@ pub(super) fn rematch_member_to_roll(
 
 /// Compares the committee with the newest roll. Called whenever a version is added; `actor` is the
 /// account that made it.
-pub(crate) fn compare_with_roll(ctx: &mut Context<'_>, community: &str, actor: &str) -> Result<()> {
+pub(crate) fn compare_with_roll(ctx: &mut Context<'_>, community: &CommunityId, actor: &AccountId) -> Result<()> {
     if find_current(ctx, community)?.is_none() {
         return Ok(());
     }
@@ -90,7 +91,7 @@ pub(crate) fn compare_with_roll(ctx: &mut Context<'_>, community: &str, actor: &
 fn remove_members_who_sold(
     ctx: &mut Context<'_>,
     stored_term: &mut StoredTerm,
-    actor: &str,
+    actor: &AccountId,
 ) -> Result<()> {
     let (_, today) = load_law_and_today(ctx, &stored_term.community)?;
     if stored_term.term.has_ended(today) {
@@ -134,7 +135,7 @@ fn remove_members_who_sold(
 fn may_remove_automatically(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
-    actor: &str,
+    actor: &AccountId,
     seller: &str,
 ) -> Result<bool> {
     if guards::is_account_being_recalled(ctx, stored_term, actor)? {
@@ -150,7 +151,7 @@ fn may_remove_automatically(
         return Ok(false);
     }
 
-    match member.account.as_deref() {
+    match &member.account.as_ref().map(AccountId::new) {
         Some(account) => {
             Ok(account == actor || !roles::is_chair(ctx, &stored_term.community, account)?)
         }
@@ -167,7 +168,7 @@ fn compare_holdings(
     ctx: &mut Context<'_>,
     stored_term: &StoredTerm,
 ) -> Result<Vec<(String, Ownership)>> {
-    let community = stored_term.community.as_str();
+    let community = &stored_term.community;
     let number = roll::latest_version_number(ctx.conn, community)?;
 
     let mut tracked_members = Vec::new();

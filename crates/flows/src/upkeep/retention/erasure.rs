@@ -10,6 +10,7 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
+use yepiao_store::ids::{ClaimId, CommunityId, FileId, ImportId, IssueId, NamedListId, PollId, RollId};
 use yepiao_assembly::list::Purpose;
 use yepiao_store::accounts::community;
 use yepiao_store::base::cursor::TimeCursor;
@@ -41,14 +42,14 @@ struct ErasurePlan {
     to_withdraw: Vec<String>,
     to_announce: Vec<Erasure>,
     to_erase: Vec<(Kind, String)>,
-    petitions_to_erase: Vec<String>,
+    petitions_to_erase: Vec<NamedListId>,
     /// The claims whose expiry is postponed, because it would fall during a hold or too soon after
     /// it.
-    claims_to_postpone: Vec<String>,
+    claims_to_postpone: Vec<ClaimId>,
     /// The issues whose erasure is postponed for the same reason.
-    issues_to_postpone: Vec<(String, Millis)>,
+    issues_to_postpone: Vec<(IssueId, Millis)>,
     /// The attachment files that will no longer be referenced after `to_erase` is erased.
-    unused_annexes: Vec<String>,
+    unused_annexes: Vec<FileId>,
 }
 
 /// When a poll, named list, roll version or import expires.
@@ -63,11 +64,11 @@ struct Expiry {
 /// map is keyed by id.
 fn list_expiries(
     ctx: &mut Context<'_>,
-    community: &str,
-    unerased_petitions: &[String],
+    community: &CommunityId,
+    unerased_petitions: &[NamedListId],
 ) -> Result<BTreeMap<String, Expiry>> {
     let mut expiry_by_id = BTreeMap::new();
-    let mut polls_by_version: HashMap<String, Vec<(String, Millis)>> = HashMap::new();
+    let mut polls_by_version: HashMap<RollId, Vec<(String, Millis)>> = HashMap::new();
     for row in poll::page(ctx.conn, community, false, TimeCursor::START, i64::MAX)? {
         let poll = polls::load_as_system(ctx, &row.id)?;
         let at =
@@ -75,9 +76,9 @@ fn list_expiries(
         let frozen_roll_id =
             voter::find_voter_list(ctx.conn, &row.id)?.map(|list| list.roll_version_id);
         for version in row.roll_version_id.into_iter().chain(frozen_roll_id) {
-            polls_by_version.entry(version).or_default().push((row.id.clone(), at));
+            polls_by_version.entry(version).or_default().push((row.id.to_string(), at));
         }
-        expiry_by_id.insert(row.id, Expiry { kind: Kind::Poll, at, depends_on: Vec::new() });
+        expiry_by_id.insert(row.id.into(), Expiry { kind: Kind::Poll, at, depends_on: Vec::new() });
     }
 
     for row in named_list::list_by_community(ctx.conn, community)? {
@@ -91,9 +92,9 @@ fn list_expiries(
             (_, Some(ended_at)) => add_years(ended_at, LIST_RETENTION_YEARS),
         };
         if let Some(version) = row.roll_id {
-            polls_by_version.entry(version).or_default().push((row.id.clone(), at));
+            polls_by_version.entry(version).or_default().push((row.id.to_string(), at));
         }
-        expiry_by_id.insert(row.id, Expiry { kind: Kind::List, at, depends_on: Vec::new() });
+        expiry_by_id.insert(row.id.into(), Expiry { kind: Kind::List, at, depends_on: Vec::new() });
     }
 
     // The versions are sorted newest first. The newest one is skipped, because it never expires.
@@ -102,12 +103,12 @@ fn list_expiries(
         let (depends_on, ends): (Vec<String>, Vec<Millis>) =
             polls_by_version.remove(&version.id).unwrap_or_default().into_iter().unzip();
         let at = ends.into_iter().fold(add_years(newer.made_at, ROLL_RETENTION_YEARS), Millis::max);
-        expiry_by_id.insert(version.id.clone(), Expiry { kind: Kind::Roll, at, depends_on });
+        expiry_by_id.insert(version.id.to_string(), Expiry { kind: Kind::Roll, at, depends_on });
     }
 
     for (id, started_at) in roll_import::list_open_imports(ctx.conn, community)? {
         expiry_by_id.insert(
-            id,
+            id.into(),
             Expiry {
                 kind: Kind::Import,
                 at: add_days(started_at, IMPORT_RETENTION_DAYS),
@@ -119,7 +120,7 @@ fn list_expiries(
     Ok(expiry_by_id)
 }
 
-fn plan_erasure(ctx: &mut Context<'_>, community: &str) -> Result<ErasurePlan> {
+fn plan_erasure(ctx: &mut Context<'_>, community: &CommunityId) -> Result<ErasurePlan> {
     let mut plan = ErasurePlan::default();
     let earliest_due = add_days(ctx.now, ERASURE_NOTICE_DAYS);
     let (completed_erasures, announced_erasures): (Vec<_>, Vec<_>) =
@@ -153,8 +154,8 @@ fn plan_erasure(ctx: &mut Context<'_>, community: &str) -> Result<ErasurePlan> {
     for (id, expiry) in due_erasures {
         if expiry.depends_on.iter().all(|poll| erased_ids.contains(poll)) {
             erased_ids.insert(id.clone());
-            if unerased_petitions.contains(&id) {
-                plan.petitions_to_erase.push(id);
+            if let Some(petition) = unerased_petitions.iter().find(|petition| petition.as_str() == id) {
+                plan.petitions_to_erase.push(petition.clone());
             } else {
                 plan.to_erase.push((expiry.kind, id));
             }
@@ -177,24 +178,24 @@ fn plan_erasure(ctx: &mut Context<'_>, community: &str) -> Result<ErasurePlan> {
     plan.to_erase.extend(
         claim::ids_due_for_erasure(ctx.conn, community, ctx.now)?
             .into_iter()
-            .map(|id| (Kind::Claim, id)),
+            .map(|id| (Kind::Claim, id.into())),
     );
     plan.to_erase.extend(
         issue::list_expiring(ctx.conn, community, ctx.now)?
             .into_iter()
-            .map(|(id, _)| (Kind::Issue, id)),
+            .map(|(id, _)| (Kind::Issue, id.into())),
     );
     Ok(plan)
 }
 
 /// The ids of all communities except rehearsals, which expire separately.
-pub fn list_communities(ctx: &mut Context<'_>) -> Result<Vec<String>> {
+pub fn list_communities(ctx: &mut Context<'_>) -> Result<Vec<CommunityId>> {
     let filter = community::Filter { without_rehearsals: true, ..community::Filter::default() };
     Ok(community::page(ctx.conn, &filter, "", i64::MAX)?.into_iter().map(|row| row.id).collect())
 }
 
 /// Whether [`process_erasures`] has anything to do. Does not change any data.
-pub fn has_pending_work(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
+pub fn has_pending_work(ctx: &mut Context<'_>, community: &CommunityId) -> Result<bool> {
     if take_downs::copies::has_pending_work(ctx, community)? {
         return Ok(true);
     }
@@ -216,7 +217,7 @@ pub fn has_pending_work(ctx: &mut Context<'_>, community: &str) -> Result<bool> 
 }
 
 /// Announces upcoming erasures in a community and carries out those that are due.
-pub fn process_erasures(ctx: &mut Context<'_>, community: &str) -> Result<()> {
+pub fn process_erasures(ctx: &mut Context<'_>, community: &CommunityId) -> Result<()> {
     community::lock(ctx.conn, community)?;
     take_downs::copies::erase_or_postpone(ctx, community)?;
     let plan = plan_erasure(ctx, community)?;
@@ -251,12 +252,12 @@ pub fn process_erasures(ctx: &mut Context<'_>, community: &str) -> Result<()> {
     }
     for (kind, id) in &plan.to_erase {
         match kind {
-            Kind::Poll => erase_poll(ctx, id)?,
-            Kind::List => lists::erase_personal_data(ctx, community, id)?,
-            Kind::Roll => roll::erase_reason(ctx.conn, id)?,
-            Kind::Import => roll_import::discard(ctx.conn, id, ctx.now)?,
-            Kind::Claim => claims::erase(ctx, id)?,
-            Kind::Issue => issues::erase_personal_data(ctx, id)?,
+            Kind::Poll => erase_poll(ctx, &PollId::new(id))?,
+            Kind::List => lists::erase_personal_data(ctx, community, &NamedListId::new(id))?,
+            Kind::Roll => roll::erase_reason(ctx.conn, &RollId::new(id))?,
+            Kind::Import => roll_import::discard(ctx.conn, &ImportId::new(id), ctx.now)?,
+            Kind::Claim => claims::erase(ctx, &ClaimId::new(id))?,
+            Kind::Issue => issues::erase_personal_data(ctx, &IssueId::new(id))?,
         }
         erasure::finish(ctx.conn, id, ctx.now)?;
     }
@@ -286,7 +287,7 @@ pub fn process_erasures(ctx: &mut Context<'_>, community: &str) -> Result<()> {
     Ok(())
 }
 
-fn erase_poll(ctx: &mut Context<'_>, id: &str) -> Result<()> {
+fn erase_poll(ctx: &mut Context<'_>, id: &PollId) -> Result<()> {
     let mut poll = polls::lock_as_system(ctx, id)?;
     // Releases up to 0.5.0 logged no doubts, and they cannot be worked out without the voters.
     disclosure::log_if_changed(ctx, &poll)?;
@@ -314,7 +315,7 @@ pub fn delete_expired(ctx: &mut Context<'_>) -> Result<()> {
 pub struct ScheduledErasure {
     pub kind: Kind,
     /// The poll's id and title.
-    pub poll: Option<(String, String)>,
+    pub poll: Option<(PollId, String)>,
     /// Whether the lists in this group are petitions.
     pub of_petitions: bool,
     pub count: i64,
@@ -343,7 +344,7 @@ pub fn list_upcoming_erasures(
 
     for row in announced_rows {
         let kind = row.kind;
-        let of_petitions = petition_ids.contains(&row.subject);
+        let of_petitions = petition_ids.iter().any(|id| id.as_str() == row.subject);
         if of_petitions && !may_read_names(access) {
             continue;
         }
@@ -354,7 +355,7 @@ pub fn list_upcoming_erasures(
         {
             existing_entry.count = existing_entry.count.saturating_add(1);
         } else {
-            let poll = poll::by_id(ctx.conn, &row.subject)?.map(|poll| (poll.id, poll.title));
+            let poll = poll::by_id(ctx.conn, &PollId::new(row.subject))?.map(|poll| (poll.id, poll.title));
             upcoming_erasures.push(ScheduledErasure {
                 kind,
                 poll,

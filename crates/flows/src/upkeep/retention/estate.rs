@@ -3,6 +3,7 @@
 
 use std::collections::BTreeSet;
 
+use yepiao_store::ids::CommunityId;
 use yepiao_assembly::course::Phase;
 use yepiao_store as store;
 use yepiao_store::accounts::session::SessionEndReason;
@@ -36,7 +37,7 @@ pub enum EraseOutcome {
 /// ever had a role in another community.
 pub fn erase(
     ctx: &mut Context<'_>,
-    id: &str,
+    id: &CommunityId,
     confirmed_name: Option<&str>,
 ) -> Result<EraseOutcome> {
     community::lock(ctx.conn, id)?;
@@ -77,7 +78,7 @@ pub fn erase(
             account::erase(ctx.conn, &id)?;
             invitation::withdraw_reset_links(ctx.conn, &id)?;
             program_token::revoke_all(ctx.conn, &id, ctx.now)?;
-            session::end_all_except(ctx.conn, &id, "", SessionEndReason::SignedOut)?;
+            session::end_all_except(ctx.conn, &id, None, SessionEndReason::SignedOut)?;
             accounts = accounts.saturating_add(1);
         }
     }

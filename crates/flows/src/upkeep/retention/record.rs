@@ -3,6 +3,7 @@
 //! Until they do, no response reveals whether they are on the roll.
 
 use subtle::ConstantTimeEq as _;
+use yepiao_store::ids::{CommunityId, PollId, UnitId};
 use yepiao_store::Millis;
 use yepiao_store::owners::roll_unit;
 use yepiao_store::upkeep::erasure;
@@ -39,7 +40,7 @@ pub fn audience(ctx: &mut Context<'_>, poll: &Poll) -> Result<Audience> {
 pub fn authorize_staff(
     ctx: &mut Context<'_>,
     caller: &Caller,
-    poll: &str,
+    poll: &PollId,
     file: &str,
 ) -> Result<()> {
     let (_, community) = polls::load_public(ctx, poll)?;
@@ -59,10 +60,10 @@ pub fn authorize_staff(
 
 /// Like [`authorize_staff`], but for an owner who has entered a code, was checked in person, or has
 /// a download token from [`issue_download_token`].
-pub fn authorize_owner(ctx: &mut Context<'_>, secret: &str, poll: &str, file: &str) -> Result<()> {
+pub fn authorize_owner(ctx: &mut Context<'_>, secret: &str, poll: &PollId, file: &str) -> Result<()> {
     let (_, community) = polls::load_public(ctx, poll)?;
     let unit = match read_download_token(ctx, poll, secret) {
-        Some(unit) => unit.to_owned(),
+        Some(unit) => unit,
         None => find_owners_unit(ctx, &community.id, secret)?,
     };
 
@@ -72,12 +73,12 @@ pub fn authorize_owner(ctx: &mut Context<'_>, secret: &str, poll: &str, file: &s
         None,
         Action::RecordDownloadedByOwner,
         &unit,
-        &[("poll", poll.into()), ("file", file.into())],
+        &[("poll", poll.as_str().into()), ("file", file.into())],
     )
 }
 
 /// The id of the unit for which an owner has signed in.
-fn find_owners_unit(ctx: &mut Context<'_>, community: &str, secret: &str) -> Result<String> {
+fn find_owners_unit(ctx: &mut Context<'_>, community: &CommunityId, secret: &str) -> Result<UnitId> {
     let owner = match pass::authenticate_remembered(ctx, community, secret) {
         Err(Error::Refused(Refusal::OwnerPassEnded)) => return Err(Refusal::RecordNotPublic.into()),
         owner => owner?,
@@ -94,8 +95,8 @@ fn find_owners_unit(ctx: &mut Context<'_>, community: &str, secret: &str) -> Res
 /// Builds a signed download token. The format must not change, so that tokens survive an upgrade.
 fn sign_download_token(
     ctx: &Context<'_>,
-    poll: &str,
-    unit: &str,
+    poll: &PollId,
+    unit: &UnitId,
     until: Millis,
 ) -> Zeroizing<String> {
     Zeroizing::new(format!(
@@ -105,19 +106,19 @@ fn sign_download_token(
 }
 
 /// Returns the unit id in a token, or `None` if the token is forged, expired or for another poll.
-fn read_download_token<'t>(ctx: &Context<'_>, poll: &str, token: &'t str) -> Option<&'t str> {
+fn read_download_token(ctx: &Context<'_>, poll: &PollId, token: &str) -> Option<UnitId> {
     let mut parts = token.split('.');
-    let unit = parts.next()?;
+    let unit = UnitId::new(parts.next()?);
     let until = parts.next()?.parse::<Millis>().ok()?;
 
     let is_signed =
-        bool::from(sign_download_token(ctx, poll, unit, until).as_bytes().ct_eq(token.as_bytes()));
+        bool::from(sign_download_token(ctx, poll, &unit, until).as_bytes().ct_eq(token.as_bytes()));
     (is_signed && ctx.now < until).then_some(unit)
 }
 
 /// Returns the poll's community id if its record is restricted to staff and owners; refuses
 /// otherwise.
-fn check_record_restricted(ctx: &mut Context<'_>, poll: &str) -> Result<String> {
+fn check_record_restricted(ctx: &mut Context<'_>, poll: &PollId) -> Result<CommunityId> {
     let (poll, community) = polls::load_public(ctx, poll)?;
     match audience(ctx, &poll)? {
         Audience::Public => Err(Refusal::RecordStillPublic.into()),
@@ -129,7 +130,7 @@ fn check_record_restricted(ctx: &mut Context<'_>, poll: &str) -> Result<String> 
 /// Sends a code to the owner, if the newest roll has a phone number for them.
 pub fn send_code(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     identity: &ClaimedIdentity,
 ) -> Result<SentCode> {
     let community = check_record_restricted(ctx, poll)?;
@@ -147,7 +148,7 @@ pub fn send_code(
 /// value, not an error, so that the transaction commits and the failed attempt is counted.
 pub fn issue_download_token(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     identity: &ClaimedIdentity,
     challenge: &str,
     code: &str,

@@ -3,6 +3,7 @@
 
 use std::collections::HashSet;
 
+use yepiao_store::ids::{CommunityId, FileId};
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 
@@ -18,9 +19,9 @@ const UNUSED_ANNEX_LIFETIME_MS: Millis = UNUSED_ANNEX_DAYS * DAY_MS;
 /// `erased_ids` are ignored.
 pub(super) fn list(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     erased_ids: &HashSet<String>,
-) -> Result<Vec<String>> {
+) -> Result<Vec<FileId>> {
     let mut unused_files = annexes::list_files(ctx, community)?;
     unused_files.retain(|file| file.created_at.saturating_add(UNUSED_ANNEX_LIFETIME_MS) <= ctx.now);
     if unused_files.is_empty() {

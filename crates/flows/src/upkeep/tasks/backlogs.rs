@@ -3,6 +3,7 @@
 //! A subdistrict office may ask this for 200 communities at once, so it uses only database counts
 //! and loads no roll or package.
 
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::course::{LegalPeriod, Phase};
 use yepiao_assembly::duties::Law;
 use yepiao_assembly::plan::Stage;
@@ -408,7 +409,7 @@ fn load_poll(
     access: &CommunityAccess,
     law: &Law,
     scope: WorkScope,
-    id: &str,
+    id: &PollId,
 ) -> Result<PollBacklogs> {
     let poll_access = access.restrict_to_poll(ctx, id)?;
     let access = &poll_access;
@@ -551,7 +552,7 @@ fn count_undelivered_slips(
     access: &CommunityAccess,
     poll: &Poll,
 ) -> Result<i64> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     if !matches!(poll.phase(), Phase::Announced | Phase::Open)
         || !slip_delivery::has_slips(ctx.conn, id)?
     {
@@ -567,8 +568,8 @@ fn next_teller_task(
     access: &CommunityAccess,
     poll: &Poll,
 ) -> Result<Option<Backlog>> {
-    let id = poll.row.id.as_str();
-    let account = access.caller().account.as_str();
+    let id = &poll.row.id;
+    let account = &access.caller().account;
     if !access.is_appointed(ctx, id, &[Role::Teller])? {
         return Ok(None);
     }
@@ -582,7 +583,7 @@ fn next_teller_task(
             (
                 BacklogKind::PaperCount,
                 paper::count(ctx.conn, id)? > 0
-                    && tallies.iter().all(|tally| tally.account_id != account),
+                    && tallies.iter().all(|tally| tally.account_id != *account),
             )
         }
     };
@@ -590,7 +591,7 @@ fn next_teller_task(
 }
 
 /// Whether the chair has no colleague for the actions that need two people.
-pub(super) fn is_chair_alone(ctx: &mut Context<'_>, community: &str) -> Result<bool> {
+pub(super) fn is_chair_alone(ctx: &mut Context<'_>, community: &CommunityId) -> Result<bool> {
     Ok(membership::count(ctx.conn, community, Role::Chair)? < 2
         && membership::count(ctx.conn, community, Role::Member)? == 0)
 }

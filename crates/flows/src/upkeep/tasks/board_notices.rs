@@ -1,5 +1,6 @@
 //! Finds the board entries that tell the owners about a change to a poll.
 
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::board::Content;
 use yepiao_store::Millis;
 use yepiao_store::upkeep::task as rows;
@@ -25,12 +26,12 @@ impl BoardNotice {
     pub(super) fn find_reference<'p>(
         &self,
         change: PollChange,
-        id: &'p str,
+        id: &'p PollId,
         title: &'p str,
     ) -> Option<&'p str> {
         match &self.topic {
             Topic::Stated(news) => {
-                news.iter().any(|item| item.poll == id && item.change == change).then_some(id)
+                news.iter().any(|item| item.poll == *id && item.change == change).then_some(id.as_str())
             }
             Topic::Unstated(text) => {
                 let word = match change {
@@ -46,7 +47,7 @@ impl BoardNotice {
 /// Lists the entries that staff have posted since the given time, oldest first.
 pub(super) fn list_notices(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     since: Millis,
 ) -> Result<Vec<BoardNotice>> {
     let mut notices = Vec::new();

@@ -45,8 +45,8 @@ impl DutyFacts<'_> {
                 Task { subject: Some(open_duty.subject.clone()), ..task }
             }
             _ => {
-                let poll = self.polls.iter().find(|poll| poll.row.id == open_duty.subject);
-                describe_duty(open_duty, poll.map(|poll| poll.row.id.as_str()))
+                let poll = self.polls.iter().find(|poll| poll.row.id.as_str() == open_duty.subject);
+                describe_duty(open_duty, poll.map(|poll| &poll.row.id))
             }
         })
     }

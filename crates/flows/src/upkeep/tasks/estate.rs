@@ -86,7 +86,7 @@ pub(super) fn list_community_tasks(
     }
 
     if access.has_right(Right::HandleIssues) {
-        let issues = overview::count_issues(ctx.conn, &[community.id.as_str()])?;
+        let issues = overview::count_issues(ctx.conn, &[&community.id])?;
         tasks.extend(
             issues.iter().filter_map(describe_issues).map(|task| task.offer_to(access.roles())),
         );
@@ -108,7 +108,7 @@ fn build_backlog_task(
                 if backlog.kind == BacklogKind::ChairMissing { Role::Chair } else { Role::Member };
             if !overview::list_communities_inviting(
                 ctx.conn,
-                &[community.id.as_str()],
+                &[&community.id],
                 role,
                 ctx.now,
             )?
@@ -177,6 +177,6 @@ pub(super) fn describe_issues(issues: &IssueBacklog) -> Option<Task> {
     } else {
         BacklogKind::IssuesOpen
     };
-    let due = issues.earliest_due.as_deref().and_then(|day| day.parse::<Date>().ok());
+    let due = issues.earliest_due.map(Date::from);
     Some(describe_backlog(kind, issues.count)?.with_due(due))
 }

@@ -47,6 +47,7 @@ pub(crate) use running::count_stages;
 pub use running::{RunningList, RunningMeeting, RunningPoll};
 pub(crate) use summary::{CommunityFacts, summarize_tasks};
 pub use task::{Area, Task, Urgency};
+use yepiao_store::ids::{MeetingId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
 use yepiao_election::language::Text;
@@ -266,7 +267,7 @@ fn adapt_to_meeting(
 ) -> Result<Task> {
     let id = task.subject.as_deref().filter(|_| task.kind == TaskKind::Duty(Duty::PostResolutions));
     let Some(row) =
-        id.map(|id| meeting::find(ctx.conn, access.community(), id)).transpose()?.flatten()
+        id.map(|id| meeting::find(ctx.conn, access.community(), &MeetingId::new(id))).transpose()?.flatten()
     else {
         return Ok(task);
     };
@@ -284,7 +285,7 @@ fn adapt_to_meeting(
         });
     }
 
-    if meetings::parse_stored_day(&row.day)? != today {
+    if Date::from(row.day) != today {
         return Ok(task);
     }
 
@@ -324,7 +325,7 @@ fn list_all_duties(
 
 /// Builds the default task for a legal duty. `poll` is the id of the poll that the duty arises
 /// from.
-fn describe_duty(open_duty: &OpenDuty, poll: Option<&str>) -> Task {
+fn describe_duty(open_duty: &OpenDuty, poll: Option<&PollId>) -> Task {
     let OpenDuty { duty, subject, about, due, .. } = open_duty;
     // A duty that follows from a decision outlasts the poll, so its task is not attached to the
     // poll.
@@ -335,7 +336,7 @@ fn describe_duty(open_duty: &OpenDuty, poll: Option<&str>) -> Task {
 
     let task = Task {
         about: about.clone().filter(|_| !wording.title.iter().any(|title| title.contains("{}"))),
-        poll: poll.map(str::to_owned),
+        poll: poll.cloned(),
         tickable_duty: open_duty.can_be_ticked().then_some(*duty),
         ..Task::new(TaskKind::Duty(*duty), area, roles, wording)
             .with_name(name)

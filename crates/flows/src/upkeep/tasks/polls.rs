@@ -2,6 +2,7 @@
 //! [`doors`] and [`papers`].
 
 use jiff::civil::Date;
+use yepiao_store::ids::NoticeId;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::finding::Finding;
@@ -66,7 +67,7 @@ pub(super) fn is_draft_for(poll: &Poll, duty: Duty) -> bool {
 /// Whether the poll was started in response to the duty's petition.
 pub(super) fn is_answer_to(poll: &Poll, open_duty: &OpenDuty) -> bool {
     open_duty.duty == Duty::AnswerPetition
-        && poll.origin.petition_id.as_ref() == Some(&open_duty.subject)
+        && poll.origin.petition_id.as_deref() == Some(&open_duty.subject)
 }
 
 /// Returns the deadline for filing a poll's result and its legal source, or `None` if no filing is
@@ -156,7 +157,7 @@ pub(super) fn list_poll_tasks(
     let is_counting = matches!(poll.phase(), Phase::Closed | Phase::Counted);
     if sees_all_tasks && facts.history.is_some() && !is_counting {
         tasks.extend(
-            notices::list_unposted_corrections(ctx, poll)?.iter().map(|id| describe_correction(id)),
+            notices::list_unposted_corrections(ctx, poll)?.iter().map(describe_correction),
         );
     }
 
@@ -327,7 +328,7 @@ fn list_notice_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
 
 /// Builds the task to post a correction. Until it is posted, owners who read only the physical
 /// boards will rely on the old notice.
-fn describe_correction(id: &str) -> Task {
+fn describe_correction(id: &NoticeId) -> Task {
     Task {
         screen: format!("notices/{id}"),
         ..words::POST_NOTICE.build().with_words(Kind::Correction.names()).with_subject(id)
@@ -430,7 +431,7 @@ fn describe_reviews(
         format!("Nominations waiting for a colleague: {waiting}"),
     ];
 
-    let community = facts.poll.row.community_id.as_str();
+    let community = &facts.poll.row.community_id;
     // A community without a committee already has a separate task to invite a colleague.
     if backlogs::is_chair_alone(ctx, community)?
         && committee::find_current(ctx, community)?.is_some()
@@ -470,7 +471,7 @@ pub(super) fn find_duty<'d>(
 ) -> Option<&'d OpenDuty> {
     duties
         .iter()
-        .find(|open_duty| kinds.contains(&open_duty.duty) && open_duty.subject == poll.row.id)
+        .find(|open_duty| kinds.contains(&open_duty.duty) && open_duty.subject == poll.row.id.as_str())
 }
 
 /// Returns the last day of a period whose exclusive end is `end`.

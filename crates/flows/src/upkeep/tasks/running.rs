@@ -1,6 +1,7 @@
 //! One-line summaries of a community's ongoing polls, named lists and committee meetings (正在进行).
 
 use jiff::civil::Date;
+use yepiao_store::ids::{MeetingId, NamedListId, PollId};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::{LegalPeriod, Phase};
 use yepiao_assembly::list::Purpose;
@@ -40,13 +41,13 @@ const STAGES: [Phase; 9] = [
 ];
 
 pub struct RunningPoll {
-    pub id: String,
+    pub id: PollId,
     pub title: String,
     pub phase: Phase,
     /// Whether the poll is convened by the preparatory group.
     pub is_first: bool,
     /// The id of the petition that requested the poll.
-    pub petition: Option<String>,
+    pub petition: Option<NamedListId>,
     /// The number of stages that the poll has reached.
     pub stage: usize,
     pub stage_count: usize,
@@ -58,7 +59,7 @@ pub struct RunningPoll {
 }
 
 pub struct RunningList {
-    pub id: String,
+    pub id: NamedListId,
     pub title: String,
     pub purpose: Purpose,
     /// `None` until the list accepts responses.
@@ -67,7 +68,7 @@ pub struct RunningList {
 }
 
 pub struct RunningMeeting {
-    pub id: String,
+    pub id: MeetingId,
     pub title: String,
     pub tag: Text,
     /// The time and place of the meeting.
@@ -271,8 +272,8 @@ pub(super) fn list_coming_meetings(
 ) -> Result<Vec<RunningMeeting>> {
     let mut rows = duty::list_meetings(
         ctx.conn,
-        &[stored_term.community.as_str()],
-        &[stored_term.id.as_str()],
+        &[&stored_term.community],
+        &[&stored_term.id],
     )?;
     rows.sort_by(|one, other| (&one.day, &one.id).cmp(&(&other.day, &other.id)));
 
@@ -284,7 +285,7 @@ pub(super) fn list_coming_meetings(
             MeetingState::Held | MeetingState::Posted | MeetingState::Cancelled => continue,
         };
 
-        let day = meetings::parse_stored_day(&row.day)?;
+        let day = Date::from(row.day);
         if today <= day {
             let plan = meetings::parse_stored_plan(&row.plan)?;
             coming.push(RunningMeeting {

@@ -5,6 +5,7 @@
 //! task, and keeps a duty visible even if the committee has drafted a poll for it.
 
 use jiff::civil::Date;
+use yepiao_store::ids::AccountId;
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_assembly::duties::Duty;
 use yepiao_store::Millis;
@@ -30,7 +31,7 @@ pub(crate) struct CommunityFacts<'f> {
     pub(crate) today: Date,
     pub(crate) chair: ChairState,
     /// The account ids of the community's chairs.
-    pub(crate) chairs: Vec<&'f str>,
+    pub(crate) chairs: Vec<&'f AccountId>,
     pub(crate) has_roll: bool,
     pub(crate) polls: &'f [Poll],
     pub(crate) counts: &'f PollCounts,

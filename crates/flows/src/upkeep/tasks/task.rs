@@ -1,6 +1,7 @@
 //! A single task, with its wording, due date, roles, screen and urgency.
 
 use jiff::civil::Date;
+use yepiao_store::ids::PollId;
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::term::Member;
 use yepiao_election::language::Text;
@@ -120,7 +121,7 @@ pub struct Task {
     pub is_mine: bool,
     pub screen: String,
     pub is_screen_of_poll: bool,
-    pub poll: Option<String>,
+    pub poll: Option<PollId>,
     /// Distinguishes this task from others of the same kind in the same poll or community.
     pub subject: Option<String>,
     /// The poll step that completes this task.

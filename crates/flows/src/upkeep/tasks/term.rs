@@ -2,6 +2,7 @@
 //! roll.
 
 use jiff::civil::Date;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::english::english_flat;
 use yepiao_assembly::list::table::label_unit;
@@ -30,7 +31,7 @@ pub(super) fn list_own_recalls(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     term: Option<&StoredTerm>,
-) -> Result<Vec<String>> {
+) -> Result<Vec<PollId>> {
     let Some(stored_term) = term else { return Ok(Vec::new()) };
     let Some(member) = stored_term.term.find_seat(&access.caller().account) else {
         return Ok(Vec::new());
@@ -99,13 +100,13 @@ pub(super) fn list_undated_tasks(
         let doubted = term.members.iter().filter(|member| member.is_in_doubt());
         tasks.extend(doubted.map(|member| words::MEMBER_IN_DOUBT.build().with_member(member)));
 
-        let has_revote = |tied: &String| {
+        let has_revote = |tied: &PollId| {
             counted.polls.iter().any(|other| other.poll.revote_of.as_ref() == Some(tied))
         };
         let tied_poll =
-            term.tied_seats.as_ref().map(|seats| &seats.poll).filter(|tied| !has_revote(tied));
+            term.tied_seats.as_ref().map(|seats| PollId::new(&seats.poll)).filter(|tied| !has_revote(tied));
         tasks.extend(
-            tied_poll.map(|tied| Task { poll: Some(tied.clone()), ..words::SETTLE_TIE.build() }),
+            tied_poll.map(|tied| Task { poll: Some(tied), ..words::SETTLE_TIE.build() }),
         );
 
         for event in term.events.iter().filter(|event| event.kind == EventKind::SoldFlat) {
@@ -160,7 +161,7 @@ fn has_lost_deputy(term: &Term, today: Date) -> bool {
 }
 
 /// The task to correct the roll, if it still has the seller as the owner of their flat.
-fn find_sale_task(ctx: &mut Context<'_>, community: &str, seller: &Member) -> Result<Option<Task>> {
+fn find_sale_task(ctx: &mut Context<'_>, community: &CommunityId, seller: &Member) -> Result<Option<Task>> {
     let Some(holding) = &seller.holding else { return Ok(None) };
     let number = roll::latest_version_number(ctx.conn, community)?;
     if holders::find_unit(ctx, community, number, &holding.unit)?

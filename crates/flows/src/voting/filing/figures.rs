@@ -65,7 +65,7 @@ pub fn list_voters(
     poll: &Poll,
     certified: &Participation,
 ) -> Result<Vec<VoterTableRow>> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let voted = voted_credentials(ctx, id)?;
     let line = |voter: voter::Voter| VoterTableRow {
         number: voter.number,

@@ -6,6 +6,7 @@ pub mod figures;
 use std::collections::{HashMap, HashSet};
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{MemoId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::filing::list_papers;
 use yepiao_assembly::notice::Kind;
@@ -122,7 +123,7 @@ pub fn checklist(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<ChecklistItem
         .into_iter()
         .filter(|memo| memo.content.event == OfficeEvent::Asked);
     let requested_items = office_requests.map(|memo| ChecklistItem {
-        folder: memo.id,
+        folder: memo.id.into(),
         name: [memo.content.text.clone(), memo.content.text],
     });
 
@@ -253,13 +254,13 @@ impl FilingHistory {
 /// are omitted.
 pub(crate) fn load_histories(
     ctx: &mut Context<'_>,
-    polls: &[&str],
-) -> Result<HashMap<String, FilingHistory>> {
+    polls: &[&PollId],
+) -> Result<HashMap<PollId, FilingHistory>> {
     let memos = memos::read_for_polls::<OfficeExchange>(ctx, polls)?;
     let requests = memos.iter().filter(|(.., exchange)| exchange.event == OfficeEvent::Asked);
     let uploaded = documents::list_folders_with_files(
         ctx,
-        requests.map(|(poll, id, _)| (poll.as_str(), id.as_str())),
+        requests.map(|(poll, id, _)| (poll, id.as_str())),
     )?;
     let uploaded: HashSet<String> = uploaded.into_iter().map(|(_, id)| id.to_owned()).collect();
 
@@ -270,7 +271,7 @@ pub(crate) fn load_histories(
         history.wait = match exchange.event {
             OfficeEvent::HandedIn => Some(FilingWait::Answer),
             OfficeEvent::Accepted => Some(FilingWait::LastStep),
-            OfficeEvent::Asked if uploaded.contains(&id) => history.wait,
+            OfficeEvent::Asked if uploaded.contains(id.as_str()) => history.wait,
             OfficeEvent::Asked | OfficeEvent::Returned | OfficeEvent::Refused => {
                 Some(FilingWait::Correction)
             }
@@ -300,7 +301,7 @@ pub(crate) fn find_progress(
     ctx: &mut Context<'_>,
     poll: &Poll,
 ) -> Result<Option<(Millis, FilingWait)>> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let Some(counted_at) = find_counted_at(ctx, poll)? else { return Ok(None) };
     let history = load_histories(ctx, &[id])?.remove(id);
     Ok(history.and_then(|history| Some((history.find_submission_time(counted_at)?, history.wait?))))
@@ -345,9 +346,9 @@ pub fn remove_office_exchange(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-    id: &str,
+    id: &MemoId,
 ) -> Result<()> {
-    list_office_exchanges(ctx, poll)?.iter().find(|memo| memo.id == id).ok_or(Error::NotFound)?;
+    list_office_exchanges(ctx, poll)?.iter().find(|memo| memo.id == *id).ok_or(Error::NotFound)?;
     if poll.phase() == Phase::Filed {
         return Err(Refusal::DocumentsFixed.into());
     }
@@ -362,6 +363,6 @@ pub fn remove_office_exchange(
         access,
         Action::DealingRemoved,
         &poll.row.id,
-        &[("memo", id.into())],
+        &[("memo", id.as_str().into())],
     )
 }

@@ -1,5 +1,6 @@
 //! Lets reviewers sort [unchecked forms](super::forms), turn them into nominations or dismiss them.
 
+use yepiao_store::ids::{NominationId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::nomination::review::Person;
 use yepiao_assembly::nomination::{Form, Nomination, Origin};
@@ -49,7 +50,7 @@ pub struct ListedForm {
 pub fn list_forms(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
+    poll: &PollId,
     after: &str,
     limit: i64,
 ) -> Result<Vec<ListedForm>> {
@@ -102,7 +103,7 @@ pub(super) fn admit(
     poll: &Poll,
     stored: &mut StoredNomination,
 ) -> Result<()> {
-    let community = poll.row.community_id.as_str();
+    let community = &poll.row.community_id;
     let content = stored.content()?;
     let sent = content.nomination.form().clone();
 
@@ -128,7 +129,7 @@ pub(super) fn admit(
     circumstances.phase = Phase::Nominating;
 
     let form = Form { name: holder.name, unit: address_for_form(&unit), ..sent };
-    let parties = account.iter().cloned().map(Person).collect();
+    let parties = account.iter().map(|account| Person(account.to_string())).collect();
     let nomination = Nomination::new(Origin::SelfNominated, parties, form, circumstances)
         .map_err(convert_refusal)?;
 
@@ -144,8 +145,8 @@ pub(super) fn admit(
 pub fn dismiss_form(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
-    id: &str,
+    poll: &PollId,
+    id: &NominationId,
     version: i64,
     reason: &str,
 ) -> Result<StoredNomination> {

@@ -1,6 +1,7 @@
 //! Copies nominations to another poll, with their form, reviews and photo. The receipt from a
 //! cancelled poll opens the copy.
 
+use yepiao_store::ids::NominationId;
 use yepiao_assembly::course::Phase;
 use yepiao_election::serial::Serial;
 use yepiao_store::voting::nomination;
@@ -133,7 +134,7 @@ fn copy_nomination(
     let content =
         stored.content.ok_or(Fault::Impossible("a candidate whose nomination was erased"))?;
 
-    let copy_id = ctx.new_id();
+    let copy_id: NominationId = ctx.new_id();
     for photo in files::list(ctx, Owner(Kind::Nomination, &stored.row.id))? {
         if include_photo(&photo.digest) {
             files::copy(

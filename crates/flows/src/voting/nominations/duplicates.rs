@@ -4,6 +4,7 @@
 //! reviewed alongside another nomination for the same owner, and a rejected nomination may be
 //! followed by a new one. As soon as one is proved to come from the owner, the rest are withdrawn.
 
+use yepiao_store::ids::OwnerId;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::roll_import::typed;
 use yepiao_store::voting::nomination::{self, NominationStatus};
@@ -20,7 +21,7 @@ pub(super) fn is_duplicate(
     ctx: &mut Context<'_>,
     poll: &Poll,
     nominations: &[Row],
-    holder: &str,
+    holder: &OwnerId,
     new: &Content,
 ) -> Result<bool> {
     for row in nominations.iter().filter(|row| is_current_for(row, holder)) {
@@ -120,7 +121,7 @@ fn find_holder_key(
     ctx: &mut Context<'_>,
     poll: &Poll,
     stored: &StoredNomination,
-) -> Result<Option<String>> {
+) -> Result<Option<OwnerId>> {
     if !stored.is_unchecked_form() {
         return Ok(Some(stored.row.holder.clone()));
     }
@@ -131,8 +132,8 @@ fn find_holder_key(
     Ok(holder.map(|holder| holder.key))
 }
 
-fn is_current_for(row: &Row, holder: &str) -> bool {
-    row.holder == holder && row.standing != NominationStatus::Withdrawn
+fn is_current_for(row: &Row, holder: &OwnerId) -> bool {
+    row.holder == *holder && row.standing != NominationStatus::Withdrawn
 }
 
 /// Whether the nominee's identity has a proof that one staff member could not have forged. A code

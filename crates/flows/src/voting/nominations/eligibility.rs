@@ -8,6 +8,7 @@
 
 use std::collections::BTreeSet;
 
+use yepiao_store::ids::{CommunityId, NominationId, OwnerId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::term::ownership::{Holder, Holding, OwnedUnit, Ownership};
@@ -63,7 +64,7 @@ impl TracedNomination {
     }
 
     /// Links the nomination to an entry of the roll. `key` is that entry's holder key.
-    pub(super) fn link(&mut self, holding: Holding, key: String) {
+    pub(super) fn link(&mut self, holding: Holding, key: OwnerId) {
         let mut form = self.content.nomination.form().clone();
         if typed::name(&form.name) != typed::name(&holding.holder.name) {
             form.name.clone_from(&holding.holder.name);
@@ -92,31 +93,31 @@ impl TracedNomination {
     }
 }
 
-fn derive_name_key(ctx: &Context<'_>, community: &str, unit: &UnitAddress, name: &str) -> String {
+fn derive_name_key(ctx: &Context<'_>, community: &CommunityId, unit: &UnitAddress, name: &str) -> OwnerId {
     ctx.vault.holder_key_by_name(community, [&unit.building, &unit.stair, &unit.room], name)
 }
 
-fn derive_key(ctx: &Context<'_>, community: &str, unit: &OwnedUnit, holder: &Holder) -> String {
+fn derive_key(ctx: &Context<'_>, community: &CommunityId, unit: &OwnedUnit, holder: &Holder) -> OwnerId {
     let by_name = || derive_name_key(ctx, community, &unit.address, &holder.name);
-    holder.identity.clone().unwrap_or_else(by_name)
+    holder.identity.as_ref().map_or_else(by_name, OwnerId::new)
 }
 
 /// Returns the holding of the unit's owner who has this holder key.
 pub(super) fn find_holding_by_key(
     ctx: &Context<'_>,
-    community: &str,
+    community: &CommunityId,
     unit: &OwnedUnit,
-    key: &str,
+    key: &OwnerId,
 ) -> Option<Holding> {
-    let has_key = |holder: &&Holder| derive_key(ctx, community, unit, holder) == key;
+    let has_key = |holder: &&Holder| derive_key(ctx, community, unit, holder) == *key;
     unit.holders.iter().find(has_key).map(|holder| unit.to_holding(holder))
 }
 
 /// Returns the entry of the roll under which the nominee was last found.
 fn load_last_holding(
     ctx: &mut Context<'_>,
-    community: &str,
-    key: &str,
+    community: &CommunityId,
+    key: &OwnerId,
     content: &Content,
 ) -> Result<Holding> {
     if let Some(holding) = &content.holding {
@@ -135,8 +136,8 @@ fn load_last_holding(
     }
 
     // That version was erased, or the buildings were renamed. Only the nomination itself is left.
-    let has_identity = derive_name_key(ctx, community, &address, &form.name) != key;
-    let holder = Holder { name: form.name.clone(), identity: has_identity.then(|| key.to_owned()) };
+    let has_identity = derive_name_key(ctx, community, &address, &form.name) != *key;
+    let holder = Holder { name: form.name.clone(), identity: has_identity.then(|| key.to_string()) };
     Ok(OwnedUnit { address, is_flat: true, holders: Vec::new() }.to_holding(&holder))
 }
 
@@ -144,16 +145,16 @@ fn load_last_holding(
 /// index, so the cost does not depend on the number of flats.
 fn find_on_newest_roll(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     last: &Holding,
-) -> Result<Option<(Holding, String)>> {
+) -> Result<Option<(Holding, OwnerId)>> {
     let number = roll::latest_version_number(ctx.conn, community)?;
     let own_unit = holders::find_unit(ctx, community, number, &last.unit)?;
     let has_left = own_unit.as_ref().is_none_or(|unit| last.renew(unit).is_none());
 
     let mut other_units = Vec::new();
     if has_left && let Some(identity) = &last.holder.identity {
-        let units = lookup::list_held_units(ctx, community, identity)?;
+        let units = lookup::list_held_units(ctx, community, &OwnerId::new(identity))?;
         other_units.extend(units.into_iter().map(holders::to_owned_unit));
         other_units.sort_by_key(|unit| unit.address.sort_key());
     }
@@ -166,7 +167,7 @@ fn find_on_newest_roll(
     let mut units = own_unit.iter().chain(&other_units);
     let key = match &holding.holder.identity {
         Some(identity) if units.any(|unit| unit.holders.contains(&holding.holder)) => {
-            identity.clone()
+            OwnerId::new(identity)
         }
         _ => derive_name_key(ctx, community, &holding.unit, &holding.holder.name),
     };
@@ -176,7 +177,7 @@ fn find_on_newest_roll(
 /// Compares a nomination with the newest roll, without saving it. Its content must not be erased.
 pub(super) fn trace(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     stored: &StoredNomination,
 ) -> Result<TracedNomination> {
     let content = stored.content()?;
@@ -192,7 +193,7 @@ pub(super) fn trace(
 
 /// Updates the nominations of all unfinished polls after the roll has changed. This lets nominees
 /// be traced through a series of changes, and keeps their access when their holder key changes.
-pub(crate) fn follow_roll(ctx: &mut Context<'_>, community: &str) -> Result<()> {
+pub(crate) fn follow_roll(ctx: &mut Context<'_>, community: &CommunityId) -> Result<()> {
     // Every other change to a nomination holds this lock too.
     community::lock(ctx.conn, community)?;
 
@@ -219,7 +220,7 @@ pub(crate) fn follow_roll(ctx: &mut Context<'_>, community: &str) -> Result<()> 
 /// An accepted nomination that the chair needs to look into.
 pub struct DoubtedCandidate {
     /// The nomination's id.
-    pub nomination: String,
+    pub nomination: NominationId,
     pub name: String,
     pub doubt: RollDoubt,
 }

@@ -1,6 +1,7 @@
 //! Nomination steps that staff enter: paper forms, recommendations, identity checks and written
 //! withdrawals.
 
+use yepiao_store::ids::{NominationId, PollId};
 use yepiao_assembly::nomination::review::{Person, ReviewRefusal};
 use yepiao_assembly::nomination::{Nomination, Origin};
 use yepiao_assembly::roll_import::typed;
@@ -79,7 +80,7 @@ fn list_recommenders(
 pub fn record_nomination(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
+    poll: &PollId,
     entry: &PaperNomination,
 ) -> Result<NominationCredentials> {
     let poll = polls::lock(ctx, access, poll)?;
@@ -121,7 +122,7 @@ pub fn record_nomination(
         .iter()
         .cloned()
         .chain(recommenders.into_iter().map(|member| member.account))
-        .map(Person);
+        .map(|account| Person(account.into()));
 
     let form = entry.form.to_form(&name, &super::address_for_form(&unit), None);
     let mut identity_proof = IdentityProof::default();
@@ -146,8 +147,8 @@ pub fn record_nomination(
 pub(super) fn lock(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
-    id: &str,
+    poll: &PollId,
+    id: &NominationId,
     version: i64,
 ) -> Result<(StoredNomination, Poll)> {
     let (stored, poll) = lock_nomination_or_form(ctx, access, poll, id, version)?;
@@ -162,8 +163,8 @@ pub(super) fn lock(
 pub(super) fn lock_nomination_or_form(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
-    id: &str,
+    poll: &PollId,
+    id: &NominationId,
     version: i64,
 ) -> Result<(StoredNomination, Poll)> {
     let poll = polls::lock(ctx, access, poll)?;
@@ -190,8 +191,8 @@ pub(super) fn lock_nomination_or_form(
 pub fn check_unchanged(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
-    id: &str,
+    poll: &PollId,
+    id: &NominationId,
     version: i64,
 ) -> Result<()> {
     let poll = polls::load(ctx, access, poll)?;
@@ -203,8 +204,8 @@ pub fn check_unchanged(
 pub fn record_id_check(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
-    id: &str,
+    poll: &PollId,
+    id: &NominationId,
     version: i64,
     signed: Option<&FormInput>,
 ) -> Result<StoredNomination> {
@@ -250,8 +251,8 @@ pub fn record_id_check(
 pub fn replace_photo(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
-    id: &str,
+    poll: &PollId,
+    id: &NominationId,
     version: i64,
     photo: &SanitisedFile,
 ) -> Result<StoredNomination> {
@@ -280,8 +281,8 @@ pub fn replace_photo(
 pub fn record_paper_withdrawal(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
-    id: &str,
+    poll: &PollId,
+    id: &NominationId,
     version: i64,
 ) -> Result<StoredNomination> {
     let (mut stored, poll) = lock(ctx, access, poll, id, version)?;

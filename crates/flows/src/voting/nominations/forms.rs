@@ -6,6 +6,7 @@
 //! place or delay the candidates' publication. This module never reads the roll, so neither a
 //! response nor its timing reveals who is on it.
 
+use yepiao_store::ids::PollId;
 use yepiao_assembly::nomination::{Nomination, Origin};
 use yepiao_assembly::roll_import::typed;
 use yepiao_store::voting::nomination::{self, FormQueue, NominationStatus};
@@ -37,7 +38,7 @@ pub struct SentForm {
 /// Stores a form, and returns the number and secret for the sender's receipt.
 pub fn submit_form(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     sent: &SentForm,
     submitter: Submitter,
 ) -> Result<NominationCredentials> {

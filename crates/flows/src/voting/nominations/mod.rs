@@ -51,6 +51,7 @@ pub use review::{
 };
 pub use rulings::{RemovalCause, match_nominee, remove_nominee};
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{AccountId, NominationId, OwnerId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::nomination::{
     Birth, Circumstances, Form, Nomination, NominationRefusal, Origin, Sex, Standing, Statements,
@@ -83,7 +84,7 @@ pub struct IdentityProof {
     /// Whether the nominee entered a code sent to the phone number on the roll.
     pub by_code: bool,
     /// Accounts of the staff members who saw an identity document.
-    pub by_document: Vec<String>,
+    pub by_document: Vec<AccountId>,
     /// When the first of them saw it. Releases up to 0.5.0 did not store this.
     #[serde(default)]
     first_seen_at: Option<i64>,
@@ -91,7 +92,7 @@ pub struct IdentityProof {
 
 impl IdentityProof {
     /// Records that an account has seen the document. The first two must be different people.
-    fn add_witness(&mut self, ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<()> {
+    fn add_witness(&mut self, ctx: &mut Context<'_>, poll: &Poll, account: &AccountId) -> Result<()> {
         match self.by_document.as_slice() {
             [] => self.first_seen_at = Some(ctx.now),
             [first] => {
@@ -142,7 +143,7 @@ pub struct Content {
     /// The first of the two staff members who must record a written withdrawal if the form was sent
     /// without a code.
     #[serde(default)]
-    pub withdrawal_seen_by: Option<String>,
+    pub withdrawal_seen_by: Option<AccountId>,
 }
 
 impl Content {
@@ -190,7 +191,7 @@ pub struct StoredNomination {
 
 /// Number and secret of a new nomination. The secret is not stored and cannot be shown again.
 pub struct NominationCredentials {
-    pub id: String,
+    pub id: NominationId,
     /// Public number, used to refer to the nomination.
     pub number: Serial,
     /// Secret that gives access to the nomination.
@@ -394,11 +395,11 @@ pub(crate) fn remove_withdrawn_candidates(ctx: &mut Context<'_>, poll: &Poll) ->
     Ok(())
 }
 
-fn seal_content(ctx: &mut Context<'_>, id: &str, content: &Content) -> Result<String> {
+fn seal_content(ctx: &mut Context<'_>, id: &NominationId, content: &Content) -> Result<String> {
     Ok(ctx.vault.seal_json(ctx.rng, StorageLocation(CONTENT_COLUMN, id), content)?)
 }
 
-pub(crate) fn load(ctx: &mut Context<'_>, poll: &Poll, id: &str) -> Result<StoredNomination> {
+pub(crate) fn load(ctx: &mut Context<'_>, poll: &Poll, id: &NominationId) -> Result<StoredNomination> {
     let row = nomination::by_id(ctx.conn, &poll.row.id, id)?.ok_or(Error::NotFound)?;
     StoredNomination::open(ctx, row)
 }
@@ -410,7 +411,7 @@ pub(crate) fn load_all(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<StoredN
 }
 
 /// Loads a public poll and locks it until the transaction ends.
-fn lock_public_poll(ctx: &mut Context<'_>, id: &str) -> Result<Poll> {
+fn lock_public_poll(ctx: &mut Context<'_>, id: &PollId) -> Result<Poll> {
     poll::lock(ctx.conn, id)?;
     let (poll, _) = polls::load_public(ctx, id)?;
     Ok(poll)
@@ -462,7 +463,7 @@ fn is_on_roll(
     ctx: &mut Context<'_>,
     poll: &Poll,
     address: &UnitAddress,
-    holder: &str,
+    holder: &OwnerId,
 ) -> Result<bool> {
     let Some(version) = polls::current_version_id(ctx, poll)? else { return Ok(false) };
     let community = &poll.row.community_id;
@@ -471,15 +472,15 @@ fn is_on_roll(
         .content
         .owners
         .iter()
-        .any(|owner| owner.key(ctx.vault, community, &unit.address) == holder))
+        .any(|owner| owner.key(ctx.vault, community, &unit.address) == *holder))
 }
 
 /// Stores a nomination, unless it [duplicates] another one.
 fn add(
     ctx: &mut Context<'_>,
     poll: &Poll,
-    holder: &str,
-    account: Option<String>,
+    holder: &OwnerId,
+    account: Option<AccountId>,
     content: &Content,
 ) -> Result<NominationCredentials> {
     let nominations = nomination::all(ctx.conn, &poll.row.id)?;
@@ -512,7 +513,7 @@ fn build_row(
         version: 1,
         number: created.number.to_string(),
         secret_digest: token::sha256_hex(&created.secret),
-        holder: String::new(),
+        holder: OwnerId::new(""),
         account_id: None,
         origin: to_origin_kind(content.nomination.origin()),
         standing: content.status(),

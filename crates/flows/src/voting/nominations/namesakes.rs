@@ -1,6 +1,7 @@
 //! Finds staff who have a nominee's name. Without phone numbers, nothing else shows that they are
 //! standing, so they count as that nominee until a colleague confirms that they are somebody else.
 
+use yepiao_store::ids::{AccountId, NominationId};
 use yepiao_assembly::spelling::name;
 use yepiao_store::accounts::event::EventKind;
 
@@ -14,7 +15,7 @@ use crate::{Context, Refusal, Result};
 pub(crate) struct NomineeNames(Vec<NomineeName>);
 
 pub(crate) struct NomineeName {
-    pub(crate) nomination: String,
+    pub(crate) nomination: NominationId,
     pub(crate) name: String,
 }
 
@@ -41,7 +42,7 @@ impl NomineeNames {
         &self,
         ctx: &mut Context<'_>,
         poll: &Poll,
-        account: &str,
+        account: &AccountId,
     ) -> Result<Option<&NomineeName>> {
         if self.0.is_empty() {
             return Ok(None);
@@ -60,7 +61,7 @@ impl NomineeNames {
     }
 
     /// Refuses an account for which [`Self::find_unconfirmed`] finds a nominee.
-    pub(crate) fn check(&self, ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<()> {
+    pub(crate) fn check(&self, ctx: &mut Context<'_>, poll: &Poll, account: &AccountId) -> Result<()> {
         match self.find_unconfirmed(ctx, poll, account)? {
             Some(_) => Err(Refusal::StaffNamesake.into()),
             None => Ok(()),

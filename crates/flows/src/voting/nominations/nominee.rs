@@ -4,6 +4,7 @@
 //! Until the nominee has entered a code sent to their phone number on the roll, no response reveals
 //! whether they are on the roll.
 
+use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::nomination::review::Person;
 use yepiao_assembly::nomination::{Nomination, NominationRefusal, Origin, Standing};
@@ -35,7 +36,7 @@ use crate::{Context, Refusal, Result};
 /// but the reply looks the same.
 pub fn send_code(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     identity: &ClaimedIdentity,
 ) -> Result<SentCode> {
     let (poll, _) = polls::load_public(ctx, poll)?;
@@ -55,7 +56,7 @@ pub fn send_code(
 /// Sends another code for the same request.
 pub fn resend_code(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     identity: &ClaimedIdentity,
     challenge: &str,
 ) -> Result<SentCode> {
@@ -78,7 +79,7 @@ pub fn resend_code(
 /// the transaction commits and the attempt is counted.
 pub fn self_nominate(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     identity: &ClaimedIdentity,
     challenge: &str,
     code: &str,
@@ -123,7 +124,7 @@ pub(super) fn add_self_nomination(
     let form = input.to_form(name, &super::address_for_form(unit), None);
     let is_owner_on_roll = is_on_roll(ctx, poll, unit, holder)?;
     let circumstances = build_circumstances(ctx, poll, is_owner_on_roll, &offices)?;
-    let involved_staff = account.iter().cloned().map(Person).collect();
+    let involved_staff = account.iter().map(|account| Person(account.to_string())).collect();
     let nomination = Nomination::new(Origin::SelfNominated, involved_staff, form, circumstances)
         .map_err(convert_refusal)?;
     let identity_proof = IdentityProof { by_code: true, ..IdentityProof::default() };

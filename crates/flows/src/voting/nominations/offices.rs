@@ -2,6 +2,7 @@
 //! no account, so they are matched by their phone number, and by the seat to which an account is
 //! linked.
 
+use yepiao_store::ids::{AccountId, CommunityId, OwnerId};
 use yepiao_assembly::role::Role as Office;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::name;
@@ -31,14 +32,14 @@ text_enum! {
 /// A nominee or a recommender.
 pub(super) struct RollPerson {
     /// The key of the right holder on the roll.
-    holder: String,
+    holder: OwnerId,
     name: String,
     phones: Vec<Zeroizing<String>>,
 }
 
 impl RollPerson {
     pub(super) fn new(
-        holder: &str,
+        holder: &OwnerId,
         name: &str,
         phones: impl IntoIterator<Item = Zeroizing<String>>,
     ) -> Self {
@@ -49,19 +50,19 @@ impl RollPerson {
         }
     }
 
-    pub(super) fn of_nomination(holder: &str, content: &Content) -> Self {
+    pub(super) fn of_nomination(holder: &OwnerId, content: &Content) -> Self {
         Self::new(holder, &content.nomination.form().name, content.phone.clone())
     }
 
     /// Whether this person is the given committee member. Names alone are compared only if the
     /// member is not linked to the roll.
-    fn is_member(&self, ctx: &Context<'_>, community: &str, member: &Member) -> bool {
+    fn is_member(&self, ctx: &Context<'_>, community: &CommunityId, member: &Member) -> bool {
         let Some(holding) = &member.holding else {
             return name::is_same(&typed::name(&member.name), &self.name);
         };
         let unit = &holding.unit;
         let holder = &holding.holder;
-        holder.identity.as_ref() == Some(&self.holder)
+        holder.identity.as_deref() == Some(&self.holder)
             || ctx.vault.holder_key_by_name(
                 community,
                 [&unit.building, &unit.stair, &unit.room],
@@ -72,12 +73,12 @@ impl RollPerson {
 
 /// A staff member, with the positions that they must give up before they can be a candidate.
 pub(super) struct StaffMember {
-    pub(super) account: String,
+    pub(super) account: AccountId,
     /// The offices that this person must resign from to become a candidate.
     pub(super) offices: Vec<Office>,
 }
 
-fn has_phone_of(ctx: &mut Context<'_>, account: &str, people: &[RollPerson]) -> Result<bool> {
+fn has_phone_of(ctx: &mut Context<'_>, account: &AccountId, people: &[RollPerson]) -> Result<bool> {
     let Some(sealed) = account::by_id(ctx.conn, account)?.and_then(|account| account.phone) else {
         return Ok(false);
     };
@@ -88,20 +89,20 @@ fn has_phone_of(ctx: &mut Context<'_>, account: &str, people: &[RollPerson]) -> 
 /// The accounts that are linked to these people's seats, present or former.
 fn list_seat_accounts(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     people: &[RollPerson],
-) -> Result<Vec<String>> {
+) -> Result<Vec<AccountId>> {
     let mut members = committee::find_current(ctx, community)?
         .map(|stored_term| stored_term.term.members)
         .unwrap_or_default();
     members.retain(|member| people.iter().any(|person| person.is_member(ctx, community, member)));
-    Ok(members.into_iter().filter_map(|member| member.account).collect())
+    Ok(members.into_iter().filter_map(|member| member.account).map(AccountId::new).collect())
 }
 
 /// The community's staff members who are among these people.
 pub(super) fn find_staff(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     people: &[RollPerson],
 ) -> Result<Vec<StaffMember>> {
     let seat_accounts = list_seat_accounts(ctx, community, people)?;
@@ -129,10 +130,10 @@ pub(super) fn is_active(stored: &StoredNomination) -> bool {
 
 /// Whether this account belongs to a nominee whose nomination is neither withdrawn nor rejected.
 /// Such a person must not review, run the poll or handle its votes.
-pub(crate) fn is_nominee(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<bool> {
+pub(crate) fn is_nominee(ctx: &mut Context<'_>, poll: &Poll, account: &AccountId) -> Result<bool> {
     let mut nominees = Vec::new();
     for stored in load_all(ctx, poll)?.into_iter().filter(is_active) {
-        if stored.row.account_id.as_deref() == Some(account) {
+        if stored.row.account_id.as_ref() == Some(account) {
             return Ok(true);
         }
         nominees.extend(
@@ -158,7 +159,7 @@ pub(super) fn find_seat_remark(
     poll: &Poll,
     nominee: &RollPerson,
 ) -> Result<Option<SeatRemark>> {
-    let community = poll.row.community_id.as_str();
+    let community = &poll.row.community_id;
     let Some(term) = committee::find_current(ctx, community)?.map(|stored_term| stored_term.term)
     else {
         return Ok(None);

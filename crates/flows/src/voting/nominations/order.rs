@@ -8,6 +8,7 @@
 //! only on the seed and that entrant.
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{NominationId, PollId};
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_assembly::nomination::Form;
 use yepiao_assembly::nomination::namesakes::distinct_buildings;
@@ -29,7 +30,7 @@ use crate::voting::polls::{self, Poll};
 use crate::{CommunityAccess, Context, Fault, Refusal, Result};
 
 pub(super) struct AcceptedCandidate {
-    pub(super) id: String,
+    pub(super) id: NominationId,
     pub(super) number: String,
     /// The candidate as published.
     pub(super) candidate: Candidate,
@@ -101,7 +102,7 @@ pub(super) fn order_by_strokes(accepted: &[AcceptedCandidate]) -> StrokeOrder {
 #[derive(Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entrant {
     /// The nomination's id, which is not public.
-    pub id: String,
+    pub id: NominationId,
     /// The entrant's label in the draw. It is the name, followed by the building if two names are
     /// equal, and by the nomination's number if the buildings are equal too.
     pub text: String,
@@ -190,7 +191,7 @@ pub(super) fn check_list_editable(poll: &Poll) -> Result<(), Refusal> {
 pub fn announce_draw(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
+    poll: &PollId,
     source: &str,
     seed_known_at: Millis,
 ) -> Result<CandidateDraw> {
@@ -241,7 +242,7 @@ pub fn announce_draw(
 pub fn enter_seed(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
+    poll: &PollId,
     seed: &str,
 ) -> Result<CandidateDraw> {
     let poll = polls::lock(ctx, access, poll)?;
@@ -303,7 +304,7 @@ pub struct CandidateListPreview {
 pub fn preview_candidate_list(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
+    poll: &PollId,
 ) -> Result<CandidateListPreview> {
     let poll = polls::load(ctx, access, poll)?;
     let (accepted, undecided) = accepted_candidates(ctx, &poll)?;
@@ -346,7 +347,7 @@ pub fn preview_candidate_list(
     })
 }
 
-pub fn public_draws(ctx: &mut Context<'_>, id: &str) -> Result<Vec<CandidateDraw>> {
+pub fn public_draws(ctx: &mut Context<'_>, id: &PollId) -> Result<Vec<CandidateDraw>> {
     let (poll, _) = polls::load_public(ctx, id)?;
     polls::check_candidates_public(ctx, &poll)?;
     list_draws(ctx, &poll)

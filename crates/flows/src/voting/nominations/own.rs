@@ -6,6 +6,7 @@
 
 use std::collections::BTreeSet;
 
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::voting::nomination::{self, NominationStatus};
 
 use crate::base::expiry;
@@ -27,7 +28,7 @@ pub struct ListedNomination {
 /// The owner's newest nomination in each public poll, newest first.
 pub fn list_own(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     owner: &Owner,
 ) -> Result<Vec<ListedNomination>> {
     if owner.phone_lender.is_some() {
@@ -63,7 +64,7 @@ fn find_newest(
 /// Returns the owner's newest nomination in a poll. A remembered sign-in is enough to read it.
 pub fn find_own(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     secret: &str,
 ) -> Result<(StoredNomination, Poll)> {
     let (poll, _) = polls::load_public(ctx, poll)?;
@@ -75,12 +76,12 @@ pub fn find_own(
 /// self-nomination otherwise.
 pub fn submit_own(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     secret: &str,
     input: &FormInput,
 ) -> Result<(StoredNomination, Poll)> {
     let poll = lock_public_poll(ctx, poll)?;
-    let community = poll.row.community_id.as_str();
+    let community = &poll.row.community_id;
     let owner = pass::authenticate_by_code(ctx, community, secret)?;
     poll.election().ok_or(Refusal::NothingToElect)?;
 
@@ -121,7 +122,7 @@ pub(super) fn find_by_pass(
         return Err(Refusal::NominationUnknown.into());
     }
 
-    let community = poll.row.community_id.as_str();
+    let community = &poll.row.community_id;
     let stored = StoredNomination::open(ctx, row)?;
     let phone = rolls::find_sms_number(ctx, community, &owner.holder)?;
     let changed_at = phone_changes::find_last_change(ctx, community, &owner.holder)?;

@@ -1,5 +1,6 @@
 //! Orders the candidates and publishes the list (候选人公示).
 
+use yepiao_store::ids::{NominationId, PollId};
 use yepiao_assembly::course::{Phase, Publication as Hung};
 use yepiao_assembly::nomination::conflict::may_stand;
 use yepiao_election::package::{Candidate, Warning};
@@ -142,7 +143,7 @@ pub fn publish(
     let ordered_entries = || order.positions.iter().filter_map(|position| accepted.get(*position));
     let candidates: Vec<Candidate> =
         ordered_entries().map(|entry| entry.candidate.clone()).collect();
-    let ids: Vec<&str> = ordered_entries().map(|entry| entry.id.as_str()).collect();
+    let ids: Vec<&NominationId> = ordered_entries().map(|entry| &entry.id).collect();
     let row = Order {
         poll_id: poll.row.id.clone(),
         rule: order.rule,
@@ -157,7 +158,7 @@ pub fn publish(
 }
 
 /// Ids of the published nominations, in their order.
-pub(super) fn published_ids(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
+pub(super) fn published_ids(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<NominationId>> {
     let Some(order) =
         candidate_order::find(ctx.conn, &poll.row.id)?.filter(|_| poll.row.candidates.is_some())
     else {
@@ -167,7 +168,7 @@ pub(super) fn published_ids(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<St
 }
 
 /// Ids of the nominations whose candidates were struck off after the announcement.
-pub(super) fn list_struck_ids(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
+pub(super) fn list_struck_ids(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<NominationId>> {
     let ids = published_ids(ctx, poll)?;
     let positions = poll.removed_candidates.iter().map(|removed| removed.strike.candidate);
     Ok(positions.filter_map(|position| ids.get(position).cloned()).collect())
@@ -208,7 +209,7 @@ pub(crate) fn differs_from_published(ctx: &mut Context<'_>, poll: &Poll) -> Resu
         ..candidate.clone()
     };
 
-    let is_unchanged = |(id, published): (&String, &Candidate)| {
+    let is_unchanged = |(id, published): (&NominationId, &Candidate)| {
         accepted
             .iter()
             .any(|entry| entry.id == *id && essentials(&entry.candidate) == essentials(published))
@@ -271,7 +272,7 @@ pub struct PublishedList {
 
 /// Returns the published candidates of a poll. Fails with [`Error::NotFound`] if none are
 /// published.
-pub fn list(ctx: &mut Context<'_>, id: &str) -> Result<PublishedList> {
+pub fn list(ctx: &mut Context<'_>, id: &PollId) -> Result<PublishedList> {
     let (poll, _) = polls::load_public(ctx, id)?;
     polls::check_candidates_public(ctx, &poll)?;
     let publication = poll
@@ -300,7 +301,7 @@ pub fn list(ctx: &mut Context<'_>, id: &str) -> Result<PublishedList> {
 /// Returns the photo with this digest from the published list.
 pub fn published_photo(
     ctx: &mut Context<'_>,
-    id: &str,
+    id: &PollId,
     digest: &str,
 ) -> Result<Zeroizing<Vec<u8>>> {
     let (poll, _) = polls::load_public(ctx, id)?;

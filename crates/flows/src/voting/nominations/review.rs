@@ -1,5 +1,6 @@
 //! Review of nominations (资格审查) by the preparatory group.
 
+use yepiao_store::ids::{AccountId, CommunityId, FileId, NominationId, PollId};
 use yepiao_assembly::course::Actor;
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::nomination::review::{Person, Reason, Review, ReviewRefusal, Verdict};
@@ -34,7 +35,7 @@ use crate::{CommunityAccess, Context, FieldFault, Refusal, Result};
 pub fn page(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
+    poll: &PollId,
     after: &str,
     limit: i64,
 ) -> Result<Vec<Row>> {
@@ -76,7 +77,7 @@ pub struct NominationDetails {
 /// have received the code.
 pub(super) fn find_phone_change(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     stored: &StoredNomination,
 ) -> Result<Option<Millis>> {
     if !stored.content.as_ref().is_some_and(|content| content.identified.by_code) {
@@ -91,8 +92,8 @@ pub(super) fn find_phone_change(
 pub fn get_details(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
-    id: &str,
+    poll: &PollId,
+    id: &NominationId,
 ) -> Result<NominationDetails> {
     let poll = polls::load(ctx, access, poll)?;
     let stored = load(ctx, &poll, id)?;
@@ -141,14 +142,14 @@ pub fn get_details(
 pub fn get_photo(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
-    id: &str,
-    photo: &str,
+    poll: &PollId,
+    id: &NominationId,
+    photo: &FileId,
 ) -> Result<(File, Zeroizing<Vec<u8>>)> {
     let poll = polls::load(ctx, access, poll)?;
     load(ctx, &poll, id)?;
     let file_and_bytes = files::open(ctx, Owner(Kind::Nomination, id), photo)?;
-    let details = [("poll", poll.row.id.as_str().into()), ("photo", photo.into())];
+    let details = [("poll", poll.row.id.as_str().into()), ("photo", photo.as_str().into())];
     audit::record_in_community(ctx, access, Action::LookedAtNomination, id, &details)?;
     Ok(file_and_bytes)
 }
@@ -177,8 +178,8 @@ pub struct ReviewInput<'r> {
 pub fn review(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
-    id: &str,
+    poll: &PollId,
+    id: &NominationId,
     version: i64,
     input: ReviewInput<'_>,
 ) -> Result<StoredNomination> {
@@ -217,7 +218,7 @@ pub fn review(
     let is_member = access.roles().contains(&Role::Member);
     let role = if role == Office::Teller && is_member { Office::Member } else { role };
     let review = Review {
-        by: Person(access.caller().account.clone()),
+        by: Person(access.caller().account.to_string()),
         role,
         at: ctx.now,
         verdict,
@@ -233,7 +234,7 @@ pub fn review(
         content.nomination.review(review, &[], poll.phase()).map_err(convert_refusal)?;
     let reviewer = poll.identify(ctx, account)?;
     for earlier in earlier_reviews {
-        let first = poll.identify_at(ctx, &earlier.by.0, earlier.at)?;
+        let first = poll.identify_at(ctx, &AccountId::new(&earlier.by.0), earlier.at)?;
         TwoPeople::new(first, reviewer.clone(), Refusal::Review(ReviewRefusal::Twice))?;
     }
     if accepts {
@@ -268,8 +269,8 @@ pub fn review(
 pub fn reset_reviews(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
-    id: &str,
+    poll: &PollId,
+    id: &NominationId,
     version: i64,
 ) -> Result<StoredNomination> {
     let (mut stored, poll) = lock(ctx, access, poll, id, version)?;
@@ -292,13 +293,13 @@ pub fn reset_reviews(
 pub(crate) fn count_awaiting_other_reviewer(
     ctx: &mut Context<'_>,
     poll: &polls::Poll,
-    account: &str,
+    account: &AccountId,
 ) -> Result<usize> {
     let waiting = load_all(ctx, poll)?
         .into_iter()
         .filter(|stored| stored.row.standing == NominationStatus::InReview);
     let contents = waiting.filter_map(|stored| stored.content);
     let reviewed = contents
-        .filter(|content| content.nomination.reviews().iter().any(|review| review.by.0 == account));
+        .filter(|content| content.nomination.reviews().iter().any(|review| review.by.0 == account.as_str()));
     Ok(reviewed.count())
 }

@@ -4,6 +4,7 @@
 //! death, each ruling must agree with the roll. A removal is reported to the nominee, and either
 //! they or any reviewer can send the nomination back to review.
 
+use yepiao_store::ids::{CommunityId, NominationId, PollId};
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::term::ownership::{Holding, OwnedUnit, Ownership};
 use yepiao_election::roll::UnitAddress;
@@ -29,8 +30,8 @@ text_enum! {
 pub fn remove_nominee(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
-    id: &str,
+    poll: &PollId,
+    id: &NominationId,
     version: i64,
     cause: RemovalCause,
 ) -> Result<StoredNomination> {
@@ -69,7 +70,7 @@ pub fn remove_nominee(
 /// spelling in the same one. This keeps a nomination from being handed to someone else.
 fn could_be_same_person(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     last: &Holding,
     new: &Holding,
 ) -> Result<bool> {
@@ -86,7 +87,7 @@ fn could_be_same_person(
     Ok(!matches!(last.compare(Some(&unit), &[]), Ownership::Sold))
 }
 
-fn has_merged_identity(ctx: &mut Context<'_>, community: &str, holding: &Holding) -> Result<bool> {
+fn has_merged_identity(ctx: &mut Context<'_>, community: &CommunityId, holding: &Holding) -> Result<bool> {
     let history = lookup::list_history(ctx, community, std::slice::from_ref(&holding.unit))?;
     let owners = history.iter().flat_map(|unit| &unit.content.owners);
     let mut identities =
@@ -98,8 +99,8 @@ fn has_merged_identity(ctx: &mut Context<'_>, community: &str, holding: &Holding
 pub fn match_nominee(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
-    id: &str,
+    poll: &PollId,
+    id: &NominationId,
     version: i64,
     address: &UnitAddress,
     name: &str,

@@ -3,6 +3,7 @@
 
 use std::collections::HashMap;
 
+use yepiao_store::ids::{NoticeId, PollId};
 use yepiao_assembly::course::{LegalPeriod, NoticeRecord, NoticeRecords, Phase};
 use yepiao_assembly::notice::Kind;
 use yepiao_election::language::Text;
@@ -54,7 +55,7 @@ pub(crate) fn find_current_notice(
     loop {
         let page = rows::page(ctx.conn, &poll.row.id, true, &after, 100)?;
         let Some(last) = page.last() else { return Ok(Some(current)) };
-        after.clone_from(&last.id);
+        after = last.id.to_string();
         for row in page.into_iter().filter(|row| row.kind == kind) {
             let notice = Notice::from_row(ctx, row)?;
             let Some(summary) = posting_summary(ctx, &notice, ctx.now)? else { continue };
@@ -65,15 +66,15 @@ pub(crate) fn find_current_notice(
 
 /// Loads the meeting notices of the announced polls in two queries.
 pub(crate) fn load_meeting_notices(ctx: &mut Context<'_>, polls: &mut [Poll]) -> Result<()> {
-    let ids: Vec<&str> = polls
+    let ids: Vec<&PollId> = polls
         .iter()
         .filter(|poll| poll.phase() == Phase::Announced)
-        .map(|poll| poll.row.id.as_str())
+        .map(|poll| &poll.row.id)
         .collect();
     let (notice_rows, posting_rows) =
         rows::list_frozen_with_postings(ctx.conn, &ids, Kind::Meeting)?;
 
-    let mut postings: HashMap<String, Vec<rows::Posting>> = HashMap::new();
+    let mut postings: HashMap<NoticeId, Vec<rows::Posting>> = HashMap::new();
     for row in posting_rows {
         postings.entry(row.notice_id.clone()).or_default().push(row);
     }

@@ -2,6 +2,7 @@
 //! notices stay in the list.
 
 use jiff::civil::Date;
+use yepiao_store::ids::NoticeId;
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice::Kind;
@@ -109,7 +110,7 @@ pub(crate) fn list_required_notices(
 
 /// The ids of the corrections that are final, but not posted in all their places. After voting,
 /// only those that announce a ruling still matter.
-pub(crate) fn list_unposted_corrections(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<String>> {
+pub(crate) fn list_unposted_corrections(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<NoticeId>> {
     let mut ids = Vec::new();
     for notice in page(ctx, poll, "", i64::MAX)?
         .into_iter()

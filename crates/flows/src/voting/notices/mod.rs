@@ -37,6 +37,7 @@ pub(crate) use write::find_latest_places;
 pub use write::{
     DraftRequest, DraftUpdate, create, discard, freeze, list_draft_faults, update, warnings,
 };
+use yepiao_store::ids::{AccountId, NoticeId, PollId};
 use yepiao_assembly::notice;
 use yepiao_assembly::relay::{Body, Enterer, list_signers};
 use yepiao_crypto::hash::Digest;
@@ -103,7 +104,7 @@ impl Notice {
     }
 
     /// Returns the "entered on behalf" mark that the notice would get if this account froze it.
-    fn decide_mark(&self, ctx: &mut Context<'_>, account: &str) -> Result<Option<Enterer>> {
+    fn decide_mark(&self, ctx: &mut Context<'_>, account: &AccountId) -> Result<Option<Enterer>> {
         let community = self.load_community(ctx)?;
         let origin = poll_origin::get(ctx.conn, &self.row.poll_id)?;
         for body in list_signers(&self.text, &community.name) {
@@ -145,7 +146,7 @@ pub fn page(ctx: &mut Context<'_>, poll: &Poll, after: &str, limit: i64) -> Resu
     page_rows.into_iter().map(|row| Notice::from_row(ctx, row)).collect()
 }
 
-pub fn load(ctx: &mut Context<'_>, poll: &Poll, id: &str) -> Result<Notice> {
+pub fn load(ctx: &mut Context<'_>, poll: &Poll, id: &NoticeId) -> Result<Notice> {
     let row = rows::by_id(ctx.conn, &poll.row.id, id)?.ok_or(Error::NotFound)?;
     Notice::from_row(ctx, row)
 }
@@ -154,7 +155,7 @@ pub fn load(ctx: &mut Context<'_>, poll: &Poll, id: &str) -> Result<Notice> {
 /// draft poll that has none.
 pub fn public_page(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     after: &str,
     limit: i64,
 ) -> Result<Vec<Notice>> {

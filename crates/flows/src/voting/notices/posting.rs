@@ -1,5 +1,6 @@
 //! The posting log: photos that show where a notice was posted and where it was found missing.
 
+use yepiao_store::ids::PostingId;
 use yepiao_assembly::nomination::review::Person;
 use yepiao_assembly::notice::posting::{self, PostingSummary};
 use yepiao_assembly::pasted::clean_line;
@@ -48,7 +49,7 @@ pub fn record_posting_check(
         return Err(fault("at", FieldFault::Unknown).into());
     }
 
-    let id = ctx.new_id();
+    let id: PostingId = ctx.new_id();
     let file = files::save(ctx, access.community(), Owner(FileKind::Posting, &id), photo, None)?;
     let row = rows::Posting {
         id,
@@ -89,7 +90,7 @@ pub fn open_photo(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     notice: &Notice,
-    posting: &str,
+    posting: &PostingId,
 ) -> Result<(StoredMediaType, Zeroizing<Vec<u8>>)> {
     let entry = rows::posting(ctx.conn, &notice.row.id, posting)?.ok_or(Error::NotFound)?;
     let details = [("notice", notice.row.id.as_str().into())];
@@ -112,7 +113,7 @@ pub fn posting_summary(
     loop {
         let page = rows::postings(ctx.conn, &notice.row.id, &after, 500)?;
         let Some(last) = page.last() else { break };
-        after.clone_from(&last.id);
+        after = last.id.to_string();
         entries.extend(page);
     }
     summarize_postings(entries, digest, &notice.places, until).map(Some)
@@ -132,7 +133,7 @@ pub(super) fn summarize_postings(
             notice: digest,
             seen: row.seen,
             photo,
-            by: Person(row.recorded_by),
+            by: Person(row.recorded_by.into()),
             place: row.place,
             at: row.at,
         })

@@ -62,7 +62,7 @@ pub(super) fn collect_prefill(
         }
         Kind::GroupFormed => {
             prefill.formed =
-                communities::get(ctx, access)?.group_formed_on.and_then(|day| day.parse().ok());
+                communities::get(ctx, access)?.group_formed_on.map(Into::into);
             let staff =
                 membership::page(ctx.conn, access.community(), StaffCursor::START, MAX_ROWS)?;
             prefill.group = [Role::Chair, Role::Member].map(|role| {

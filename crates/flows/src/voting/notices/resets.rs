@@ -4,6 +4,7 @@
 //! rulings. That gives a teller whose account was taken over time to speak up.
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::AccountId;
 use yepiao_assembly::notice::draft::GAP;
 use yepiao_assembly::notice::{self, Kind, Part};
 use yepiao_crypto::hash::Digest;
@@ -22,7 +23,7 @@ const DISPLAY_MS: Millis = 3 * DAY_MS;
 /// A reset that a notice announces.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) struct AnnouncedReset {
-    account: String,
+    account: AccountId,
     name: String,
     /// The id of the reset's event.
     reset: String,

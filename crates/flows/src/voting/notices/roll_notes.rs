@@ -49,7 +49,7 @@ fn describe_late_changes(ctx: &mut Context<'_>, poll: &Poll) -> Result<String> {
 
 fn describe_roll(ctx: &mut Context<'_>, poll: &Poll) -> Result<String> {
     let Some(version) = polls::current_version_id(ctx, poll)? else { return Ok(String::new()) };
-    let community = poll.row.community_id.as_str();
+    let community = &poll.row.community_id;
     let summary = namesakes::summarize(ctx, community, &version, &poll.extent)?;
 
     let roll = rolls::load_part(ctx, community, &version, &poll.extent)?;

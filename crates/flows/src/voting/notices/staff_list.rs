@@ -77,7 +77,7 @@ fn load_staff(ctx: &mut Context<'_>, poll: &Poll) -> Result<Staff> {
         }
     }
 
-    let community = poll.row.community_id.as_str();
+    let community = &poll.row.community_id;
     let mut listed = Vec::new();
     for row in membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)? {
         if matches!(row.membership.role, Role::Chair | Role::Member) {

@@ -13,6 +13,7 @@
 use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::PollId;
 use yepiao_assembly::nomination::order::draw::draw;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::log::leaf::Entry as LogEntry;
@@ -30,7 +31,7 @@ use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result, reactions};
 /// The announcement of a tie-breaking draw. The log records the digest of its canonical JSON.
 #[derive(Serialize, Deserialize)]
 pub struct Announcement {
-    poll: String,
+    poll: PollId,
     /// SHA-256 of the certificate that reports the tie, hexadecimal.
     certificate: String,
     /// The tied candidates' names, as on the ballot. They are the input of the draw.
@@ -78,7 +79,7 @@ struct UnresolvedTies {
     needs_revote: bool,
 }
 
-fn load_unresolved_ties(ctx: &mut Context<'_>, id: &str) -> Result<UnresolvedTies> {
+fn load_unresolved_ties(ctx: &mut Context<'_>, id: &PollId) -> Result<UnresolvedTies> {
     let certified = counting::certified_result(ctx, id)?;
     let draws_seats = certified.poll.rules.rules().tie.value == TieRule::Lot;
     let mut needs_revote = false;
@@ -105,7 +106,7 @@ fn load_unresolved_ties(ctx: &mut Context<'_>, id: &str) -> Result<UnresolvedTie
 }
 
 /// Finds the poll's draw, unless a correction of the result has changed who is tied.
-fn find_current_draw(ctx: &mut Context<'_>, id: &str) -> Result<Option<Row>> {
+fn find_current_draw(ctx: &mut Context<'_>, id: &PollId) -> Result<Option<Row>> {
     let Some(row) = tie_lot::find(ctx.conn, id)? else { return Ok(None) };
     let announcement: Announcement = column::from_json("tie_lots.announcement", &row.announcement)?;
     let is_current = announcement.entrants == load_unresolved_ties(ctx, id)?.entrants;
@@ -178,7 +179,7 @@ fn to_canonical_json(value: &impl Serialize) -> Result<String> {
 pub fn announce_lot(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
+    poll: &PollId,
     source: &str,
     seed_from: Millis,
 ) -> Result<TieDrawState> {
@@ -232,11 +233,11 @@ pub fn announce_lot(
 pub fn set_tie_draw_seed(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
+    poll: &PollId,
     seed: &str,
 ) -> Result<TieDrawState> {
     let poll = lock(ctx, access, poll)?;
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let seed = fields::line("seed", seed, 200)?;
     let row =
         find_current_draw(ctx, id)?.filter(|row| row.seed.is_none()).ok_or(Refusal::DrawMissing)?;
@@ -261,14 +262,14 @@ pub fn set_tie_draw_seed(
 }
 
 /// Returns the tie-breaking draw of a public poll.
-pub fn get_tie_draw(ctx: &mut Context<'_>, id: &str) -> Result<TieDrawState> {
+pub fn get_tie_draw(ctx: &mut Context<'_>, id: &PollId) -> Result<TieDrawState> {
     polls::load_public(ctx, id)?;
     let row = find_current_draw(ctx, id)?.ok_or(Error::NotFound)?;
     load_state(ctx, row)
 }
 
 /// Returns the result of the draw, and a Chinese sentence that describes it. `None` before the draw.
-pub fn read_tie_break(ctx: &mut Context<'_>, id: &str) -> Result<Option<(Vec<TieResult>, String)>> {
+pub fn read_tie_break(ctx: &mut Context<'_>, id: &PollId) -> Result<Option<(Vec<TieResult>, String)>> {
     let Some(row) = find_current_draw(ctx, id)? else { return Ok(None) };
     let lot = load_state(ctx, row)?;
     let Some(((order, ties), seed)) = lot.outcome.zip(lot.row.seed) else { return Ok(None) };
