@@ -6,6 +6,7 @@ pub use yepiao_api::{
 use yepiao_api_routes::ROUTES;
 pub use yepiao_api_routes::openapi;
 use yepiao_flows::voting::log::continuity::Replication;
+use yepiao_store::ids::CommunityId;
 use zeroize::Zeroizing;
 
 use crate::pages::PAGES;
@@ -51,7 +52,7 @@ impl Service {
         community: &str,
         role: &str,
     ) -> Result<Zeroizing<String>, StartFault> {
-        self.0.invite_into(community, role)
+        self.0.invite_into(&CommunityId::new(community), role)
     }
 
     /// Creates a one-time link to reset a password.

@@ -4,6 +4,7 @@ use std::collections::{HashSet, VecDeque};
 use std::time::Duration;
 
 use actix_web::web;
+use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_flows::Error;
 use yepiao_flows::base::clock;
 use yepiao_flows::base::clock::ClockJump;
@@ -41,10 +42,10 @@ struct Backlog {
     /// The time of the last check for expired personal data.
     erasure_checked_at: Option<Millis>,
     /// The communities that the current pass has not reached yet.
-    unchecked_communities: VecDeque<String>,
+    unchecked_communities: VecDeque<CommunityId>,
     /// Consultations that failed to close. They are retried once a minute, so that they do not
     /// block the others.
-    failed_lists: HashSet<String>,
+    failed_lists: HashSet<NamedListId>,
     /// The last community whose roll could not be indexed. Indexing continues with the next
     /// community, and this one is retried once a minute.
     failed_index: String,
@@ -121,7 +122,7 @@ fn run_due_jobs(service: &Service, should_log: bool, backlog: &mut Backlog) {
 }
 
 /// Closes consultations whose deadline for entering responses has passed.
-fn close_due_lists(service: &Service, failed_lists: &mut HashSet<String>) {
+fn close_due_lists(service: &Service, failed_lists: &mut HashSet<NamedListId>) {
     let mut due = match transaction::read(service, ending::list_due) {
         Ok(due) => due,
         Err(error) => return tracing::error!(%error, "lists that are due cannot be read"),
@@ -151,7 +152,7 @@ fn index_older_roll(service: &Service, failed: &mut String) {
     if let Err(error) = transaction::write(service, |ctx| lookup::index_next_units(ctx, &community))
     {
         tracing::error!(%community, %error, "a roll cannot be indexed");
-        *failed = community;
+        *failed = community.into();
     }
 }
 

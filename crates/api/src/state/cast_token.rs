@@ -6,6 +6,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use jsonwebtoken::{Algorithm, Header, Validation};
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{CastSessionId, PollId, SlipId};
 use yepiao_election::rules::Identification;
 use yepiao_flows::voting::casting::session::IdentifiedVoter;
 
@@ -23,11 +24,11 @@ pub struct CastClaims {
     aud: String,
     /// The public credential.
     pub sub: String,
-    pub poll: String,
+    pub poll: PollId,
     /// The id of the voting session.
-    pub sid: String,
+    pub sid: CastSessionId,
     /// The slip with which the session began.
-    pub slip: String,
+    pub slip: SlipId,
     /// The method used to identify the voter.
     pub level: Identification,
     iat: i64,
@@ -89,7 +90,7 @@ impl TokenService {
     /// if signing fails.
     pub fn issue_cast_token(
         &self,
-        poll: &str,
+        poll: &PollId,
         voter: IdentifiedVoter,
         now: i64,
     ) -> Option<(String, i64)> {
@@ -116,7 +117,7 @@ impl TokenService {
     /// The token's claims, if it is valid for voting in this poll and has not expired.
     pub(crate) fn verify_cast_token(
         &self,
-        poll: &str,
+        poll: &PollId,
         token: &str,
         now: i64,
     ) -> Option<CastClaims> {
@@ -135,7 +136,7 @@ impl TokenService {
 
         let is_in_valid_period = claims.exp.saturating_mul(1000) > now
             && claims.iat.saturating_mul(1000) <= now.saturating_add(60_000);
-        (is_in_valid_period && claims.poll == poll).then_some(claims)
+        (is_in_valid_period && claims.poll == *poll).then_some(claims)
     }
 
     /// The public keys for checking tokens.
@@ -150,18 +151,22 @@ impl TokenService {
 #[cfg(test)]
 mod tests {
     use yepiao_flows::base::secrets::Secrets;
+    use yepiao_store::ids::{AccountId, SessionId};
 
     use super::*;
 
     const NOW: i64 = 1_800_000_000_000;
 
+    fn poll() -> PollId {
+        PollId::new("p")
+    }
+
     fn voter() -> IdentifiedVoter {
-        let text = |text: &str| text.to_owned();
         let until = NOW + 40 * 60_000;
         IdentifiedVoter {
-            session: text("s"),
-            credential: text("c"),
-            slip: text("l"),
+            session: CastSessionId::new("s"),
+            credential: "c".to_owned(),
+            slip: SlipId::new("l"),
             level: Identification::Sms,
             renew_until: until,
         }
@@ -170,26 +175,26 @@ mod tests {
     #[test]
     fn a_voting_token_is_valid_for_one_poll_and_expires_after_ten_minutes() {
         let tokens = TokenService::new(&Secrets::demo()).unwrap();
-        let (token, expires_at) = tokens.issue_cast_token("p", voter(), NOW).unwrap();
+        let (token, expires_at) = tokens.issue_cast_token(&poll(), voter(), NOW).unwrap();
         assert_eq!(expires_at, NOW + 600_000);
 
-        let claims = tokens.verify_cast_token("p", &token, NOW).unwrap();
+        let claims = tokens.verify_cast_token(&poll(), &token, NOW).unwrap();
         assert_eq!(
             (claims.sub.as_str(), claims.sid.as_str(), claims.level),
             ("c", "s", Identification::Sms)
         );
 
-        assert!(tokens.verify_cast_token("p", &token, expires_at - 1).is_some());
-        assert!(tokens.verify_cast_token("p", &token, expires_at).is_none(), "too old");
-        assert!(tokens.verify_cast_token("q", &token, NOW).is_none(), "another poll");
+        assert!(tokens.verify_cast_token(&poll(), &token, expires_at - 1).is_some());
+        assert!(tokens.verify_cast_token(&poll(), &token, expires_at).is_none(), "too old");
+        assert!(tokens.verify_cast_token(&PollId::new("q"), &token, NOW).is_none(), "another poll");
         assert!(tokens.verify(&token, NOW).is_none(), "no token of the staff");
 
-        let staff = tokens.issue("a", "s", NOW).unwrap();
-        assert!(tokens.verify_cast_token("p", &staff, NOW).is_none(), "no token of a voter");
+        let staff = tokens.issue(&AccountId::new("a"), &SessionId::new("s"), NOW).unwrap();
+        assert!(tokens.verify_cast_token(&poll(), &staff, NOW).is_none(), "no token of a voter");
 
         let late = IdentifiedVoter { renew_until: NOW + 60_000, ..voter() };
         assert_eq!(
-            tokens.issue_cast_token("p", late, NOW).unwrap().1,
+            tokens.issue_cast_token(&poll(), late, NOW).unwrap().1,
             NOW + 60_000,
             "not beyond the session"
         );
@@ -198,7 +203,7 @@ mod tests {
     #[test]
     fn forged_tokens_are_refused() {
         let tokens = TokenService::new(&Secrets::demo()).unwrap();
-        let (token, _) = tokens.issue_cast_token("p", voter(), NOW).unwrap();
+        let (token, _) = tokens.issue_cast_token(&poll(), voter(), NOW).unwrap();
         let [_, claims, signature] = token.split('.').collect::<Vec<_>>().try_into().unwrap();
         let header = |json: &str| BASE64.encode(json);
         let public = BASE64.decode(&tokens.jwks()[0].x).unwrap();
@@ -223,7 +228,7 @@ mod tests {
             ),
             ("no signature", format!("{}.{claims}.", token.split('.').next().unwrap())),
         ] {
-            assert!(tokens.verify_cast_token("p", &forged, NOW).is_none(), "{name}");
+            assert!(tokens.verify_cast_token(&poll(), &forged, NOW).is_none(), "{name}");
         }
     }
 }

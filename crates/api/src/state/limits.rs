@@ -9,6 +9,7 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
 use governor::{DefaultKeyedRateLimiter, Quota, RateLimiter};
+use yepiao_store::ids::AccountId;
 use yepiao_election::time::DAY_MS;
 
 /// Daily upload limit for visitors per IP address, in KiB. An office that helps owners can upload a
@@ -159,13 +160,13 @@ impl Limits {
     }
 
     /// Counts a request from an account. Returns whether it is allowed.
-    pub(crate) fn allow_account(&self, account: &str) -> bool {
-        self.account.try_acquire(&account.to_owned())
+    pub(crate) fn allow_account(&self, account: &AccountId) -> bool {
+        self.account.try_acquire(&account.to_string())
     }
 
     /// Counts a request whose bearer token is one of an account's API tokens. They share a quota of
     /// their own, so that a runaway client cannot stop its owner from revoking its token.
-    pub(crate) fn allow_api_tokens(&self, account: &str) -> bool {
+    pub(crate) fn allow_api_tokens(&self, account: &AccountId) -> bool {
         self.account.try_acquire(&format!("{account}/tokens"))
     }
 }
@@ -200,7 +201,7 @@ mod tests {
         assert!(limits.allow_address(address("203.0.113.2")));
         assert!(limits.allow_attempt(ip) && !limits.allow_attempt(ip));
         assert!(
-            limits.allow_account("a") && !limits.allow_account("a") && limits.allow_account("b")
+            limits.allow_account(&AccountId::new("a")) && !limits.allow_account(&AccountId::new("a")) && limits.allow_account(&AccountId::new("b"))
         );
     }
 

@@ -12,6 +12,7 @@ use jsonwebtoken::errors::{Error, ErrorKind};
 use jsonwebtoken::signature::{Error as SignatureError, Signer, Verifier};
 use jsonwebtoken::{Algorithm, AlgorithmFamily, DecodingKey, EncodingKey, Header, Validation};
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{AccountId, SessionId};
 use yepiao_crypto::ed25519::{SigningKey, VerifyingKey};
 use yepiao_flows::base::secrets::Secrets;
 
@@ -23,9 +24,9 @@ const AUDIENCE: &str = "staff";
 pub struct Claims {
     aud: String,
     /// Account id.
-    pub sub: String,
+    pub sub: AccountId,
     /// Session id.
-    pub sid: String,
+    pub sid: SessionId,
     iat: i64,
     /// Expiry in seconds since 1970.
     exp: i64,
@@ -142,11 +143,11 @@ impl TokenService {
     }
 
     /// Issues a token for this account and session. `None` if signing fails.
-    pub fn issue(&self, account: &str, session: &str, now: i64) -> Option<String> {
+    pub fn issue(&self, account: &AccountId, session: &SessionId, now: i64) -> Option<String> {
         let iat = now.div_euclid(1000);
         let exp = iat.saturating_add(LIFETIME_SECS);
         let claims =
-            Claims { aud: AUDIENCE.into(), sub: account.into(), sid: session.into(), iat, exp };
+            Claims { aud: AUDIENCE.into(), sub: account.clone(), sid: session.clone(), iat, exp };
 
         let header =
             Header { kid: Some(self.current_kid.clone()), ..Header::new(Algorithm::EdDSA) };
@@ -187,7 +188,7 @@ mod tests {
     #[test]
     fn a_token_expires_after_fifteen_minutes() {
         let tokens = tokens();
-        let token = tokens.issue("a", "s", NOW).unwrap();
+        let token = tokens.issue(&AccountId::new("a"), &SessionId::new("s"), NOW).unwrap();
 
         let claims = tokens.verify(&token, NOW).unwrap();
         assert_eq!((claims.sub.as_str(), claims.sid.as_str()), ("a", "s"));
@@ -199,7 +200,7 @@ mod tests {
     #[test]
     fn forged_tokens_are_refused() {
         let tokens = tokens();
-        let token = tokens.issue("a", "s", NOW).unwrap();
+        let token = tokens.issue(&AccountId::new("a"), &SessionId::new("s"), NOW).unwrap();
         let [header, claims, signature] = token.split('.').collect::<Vec<_>>().try_into().unwrap();
 
         let encode = |json: &str| BASE64.encode(json);
@@ -234,8 +235,8 @@ mod tests {
         let tokens = tokens();
         let claims = Claims {
             aud: "cast".into(),
-            sub: "a".into(),
-            sid: "s".into(),
+            sub: AccountId::new("a"),
+            sid: SessionId::new("s"),
             iat: NOW / 1000,
             exp: NOW / 1000 + 60,
         };

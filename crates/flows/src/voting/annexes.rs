@@ -4,6 +4,7 @@
 //! The files belong to the community, so a run-off or a later poll can reuse them. Users cannot
 //! delete a file. It is kept for as long as anything refers to it.
 
+use yepiao_store::ids::{CommunityId, FileId, PollId};
 use yepiao_election::package::{AgendaItem, Annex};
 use yepiao_election::text::check_line;
 use yepiao_store::accounts::community;
@@ -69,17 +70,17 @@ pub fn list(poll: &Poll) -> Vec<PlacedAnnex<'_>> {
     placed
 }
 
-const fn owner(community: &str) -> Owner<'_> {
+fn owner(community: &CommunityId) -> Owner<'_> {
     Owner(Kind::Annex, community)
 }
 
-pub(crate) fn list_files(ctx: &mut Context<'_>, community: &str) -> Result<Vec<File>> {
+pub(crate) fn list_files(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<File>> {
     files::list(ctx, owner(community))
 }
 
 pub(crate) fn find_file(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     digest: &str,
 ) -> Result<Option<File>> {
     Ok(list_files(ctx, community)?.into_iter().find(|file| file.digest == digest))
@@ -119,7 +120,7 @@ pub fn upload(
 /// may see it.
 pub fn open(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     digest: &str,
 ) -> Result<(File, Zeroizing<Vec<u8>>)> {
     let file = find_file(ctx, community, digest)?.ok_or(Error::NotFound)?;
@@ -137,7 +138,7 @@ pub(crate) fn check_uploaded(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
 /// `pointer` is the JSON pointer to their array.
 pub(crate) fn validate_attachments(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     annexes: &[Annex],
     pointer: &str,
 ) -> Result<()> {
@@ -170,7 +171,7 @@ pub(crate) fn validate_attachments(
 /// Checks attachments, each with its JSON pointer, against the community's files.
 fn check_stored(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     annexes: Vec<(&Annex, String)>,
 ) -> Result<()> {
     if annexes.is_empty() {
@@ -203,7 +204,7 @@ fn check_stored(
 
 /// Returns the title and file of a public attachment. Attachments are public from the poll's
 /// announcement until its data is erased.
-pub fn find_public(ctx: &mut Context<'_>, poll: &str, digest: &str) -> Result<(String, File)> {
+pub fn find_public(ctx: &mut Context<'_>, poll: &PollId, digest: &str) -> Result<(String, File)> {
     let (poll, community) = polls::load_public(ctx, poll)?;
     let named = list(&poll).into_iter().find(|placed| placed.annex.sha256.to_string() == digest);
     let placed = named.filter(|_| poll.course.announced().is_some()).ok_or(Error::NotFound)?;
@@ -212,7 +213,7 @@ pub fn find_public(ctx: &mut Context<'_>, poll: &str, digest: &str) -> Result<(S
 }
 
 /// Deletes an unreferenced file. The caller must lock the community before checking for references.
-pub fn erase(ctx: &mut Context<'_>, community: &str, id: &str) -> Result<()> {
+pub fn erase(ctx: &mut Context<'_>, community: &CommunityId, id: &FileId) -> Result<()> {
     files::delete(ctx, owner(community), id)?;
     audit::record(ctx, community, None, Action::DataErased, id, &[("kind", "annex".into())])
 }

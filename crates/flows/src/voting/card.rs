@@ -1,6 +1,7 @@
 //! Gathers the details that staff need when an owner visits the office. These are the flat's voting
 //! weight, its registrations, and its slip and paper ballots in each running poll.
 
+use yepiao_store::ids::RollId;
 use yepiao_assembly::course::Phase;
 use yepiao_election::log::opening::Maker;
 use yepiao_election::roll::{MaskedVoter, UnitAddress};
@@ -46,7 +47,7 @@ pub struct FlatPollStatus {
 fn find_voter(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    version: &str,
+    version: &RollId,
     unit: &UnitAddress,
 ) -> Result<Option<MaskedVoter>> {
     Ok(rolls::version::load_masked_roll(ctx, access.community(), version)?.find(unit, 0, 1).pop())

@@ -4,6 +4,7 @@
 use std::collections::{HashMap, HashSet};
 
 use serde_json::Value;
+use yepiao_store::ids::{AccountId, FileId, MandateId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::filing::list_papers;
 use yepiao_store::accounts::{account, audit as audit_rows};
@@ -50,7 +51,7 @@ pub fn check_access(
 
     let is_locked = if let Some(id) = folder.strip_prefix(mandates::FOLDER_PREFIX) {
         require_right(Right::SeeMandates, Right::HandOverPapers)?;
-        let mandate = mandates::load(ctx, access, poll, id)?;
+        let mandate = mandates::load(ctx, access, poll, &MandateId::new(id))?;
         if operation != Operation::View {
             mandates::check_appointed(ctx, access, poll)?;
         }
@@ -110,7 +111,7 @@ pub fn check_access(
     }
 }
 
-fn owner_id(poll: &str, folder: &str) -> String {
+fn owner_id(poll: &PollId, folder: &str) -> String {
     format!("{poll}/{folder}")
 }
 
@@ -122,36 +123,36 @@ pub fn list(ctx: &mut Context<'_>, poll: &Poll, folder: &str) -> Result<Vec<File
 
 /// Maps the id of each of a poll's files to the name of its uploader. The names come from the audit
 /// log, which cannot be edited.
-pub fn load_uploaders(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashMap<String, String>> {
+pub fn load_uploaders(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashMap<FileId, String>> {
     let entries = audit_rows::list_actions_on(
         ctx.conn,
         &poll.row.community_id,
         Action::DocumentAdded.as_str(),
         &poll.row.id,
     )?;
-    let accounts: Vec<&str> =
-        entries.iter().filter_map(|entry| entry.account_id.as_deref()).collect();
-    let names: HashMap<String, String> = account::names(ctx.conn, &accounts)?.into_iter().collect();
+    let accounts: Vec<&AccountId> =
+        entries.iter().filter_map(|entry| entry.account_id.as_ref()).collect();
+    let names: HashMap<AccountId, String> = account::names(ctx.conn, &accounts)?.into_iter().collect();
 
     let mut uploaders = HashMap::new();
     for entry in &entries {
         let details: Value = column::from_json("audit_entries.details", &entry.details)?;
         let name = entry.account_id.as_ref().and_then(|id| names.get(id)).cloned();
-        uploaders.extend(details.get("file").and_then(Value::as_str).map(str::to_owned).zip(name));
+        uploaders.extend(details.get("file").and_then(Value::as_str).map(FileId::new).zip(name));
     }
     Ok(uploaders)
 }
 
 /// Whether a poll's folder contains any files.
-pub(crate) fn has_files(ctx: &mut Context<'_>, poll: &str, folder: &str) -> Result<bool> {
+pub(crate) fn has_files(ctx: &mut Context<'_>, poll: &PollId, folder: &str) -> Result<bool> {
     Ok(!files::list(ctx, Owner(Kind::Document, &owner_id(poll, folder)))?.is_empty())
 }
 
 /// Returns the (poll, folder) pairs that contain a file, using at most one query.
 pub(crate) fn list_folders_with_files<'f>(
     ctx: &mut Context<'_>,
-    folders: impl Iterator<Item = (&'f str, &'f str)>,
-) -> Result<HashSet<(&'f str, &'f str)>> {
+    folders: impl Iterator<Item = (&'f PollId, &'f str)>,
+) -> Result<HashSet<(&'f PollId, &'f str)>> {
     let by_owner: HashMap<String, _> =
         folders.map(|(poll, folder)| (owner_id(poll, folder), (poll, folder))).collect();
     if by_owner.is_empty() {
@@ -171,7 +172,7 @@ pub fn open(
     ctx: &mut Context<'_>,
     poll: &Poll,
     folder: &str,
-    id: &str,
+    id: &FileId,
 ) -> Result<(File, Zeroizing<Vec<u8>>)> {
     files::open(ctx, Owner(Kind::Document, &owner_id(&poll.row.id, folder)), id)
 }
@@ -212,7 +213,7 @@ pub fn remove(
     access: &CommunityAccess,
     poll: &Poll,
     folder: &str,
-    id: &str,
+    id: &FileId,
 ) -> Result<()> {
     check_access(ctx, access, poll, folder, Operation::Remove)?;
     files::delete(ctx, Owner(Kind::Document, &owner_id(&poll.row.id, folder)), id)?;
@@ -221,6 +222,6 @@ pub fn remove(
         access,
         Action::DocumentRemoved,
         &poll.row.id,
-        &[("folder", folder.into()), ("file", id.into())],
+        &[("folder", folder.into()), ("file", id.as_str().into())],
     )
 }

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use yepiao_store::ids::{MemoId, PollId};
 use yepiao_store::Millis;
 use yepiao_store::voting::memo;
 use yepiao_store::voting::memo::MemoKind;
@@ -26,7 +27,7 @@ pub(crate) trait MemoContent: Serialize + DeserializeOwned {
 
 /// A memo, with who wrote it and when.
 pub struct Memo<T> {
-    pub id: String,
+    pub id: MemoId,
     /// The writer's name.
     pub author: String,
     pub recorded_at: Millis,
@@ -45,7 +46,7 @@ pub(crate) fn add<T: MemoContent>(
         return Err(Refusal::MemosFull.into());
     }
 
-    let id = ctx.new_id();
+    let id: MemoId = ctx.new_id();
     let row = memo::Memo {
         content: ctx.vault.seal_json(ctx.rng, StorageLocation(CONTENT_COLUMN, &id), content)?,
         id,
@@ -56,15 +57,15 @@ pub(crate) fn add<T: MemoContent>(
         recorded_at: ctx.now,
     };
     memo::add(ctx.conn, &row)?;
-    audit::record_in_community(ctx, access, T::ACTION, &poll.row.id, &[("memo", row.id.into())])
+    audit::record_in_community(ctx, access, T::ACTION, &poll.row.id, &[("memo", row.id.as_str().into())])
 }
 
 /// Loads several polls' memos of one kind in a single query. Returns (poll id, memo id, content)
 /// tuples, oldest first.
 pub(crate) fn read_for_polls<T: MemoContent>(
     ctx: &mut Context<'_>,
-    polls: &[&str],
-) -> Result<Vec<(String, String, T)>> {
+    polls: &[&PollId],
+) -> Result<Vec<(PollId, MemoId, T)>> {
     let mut memos = Vec::new();
     for row in memo::list_for_polls(ctx.conn, polls, T::KIND)? {
         let content =
@@ -76,7 +77,7 @@ pub(crate) fn read_for_polls<T: MemoContent>(
 
 /// Loads the contents of a poll's memos of one kind, oldest first.
 pub(crate) fn read<T: MemoContent>(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<T>> {
-    let memos = read_for_polls(ctx, &[poll.row.id.as_str()])?;
+    let memos = read_for_polls(ctx, &[&poll.row.id])?;
     Ok(memos.into_iter().map(|(_, _, content)| content).collect())
 }
 

@@ -5,6 +5,7 @@
 //! suggested, because keys and links belong to a single poll. The contact, notices and appointments
 //! cannot be copied once the earlier poll's personal data has been erased.
 
+use yepiao_store::ids::{AccountId, PollId, RollId};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
 use yepiao_store::accounts::membership;
@@ -38,15 +39,15 @@ pub struct Handover {
 
 /// The community's newest roll.
 pub struct CurrentRoll {
-    pub version: String,
+    pub version: RollId,
     /// The version that the earlier poll used, and the number of units that differ from it. `None`
     /// if the poll published none, or if that version was erased.
-    pub changed_since: Option<(String, usize)>,
+    pub changed_since: Option<(RollId, usize)>,
 }
 
 /// A teller or canvasser of the earlier poll who can serve again.
 pub struct StaffMember {
-    pub account: String,
+    pub account: AccountId,
     pub name: String,
     pub role: Role,
 }
@@ -156,7 +157,7 @@ fn list_returning_staff(
     Ok(staff)
 }
 
-fn find_trustees(ctx: &mut Context<'_>, poll: &str) -> Result<Option<TrusteeProposal>> {
+fn find_trustees(ctx: &mut Context<'_>, poll: &PollId) -> Result<Option<TrusteeProposal>> {
     if service_key::is_held(ctx, poll)? {
         return Ok(None);
     }

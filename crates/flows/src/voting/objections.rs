@@ -9,6 +9,7 @@
 //! longer change the roll or the lists. If it is upheld, its [finding](super::findings) says which
 //! votes are in doubt.
 
+use yepiao_store::ids::{ObjectionId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::roll_import::typed;
@@ -43,7 +44,7 @@ pub struct ObjectionInput {
     pub statement: Statement,
 }
 
-pub(super) fn locations(id: &str) -> Locations<'_> {
+pub(super) fn locations(id: &ObjectionId) -> Locations<'_> {
     [StorageLocation(PERSON_COLUMN, id), StorageLocation(TEXT_COLUMN, id)]
 }
 
@@ -68,7 +69,7 @@ fn is_published(poll: &Poll, topic: ObjectionTopic) -> bool {
 /// the existing number.
 pub fn submit(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     new: &ObjectionInput,
     submitter: Submitter,
 ) -> Result<i64> {
@@ -112,7 +113,7 @@ pub fn submit(
     }
 
     let number = objection::reserve_next_number(ctx.conn, &poll.row.id)?.ok_or(Error::NotFound)?;
-    let id = ctx.new_id();
+    let id: ObjectionId = ctx.new_id();
     let [person, text] = statement.seal(ctx, locations(&id))?;
     let row = Objection {
         poll_id: poll.row.id.clone(),
@@ -405,8 +406,7 @@ fn disputed_columns(
     let fault = Refusal::Field { field: "disputed", reason: FieldFault::Large };
     let version = poll
         .row
-        .roll_version_id
-        .as_deref()
+        .roll_version_id.as_ref()
         .ok_or(Fault::Impossible("an announced poll without a roll"))?;
     if !disputed.within(polls::load_voter_list(ctx, poll, version)?.entitled()) {
         return Err(fault.into());

@@ -6,6 +6,7 @@
 
 use std::cmp::Reverse;
 
+use yepiao_store::ids::{CommunityId, ObjectionId, PollId};
 use yepiao_store::owners::raiser::StatementKind;
 use yepiao_store::voting::objection::{self, Objection, ObjectionTopic};
 use yepiao_store::voting::poll;
@@ -27,12 +28,12 @@ pub struct OwnObjection {
 /// The owner's objections to the community's polls, newest first.
 pub fn list_own(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     owner: &Owner,
 ) -> Result<Vec<OwnObjection>> {
     let mut own = Vec::new();
     for id in raisers::list_own_ids(ctx, community, owner, StatementKind::Objection)? {
-        let Some(row) = objection::by_id(ctx.conn, &id)? else { continue };
+        let Some(row) = objection::by_id(ctx.conn, &ObjectionId::new(id))? else { continue };
         let poll_title = poll::by_id(ctx.conn, &row.poll_id)?.ok_or(Error::NotFound)?.title;
         own.push(OwnObjection {
             statement: objections::open_statement(ctx, &row)?,
@@ -48,7 +49,7 @@ pub fn list_own(
 /// token.
 pub fn add_to_objection(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     pass: &str,
     number: i64,
     addition: &Addition,

@@ -1,6 +1,7 @@
 //! Puts a poll's undecided items to a new vote (重新表决). The new poll goes through all the usual
 //! steps and legal periods.
 
+use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::meaning::PollMeaning;
 use yepiao_election::package::{AgendaItem, CommitteeItem};
@@ -19,7 +20,7 @@ pub enum Repeat {
     Impossible,
     Possible,
     /// A later poll, with this id, already includes one of the items.
-    Begun(String),
+    Begun(PollId),
 }
 
 /// Lists the items that a published result left undecided. Items that go to a second round, or have
@@ -69,7 +70,7 @@ pub(crate) fn find_repeat_of_item(
     ctx: &mut Context<'_>,
     poll: &Poll,
     item: &AgendaItem,
-) -> Result<Option<String>> {
+) -> Result<Option<PollId>> {
     let Repeat::Begun(id) = find_repeat_of_items(ctx, poll, &[item])? else { return Ok(None) };
     Ok(Some(id))
 }
@@ -129,7 +130,7 @@ pub(crate) fn list_repeated_numbers(
 }
 
 /// Returns the id of the repeat poll, if it is public.
-pub fn find_public_repeat(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<String>> {
+pub fn find_public_repeat(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<PollId>> {
     let Repeat::Begun(id) = find_repeat(ctx, poll)? else { return Ok(None) };
     Ok(poll::by_id(ctx.conn, &id)?.and_then(|row| row.public_since).map(|_| id))
 }

@@ -3,6 +3,7 @@
 
 use std::collections::HashSet;
 
+use yepiao_store::ids::PollId;
 use yepiao_election::exposure::{ByChannel, ChannelTotals};
 use yepiao_store::voting::{count, log, voter};
 
@@ -20,7 +21,7 @@ pub struct VoterAreas {
     pub paper: Vec<u64>,
 }
 
-pub fn read_areas(ctx: &mut Context<'_>, poll: &str) -> Result<VoterAreas> {
+pub fn read_areas(ctx: &mut Context<'_>, poll: &PollId) -> Result<VoterAreas> {
     let mut areas = VoterAreas::default();
     if voter::find_voter_list(ctx.conn, poll)?.is_none() {
         return Ok(areas);

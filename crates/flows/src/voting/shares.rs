@@ -9,6 +9,7 @@
 
 use std::sync::Arc;
 
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::board::MAX_FIGURE;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::fund::{Cost, Yuan, list_costs};
@@ -166,8 +167,8 @@ pub(crate) fn find_approved_cost(
 /// title.
 pub fn list_approved_costs(
     ctx: &mut Context<'_>,
-    community: &str,
-) -> Result<Vec<(String, String, Cost)>> {
+    community: &CommunityId,
+) -> Result<Vec<(PollId, String, Cost)>> {
     let mut carried = Vec::new();
     for poll in polls::public_page(ctx, community, TimeCursor::START, i64::MAX)?.iter().rev() {
         for item in 0..poll.items.len() {
@@ -214,7 +215,7 @@ pub(crate) fn split_any_final_sum(
     amount: u64,
 ) -> Result<Arc<ShareTable>> {
     let mut cost = find_approved_cost(ctx, poll, item)?.ok_or(Refusal::CostNotCarried)?;
-    let version = poll.row.roll_version_id.as_deref().ok_or(Refusal::CostNotCarried)?;
+    let version = poll.row.roll_version_id.as_ref().ok_or(Refusal::CostNotCarried)?;
     if !(1..=MAX_FIGURE).contains(&amount) {
         let messages = [
             "结算金额要大于 0，最多 100 亿元",

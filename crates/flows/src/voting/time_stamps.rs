@@ -8,6 +8,7 @@ use std::ops::RangeInclusive;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::time::MINUTE_MS;
 use yepiao_store::Millis;
@@ -33,10 +34,10 @@ pub enum Subject<'s> {
     },
     ListEnd,
     Opening {
-        poll: &'s str,
+        poll: &'s PollId,
     },
     Certificate {
-        poll: &'s str,
+        poll: &'s PollId,
     },
 }
 
@@ -44,7 +45,7 @@ pub enum Subject<'s> {
 /// board, consultation or poll.
 pub fn request(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     subject: Subject<'_>,
     text: &str,
 ) -> Result<()> {
@@ -72,7 +73,7 @@ pub fn request(
         digest,
         community_id: community.to_owned(),
         kind,
-        poll_id: poll.map(str::to_owned),
+        poll_id: poll.cloned(),
         board_size,
         requested_at: ctx.now,
         due_at: Some(due_at),
@@ -141,7 +142,7 @@ pub fn find_poll_reply(
 /// authority's reply.
 pub(crate) fn find_board_reply(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     sizes: RangeInclusive<u64>,
 ) -> Result<Option<(u64, Vec<u8>)>> {
     let sizes = i64::try_from(*sizes.start())?..=i64::try_from(*sizes.end())?;

@@ -1,6 +1,7 @@
 //! Builds a poll's timeline, which shows the states it has reached, the next step, what blocks that
 //! step and when it can be taken.
 
+use yepiao_store::ids::{PollId, RollId};
 use yepiao_assembly::course::{
     Act, Action, Actor, CourseRefusal, Objections, Obstacle, Outlook, Phase,
 };
@@ -42,7 +43,7 @@ pub struct UpcomingStep {
     /// `earliest`.
     pub voting_window: Option<(Millis, Millis)>,
     /// The community's newest roll version, if the step publishes the roll.
-    pub roll_version: Option<String>,
+    pub roll_version: Option<RollId>,
 }
 
 /// The work that remains to be done before the poll moves to its next state automatically.
@@ -169,7 +170,7 @@ pub(crate) fn load_phase_progress(
     ctx: &mut Context<'_>,
     poll: &Poll,
 ) -> Result<Option<PhaseProgress>> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     Ok(match poll.phase() {
         Phase::Open => {
             let turnout = turnout::total(ctx, id)?;
@@ -316,7 +317,7 @@ fn build_announce_step(
 /// Lists the steps still needed before the opening can be prepared, in the order in which the staff
 /// console prompts for them.
 pub(crate) fn list_missing_preparations(preparations: &Preparations, poll: &Poll) -> Vec<Refusal> {
-    let is_in = |polls: &[String]| polls.contains(&poll.row.id);
+    let is_in = |polls: &[PollId]| polls.contains(&poll.row.id);
     let has_keys = preparations
         .trustees
         .iter()
@@ -339,7 +340,7 @@ fn build_start_voting_step(
     ctx: &mut Context<'_>,
     poll: &Poll,
 ) -> Result<UpcomingStep> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let (summary, missing) = match opening::find_opening(ctx, id)? {
         Some(opening) => (Some(opening::summary(&opening)?), Vec::new()),
         None => {

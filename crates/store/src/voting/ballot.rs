@@ -3,6 +3,7 @@
 use yepiao_election::channels::line::Channel;
 use yepiao_election::rules::Identification;
 
+use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::ballots;
 use crate::{Connection, Result, insert_many};
@@ -10,7 +11,7 @@ use crate::{Connection, Result, insert_many};
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = ballots, treat_none_as_default_value = false)]
 pub struct Ballot {
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// Index of the ballot's leaf in the log.
     pub idx: i64,
     /// The voter's public credential.
@@ -38,13 +39,13 @@ pub fn add(conn: &mut Connection, ballots: &[Ballot]) -> Result<()> {
 }
 
 /// Leaf index of the ballot with this digest.
-pub fn index_by_digest(conn: &mut Connection, poll: &str, digest: &str) -> Result<Option<i64>> {
+pub fn index_by_digest(conn: &mut Connection, poll: &PollId, digest: &str) -> Result<Option<i64>> {
     let rows = ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::digest.eq(digest));
     Ok(rows.select(ballots::idx).first(conn).optional()?)
 }
 
 /// The digests that begin with these hexadecimal digits.
-pub fn digests_with_prefix(conn: &mut Connection, poll: &str, prefix: &str) -> Result<Vec<String>> {
+pub fn digests_with_prefix(conn: &mut Connection, poll: &PollId, prefix: &str) -> Result<Vec<String>> {
     // Use a range, because `LIKE` would not use the index. The bounds are padded with hex digits
     // instead of punctuation, because PostgreSQL's collations do not sort punctuation in byte
     // order.
@@ -58,7 +59,7 @@ pub fn digests_with_prefix(conn: &mut Connection, poll: &str, prefix: &str) -> R
 
 /// Returns the digest of the last ballot cast with a credential, even if that ballot is not
 /// counted.
-pub fn last_digest(conn: &mut Connection, poll: &str, credential: &str) -> Result<Option<String>> {
+pub fn last_digest(conn: &mut Connection, poll: &PollId, credential: &str) -> Result<Option<String>> {
     let rows =
         ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::credential.eq(credential));
     Ok(rows.order(ballots::idx.desc()).select(ballots::digest).first(conn).optional()?)
@@ -67,7 +68,7 @@ pub fn last_digest(conn: &mut Connection, poll: &str, credential: &str) -> Resul
 /// Finds ballots by their digests. Returns the digests found, with their leaf indexes.
 pub fn indexes_by_digests(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     digests: &[String],
 ) -> Result<Vec<(String, i64)>> {
     if digests.is_empty() {
@@ -82,7 +83,7 @@ pub fn indexes_by_digests(
 /// leaf that voided it.
 pub fn credential_and_void_idx(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     idx: i64,
 ) -> Result<Option<(String, Option<i64>)>> {
     Ok(ballots::table
@@ -92,7 +93,7 @@ pub fn credential_and_void_idx(
         .optional()?)
 }
 
-pub fn void(conn: &mut Connection, poll: &str, idx: i64, void_idx: i64) -> Result<()> {
+pub fn void(conn: &mut Connection, poll: &PollId, idx: i64, void_idx: i64) -> Result<()> {
     diesel::update(ballots::table.find((poll, idx)))
         .set(ballots::void_idx.eq(void_idx))
         .execute(conn)?;
@@ -102,7 +103,7 @@ pub fn void(conn: &mut Connection, poll: &str, idx: i64, void_idx: i64) -> Resul
 /// Leaf index of a voter's last ballot that is not void.
 pub fn last_valid_index(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     credential: &str,
 ) -> Result<Option<i64>> {
     let rows =
@@ -112,7 +113,7 @@ pub fn last_valid_index(
 }
 
 /// Returns the poll id and leaf index of the ballots whose voters have not been notified yet.
-pub fn list_unnotified(conn: &mut Connection, limit: i64) -> Result<Vec<(String, i64)>> {
+pub fn list_unnotified(conn: &mut Connection, limit: i64) -> Result<Vec<(PollId, i64)>> {
     let rows = ballots::table
         .filter(diesel::dsl::not(ballots::told))
         .order((ballots::poll_id, ballots::idx))
@@ -122,7 +123,7 @@ pub fn list_unnotified(conn: &mut Connection, limit: i64) -> Result<Vec<(String,
 
 /// Records that the voters of these ballots were notified. Returns the credentials of the newly
 /// marked ballots.
-pub fn mark_notified(conn: &mut Connection, poll: &str, leaves: &[i64]) -> Result<Vec<String>> {
+pub fn mark_notified(conn: &mut Connection, poll: &PollId, leaves: &[i64]) -> Result<Vec<String>> {
     let rows = ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::idx.eq_any(leaves));
     let update =
         diesel::update(rows.filter(diesel::dsl::not(ballots::told))).set(ballots::told.eq(true));
@@ -144,7 +145,7 @@ pub struct CastMethod {
 }
 
 /// How each ballot of a poll was cast, in log order.
-pub fn cast_methods(conn: &mut Connection, poll: &str) -> Result<Vec<CastMethod>> {
+pub fn cast_methods(conn: &mut Connection, poll: &PollId) -> Result<Vec<CastMethod>> {
     let columns = (
         ballots::idx,
         ballots::channel,
@@ -162,7 +163,7 @@ pub fn cast_methods(conn: &mut Connection, poll: &str) -> Result<Vec<CastMethod>
 /// How each ballot of one voter was cast.
 pub fn list_cast_methods_by_credential(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     credential: &str,
 ) -> Result<Vec<CastMethod>> {
     let columns = (
@@ -182,7 +183,7 @@ pub fn list_cast_methods_by_credential(
 /// Up to `limit` ballots with a leaf index greater than `after`, with their indexes, in log order.
 pub fn page(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     after: i64,
     limit: i64,
 ) -> Result<Vec<(i64, String)>> {
@@ -191,14 +192,14 @@ pub fn page(
 }
 
 /// Returns the credential and the leaf index of each voided ballot.
-pub fn list_voided(conn: &mut Connection, poll: &str) -> Result<Vec<(String, i64)>> {
+pub fn list_voided(conn: &mut Connection, poll: &PollId) -> Result<Vec<(String, i64)>> {
     let rows =
         ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::void_idx.is_not_null());
     Ok(rows.select((ballots::credential, ballots::idx)).load(conn)?)
 }
 
 /// Returns the indexes of the leaves that voided one voter's ballots.
-pub fn list_void_indexes(conn: &mut Connection, poll: &str, credential: &str) -> Result<Vec<i64>> {
+pub fn list_void_indexes(conn: &mut Connection, poll: &PollId, credential: &str) -> Result<Vec<i64>> {
     let rows =
         ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::credential.eq(credential));
     let indexes: Vec<Option<i64>> =

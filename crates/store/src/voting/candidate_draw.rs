@@ -1,5 +1,6 @@
 //! Random draws that decide the order of candidates.
 
+use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::candidate_draws;
 use crate::{Connection, Millis, Result};
@@ -8,7 +9,7 @@ use crate::{Connection, Millis, Result};
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = candidate_draws, treat_none_as_default_value = false)]
 pub struct Draw {
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// Number of the draw in its poll, from 0.
     pub seq: i64,
     /// The entries to be ordered, as a JSON array of strings.
@@ -29,7 +30,7 @@ pub fn add(conn: &mut Connection, draw: &Draw) -> Result<()> {
 }
 
 /// All draws of a poll, oldest first.
-pub fn all(conn: &mut Connection, poll: &str) -> Result<Vec<Draw>> {
+pub fn all(conn: &mut Connection, poll: &PollId) -> Result<Vec<Draw>> {
     let rows = candidate_draws::table.filter(candidate_draws::poll_id.eq(poll));
     Ok(rows.order(candidate_draws::seq).select(Draw::as_select()).load(conn)?)
 }
@@ -37,7 +38,7 @@ pub fn all(conn: &mut Connection, poll: &str) -> Result<Vec<Draw>> {
 /// Stores the seed. Returns false if the draw already has a seed.
 pub fn set_seed(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     seq: i64,
     seed: &str,
     at: Millis,

@@ -1,5 +1,6 @@
 //! The rule for the order of the published candidates.
 
+use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::candidate_orders;
 use crate::{Connection, Result, column_enum};
@@ -14,7 +15,7 @@ column_enum! {
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = candidate_orders, treat_none_as_default_value = false)]
 pub struct Order {
-    pub poll_id: String,
+    pub poll_id: PollId,
     pub rule: OrderRule,
     /// Number of the draw, if a draw decided the order.
     pub draw_seq: Option<i64>,
@@ -26,7 +27,7 @@ pub struct Order {
     pub nominations: String,
 }
 
-pub fn find(conn: &mut Connection, poll: &str) -> Result<Option<Order>> {
+pub fn find(conn: &mut Connection, poll: &PollId) -> Result<Option<Order>> {
     Ok(candidate_orders::table.find(poll).select(Order::as_select()).first(conn).optional()?)
 }
 

@@ -1,5 +1,6 @@
 //! Candidates who were removed from the list after the announcement.
 
+use crate::ids::{AccountId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::candidate_strikes;
 use crate::{Connection, Millis, Result};
@@ -8,14 +9,14 @@ use crate::{Connection, Millis, Result};
 #[derive(Debug, Clone, Queryable, Selectable, Insertable)]
 #[diesel(table_name = candidate_strikes, treat_none_as_default_value = false)]
 pub struct CandidateRemoval {
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// The candidate's position in the published list, starting at 0.
     pub candidate: i64,
     /// The document that records the removal, as canonical JSON.
     pub document: String,
     pub struck_at: Millis,
     /// The account that recorded the removal; `None` if the candidate withdrew.
-    pub struck_by: Option<String>,
+    pub struck_by: Option<AccountId>,
     /// Index of the log entry with the document's digest; `None` until voting begins.
     pub log_idx: Option<i64>,
 }
@@ -27,7 +28,7 @@ pub fn add(conn: &mut Connection, strike: &CandidateRemoval) -> Result<()> {
 }
 
 /// The removed candidates of a poll, in the published order.
-pub fn list(conn: &mut Connection, poll: &str) -> Result<Vec<CandidateRemoval>> {
+pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<CandidateRemoval>> {
     let rows = candidate_strikes::table
         .filter(candidate_strikes::poll_id.eq(poll))
         .order(candidate_strikes::candidate);
@@ -35,7 +36,7 @@ pub fn list(conn: &mut Connection, poll: &str) -> Result<Vec<CandidateRemoval>> 
 }
 
 /// Stores the index of the log entry that contains the document's digest.
-pub fn set_log_index(conn: &mut Connection, poll: &str, candidate: i64, index: i64) -> Result<()> {
+pub fn set_log_index(conn: &mut Connection, poll: &PollId, candidate: i64, index: i64) -> Result<()> {
     let row = candidate_strikes::table.find((poll, candidate));
     diesel::update(row).set(candidate_strikes::log_idx.eq(index)).execute(conn)?;
     Ok(())

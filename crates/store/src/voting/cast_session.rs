@@ -3,6 +3,7 @@
 use diesel::dsl::exists;
 use yepiao_election::rules::Identification;
 
+use crate::ids::{CastSessionId, IdentityCheckId, MandateId, PollId, SlipId};
 use crate::base::prelude::*;
 use crate::base::schema::{cast_sessions, mandates, slips, used_nonces};
 use crate::voting::mandate::MandateKind;
@@ -12,14 +13,14 @@ use crate::{Connection, Millis, Result, load_where_in, plus_one};
 #[diesel(table_name = cast_sessions, treat_none_as_default_value = false)]
 pub struct CastSession {
     /// SHA-256 of the session secret. The secret itself is kept by the voter's browser.
-    pub id: String,
-    pub poll_id: String,
+    pub id: CastSessionId,
+    pub poll_id: PollId,
     /// The voter's number.
     pub number: i64,
     /// The public credential. The voter has proved possession of the matching private credential.
     pub credential: String,
     /// The slip with which the session began.
-    pub slip_id: String,
+    pub slip_id: SlipId,
     /// Digest of the slip's serial, in the form in which it appears in the poll's record.
     pub serial_digest: String,
     pub begun_at: Millis,
@@ -39,7 +40,7 @@ pub struct CastSession {
     /// When the real-name service reported a person other than the voter.
     pub another_at: Option<Millis>,
     /// The in-person check, made in advance, by which the voter was identified.
-    pub check_id: Option<String>,
+    pub check_id: Option<IdentityCheckId>,
 }
 
 impl CastSession {
@@ -68,12 +69,12 @@ pub fn delete_expired(conn: &mut Connection, now: Millis) -> Result<()> {
     Ok(())
 }
 
-pub fn delete_by_poll(conn: &mut Connection, poll: &str) -> Result<()> {
+pub fn delete_by_poll(conn: &mut Connection, poll: &PollId) -> Result<()> {
     diesel::delete(cast_sessions::table.filter(cast_sessions::poll_id.eq(poll))).execute(conn)?;
     Ok(())
 }
 
-pub fn delete_by_voter(conn: &mut Connection, poll: &str, number: i64) -> Result<()> {
+pub fn delete_by_voter(conn: &mut Connection, poll: &PollId, number: i64) -> Result<()> {
     let rows = cast_sessions::table
         .filter(cast_sessions::poll_id.eq(poll))
         .filter(cast_sessions::number.eq(number));
@@ -86,7 +87,7 @@ pub fn add(conn: &mut Connection, session: &CastSession) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<CastSession>> {
+pub fn by_id(conn: &mut Connection, id: &CastSessionId) -> Result<Option<CastSession>> {
     Ok(cast_sessions::table.find(id).select(CastSession::as_select()).first(conn).optional()?)
 }
 
@@ -99,7 +100,7 @@ pub struct SessionWithStatus {
 }
 
 /// Finds sessions by their ids, in no particular order.
-pub fn list_with_status(conn: &mut Connection, ids: &[&str]) -> Result<Vec<SessionWithStatus>> {
+pub fn list_with_status(conn: &mut Connection, ids: &[&CastSessionId]) -> Result<Vec<SessionWithStatus>> {
     // Subqueries for a single value are always index lookups. For `EXISTS`, PostgreSQL may read the
     // rows of all polls instead.
     let void_at = slips::table
@@ -115,7 +116,7 @@ pub fn list_with_status(conn: &mut Connection, ids: &[&str]) -> Result<Vec<Sessi
         .single_value();
 
     let rows = cast_sessions::table.select((cast_sessions::all_columns, void_at, helper));
-    let rows: Vec<(CastSession, Option<Millis>, Option<String>)> =
+    let rows: Vec<(CastSession, Option<Millis>, Option<MandateId>)> =
         load_where_in!(conn, rows, cast_sessions::id, ids);
 
     let sessions = rows.into_iter().map(|(session, void_at, helper)| SessionWithStatus {
@@ -135,7 +136,7 @@ pub fn by_reference(conn: &mut Connection, reference: &str) -> Result<Option<Cas
 /// Returns a slip's latest sessions that are still waiting for the second factor.
 pub fn list_unconfirmed(
     conn: &mut Connection,
-    slip: &str,
+    slip: &SlipId,
     now: Millis,
 ) -> Result<Vec<CastSession>> {
     let rows = cast_sessions::table
@@ -150,7 +151,7 @@ pub fn list_unconfirmed(
 
 /// Increments the attempt counter before the input is checked. Returns whether this attempt is
 /// allowed.
-pub fn increment_attempts(conn: &mut Connection, id: &str, max: i64) -> Result<bool> {
+pub fn increment_attempts(conn: &mut Connection, id: &CastSessionId, max: i64) -> Result<bool> {
     let row = cast_sessions::table.find(id).filter(cast_sessions::attempts.lt(max));
     Ok(diesel::update(row)
         .set(cast_sessions::attempts.eq(plus_one(cast_sessions::attempts)))
@@ -159,7 +160,7 @@ pub fn increment_attempts(conn: &mut Connection, id: &str, max: i64) -> Result<b
 }
 
 /// Undoes this transaction's increment of the attempt counter.
-pub fn refund_attempt(conn: &mut Connection, id: &str) -> Result<()> {
+pub fn refund_attempt(conn: &mut Connection, id: &CastSessionId) -> Result<()> {
     let one_less = std::ops::Sub::sub(cast_sessions::attempts, 1_i64);
     diesel::update(cast_sessions::table.find(id))
         .set(cast_sessions::attempts.eq(one_less))
@@ -169,7 +170,7 @@ pub fn refund_attempt(conn: &mut Connection, id: &str) -> Result<()> {
 
 /// Sets a new reference for the real-name service. Returns whether the session is still waiting for
 /// the second factor.
-pub fn set_reference(conn: &mut Connection, id: &str, reference: &str) -> Result<bool> {
+pub fn set_reference(conn: &mut Connection, id: &CastSessionId, reference: &str) -> Result<bool> {
     let row = cast_sessions::table.find(id).filter(cast_sessions::confirmed_at.is_null());
     let change =
         (cast_sessions::reference.eq(reference), cast_sessions::another_at.eq(None::<Millis>));
@@ -188,7 +189,7 @@ pub fn mark_identity_mismatch(conn: &mut Connection, reference: &str, now: Milli
 /// Marks the session's voter as identified. Returns false if that was done before.
 pub fn confirm(
     conn: &mut Connection,
-    id: &str,
+    id: &CastSessionId,
     level: Identification,
     attested_by: &str,
     now: Millis,

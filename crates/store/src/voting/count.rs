@@ -2,6 +2,7 @@
 
 use diesel::sql_types::{BigInt, Bool, Text};
 
+use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::{closing_signatures, counts, results, trustee_shares};
 use crate::{Connection, Millis, Result, plus_one};
@@ -10,7 +11,7 @@ use crate::{Connection, Millis, Result, plus_one};
 #[derive(Debug, Clone, Queryable, Selectable, Insertable)]
 #[diesel(table_name = counts, treat_none_as_default_value = false)]
 pub struct Count {
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// Number of submissions by trustees. Transactions update this column to lock the count's row.
     pub handed_in: i64,
     /// The tally sheet of the paper ballots, `paper.json`.
@@ -64,7 +65,7 @@ pub struct Tally {
 #[derive(Debug, Clone, Queryable, Selectable, Insertable)]
 #[diesel(table_name = results, treat_none_as_default_value = false)]
 pub struct Outcome {
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// Number of log entries in the record.
     pub size: i64,
     /// The decrypted tally with one vote per voter, canonical JSON.
@@ -88,7 +89,7 @@ pub struct Outcome {
 #[derive(QueryableByName)]
 pub struct DueCount {
     #[diesel(sql_type = Text)]
-    pub poll_id: String,
+    pub poll_id: PollId,
     #[diesel(sql_type = Bool)]
     pub is_begun: bool,
     #[diesel(sql_type = Bool)]
@@ -119,7 +120,7 @@ pub fn list_due(conn: &mut Connection, ended_by: Millis) -> Result<Vec<DueCount>
 }
 
 /// Starts a count. Returns `StoreError::Duplicate` if the poll already has one.
-pub fn begin(conn: &mut Connection, poll: &str, sheet: &str, at: Millis) -> Result<()> {
+pub fn begin(conn: &mut Connection, poll: &PollId, sheet: &str, at: Millis) -> Result<()> {
     let row = (
         counts::poll_id.eq(poll),
         counts::handed_in.eq(0),
@@ -130,12 +131,12 @@ pub fn begin(conn: &mut Connection, poll: &str, sheet: &str, at: Millis) -> Resu
     Ok(())
 }
 
-pub fn find(conn: &mut Connection, poll: &str) -> Result<Option<Count>> {
+pub fn find(conn: &mut Connection, poll: &PollId) -> Result<Option<Count>> {
     Ok(counts::table.find(poll).select(Count::as_select()).first(conn).optional()?)
 }
 
 /// Like [`find`], but locks the count until the transaction ends.
-pub fn lock(conn: &mut Connection, poll: &str) -> Result<Option<Count>> {
+pub fn lock(conn: &mut Connection, poll: &PollId) -> Result<Option<Count>> {
     let update = diesel::update(counts::table.find(poll))
         .set(counts::handed_in.eq(plus_one(counts::handed_in)));
     Ok(update.returning(counts::all_columns).get_result(conn).optional()?)
@@ -143,19 +144,19 @@ pub fn lock(conn: &mut Connection, poll: &str) -> Result<Option<Count>> {
 
 /// Stores the encrypted tallies (by people and by area). Returns false and changes nothing if they
 /// were already stored.
-pub fn save_tally(conn: &mut Connection, poll: &str, tally: &Tally, at: Millis) -> Result<bool> {
+pub fn save_tally(conn: &mut Connection, poll: &PollId, tally: &Tally, at: Millis) -> Result<bool> {
     let row = counts::table.find(poll).filter(counts::statement.is_null());
     Ok(diesel::update(row).set((tally, counts::tallied_at.eq(at))).execute(conn)? == 1)
 }
 
 /// Records that enough trustees have signed the closing statement.
-pub fn mark_signed(conn: &mut Connection, poll: &str, at: Millis) -> Result<()> {
+pub fn mark_signed(conn: &mut Connection, poll: &PollId, at: Millis) -> Result<()> {
     diesel::update(counts::table.find(poll)).set(counts::signed_at.eq(at)).execute(conn)?;
     Ok(())
 }
 
 /// Records that enough trustees have submitted shares.
-pub fn mark_complete(conn: &mut Connection, poll: &str, at: Millis) -> Result<()> {
+pub fn mark_complete(conn: &mut Connection, poll: &PollId, at: Millis) -> Result<()> {
     diesel::update(counts::table.find(poll)).set(counts::complete_at.eq(at)).execute(conn)?;
     Ok(())
 }
@@ -169,7 +170,7 @@ pub fn save_outcome(conn: &mut Connection, outcome: &Outcome) -> Result<()> {
 /// Replaces the certificate, and marks the record as outdated.
 pub fn supersede(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     certificate: &str,
     corrections: &str,
 ) -> Result<()> {
@@ -182,7 +183,7 @@ pub fn supersede(
     Ok(())
 }
 
-pub fn save_corrected_record(conn: &mut Connection, poll: &str, digest: &str) -> Result<()> {
+pub fn save_corrected_record(conn: &mut Connection, poll: &PollId, digest: &str) -> Result<()> {
     diesel::update(results::table.find(poll))
         .set(results::corrected_record.eq(digest))
         .execute(conn)?;
@@ -190,16 +191,16 @@ pub fn save_corrected_record(conn: &mut Connection, poll: &str, digest: &str) ->
 }
 
 /// The result, if the poll is counted.
-pub fn outcome(conn: &mut Connection, poll: &str) -> Result<Option<Outcome>> {
+pub fn outcome(conn: &mut Connection, poll: &PollId) -> Result<Option<Outcome>> {
     Ok(results::table.find(poll).select(Outcome::as_select()).first(conn).optional()?)
 }
 
 /// When a poll's votes were counted. `None` until they are.
-pub fn find_counted_at(conn: &mut Connection, poll: &str) -> Result<Option<Millis>> {
+pub fn find_counted_at(conn: &mut Connection, poll: &PollId) -> Result<Option<Millis>> {
     Ok(results::table.find(poll).select(results::counted_at).first(conn).optional()?)
 }
 
-pub fn add_signature(conn: &mut Connection, poll: &str, submission: &SubmissionRow) -> Result<()> {
+pub fn add_signature(conn: &mut Connection, poll: &PollId, submission: &SubmissionRow) -> Result<()> {
     let row = (
         closing_signatures::poll_id.eq(poll),
         closing_signatures::place.eq(submission.place),
@@ -211,7 +212,7 @@ pub fn add_signature(conn: &mut Connection, poll: &str, submission: &SubmissionR
 }
 
 /// All signatures, ordered by trustee number.
-pub fn signatures(conn: &mut Connection, poll: &str) -> Result<Vec<SubmissionRow>> {
+pub fn signatures(conn: &mut Connection, poll: &PollId) -> Result<Vec<SubmissionRow>> {
     let rows = closing_signatures::table
         .filter(closing_signatures::poll_id.eq(poll))
         .order(closing_signatures::place);
@@ -220,7 +221,7 @@ pub fn signatures(conn: &mut Connection, poll: &str) -> Result<Vec<SubmissionRow
     Ok(rows.select(columns).load(conn)?)
 }
 
-pub fn add_share(conn: &mut Connection, poll: &str, submission: &SubmissionRow) -> Result<()> {
+pub fn add_share(conn: &mut Connection, poll: &PollId, submission: &SubmissionRow) -> Result<()> {
     let row = (
         trustee_shares::poll_id.eq(poll),
         trustee_shares::place.eq(submission.place),
@@ -232,7 +233,7 @@ pub fn add_share(conn: &mut Connection, poll: &str, submission: &SubmissionRow) 
 }
 
 /// All shares, ordered by trustee number.
-pub fn shares(conn: &mut Connection, poll: &str) -> Result<Vec<SubmissionRow>> {
+pub fn shares(conn: &mut Connection, poll: &PollId) -> Result<Vec<SubmissionRow>> {
     let rows =
         trustee_shares::table.filter(trustee_shares::poll_id.eq(poll)).order(trustee_shares::place);
     let columns = (trustee_shares::place, trustee_shares::share, trustee_shares::at);

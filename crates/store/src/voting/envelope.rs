@@ -1,6 +1,7 @@
 //! Envelope entries that wait for a second teller, the box in which each envelope was found, and
 //! the notes about envelopes that go into the poll's record.
 
+use crate::ids::{AccountId, PaperId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::{box_scans, envelope_entries as entries, envelope_notes as notes};
 use crate::{Connection, Millis, Result, column_enum};
@@ -37,9 +38,9 @@ impl EnvelopeVerdict {
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = entries, treat_none_as_default_value = false)]
 pub struct Entry {
-    pub paper_id: String,
-    pub account_id: String,
-    pub poll_id: String,
+    pub paper_id: PaperId,
+    pub account_id: AccountId,
+    pub poll_id: PollId,
     pub name: String,
     /// The teller's judgement.
     pub envelope: EnvelopeVerdict,
@@ -54,7 +55,7 @@ pub fn save_entry(conn: &mut Connection, entry: &Entry) -> Result<()> {
 }
 
 /// All pending entries of a poll.
-pub fn entries(conn: &mut Connection, poll: &str) -> Result<Vec<Entry>> {
+pub fn entries(conn: &mut Connection, poll: &PollId) -> Result<Vec<Entry>> {
     let rows = entries::table
         .filter(entries::poll_id.eq(poll))
         .order((entries::paper_id, entries::account_id));
@@ -62,19 +63,19 @@ pub fn entries(conn: &mut Connection, poll: &str) -> Result<Vec<Entry>> {
 }
 
 /// Deletes the tellers' entries for a paper ballot. Returns whether there were any.
-pub fn remove_entries(conn: &mut Connection, paper: &str) -> Result<bool> {
+pub fn remove_entries(conn: &mut Connection, paper: &PaperId) -> Result<bool> {
     Ok(diesel::delete(entries::table.filter(entries::paper_id.eq(paper))).execute(conn)? > 0)
 }
 
 /// Inserts the note about the paper ballot at log index `idx`.
-pub fn add_note(conn: &mut Connection, poll: &str, idx: i64, document: &str) -> Result<()> {
+pub fn add_note(conn: &mut Connection, poll: &PollId, idx: i64, document: &str) -> Result<()> {
     let row = (notes::poll_id.eq(poll), notes::log_idx.eq(idx), notes::document.eq(document));
     diesel::insert_into(notes::table).values(row).execute(conn)?;
     Ok(())
 }
 
 /// A poll's notes in the order of the log.
-pub fn notes(conn: &mut Connection, poll: &str) -> Result<Vec<String>> {
+pub fn notes(conn: &mut Connection, poll: &PollId) -> Result<Vec<String>> {
     Ok(notes::table
         .filter(notes::poll_id.eq(poll))
         .order(notes::log_idx)
@@ -86,8 +87,8 @@ pub fn notes(conn: &mut Connection, poll: &str) -> Result<Vec<String>> {
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = box_scans, treat_none_as_default_value = false)]
 pub struct BoxScan {
-    pub paper_id: String,
-    pub poll_id: String,
+    pub paper_id: PaperId,
+    pub poll_id: PollId,
     pub box_name: String,
     /// Whether the envelope had already been recorded before it went into the box.
     pub was_recorded: bool,
@@ -99,11 +100,11 @@ pub fn add_scan(conn: &mut Connection, scan: &BoxScan) -> Result<()> {
     Ok(())
 }
 
-pub fn find_scan(conn: &mut Connection, paper: &str) -> Result<Option<BoxScan>> {
+pub fn find_scan(conn: &mut Connection, paper: &PaperId) -> Result<Option<BoxScan>> {
     Ok(box_scans::table.find(paper).select(BoxScan::as_select()).first(conn).optional()?)
 }
 
-pub fn count_scans(conn: &mut Connection, poll: &str, box_name: &str) -> Result<i64> {
+pub fn count_scans(conn: &mut Connection, poll: &PollId, box_name: &str) -> Result<i64> {
     let rows = box_scans::table
         .filter(box_scans::poll_id.eq(poll))
         .filter(box_scans::box_name.eq(box_name));

@@ -2,6 +2,7 @@
 
 use yepiao_election::roll::UnitAddress;
 
+use crate::ids::{AccountId, ClaimId, LateOwnerId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::late_owners;
 use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum, insert_many, load_where_in};
@@ -15,22 +16,22 @@ column_enum! {
 #[derive(Clone, Queryable, Selectable, Insertable)]
 #[diesel(table_name = late_owners, treat_none_as_default_value = false)]
 pub struct LateOwner {
-    pub id: String,
-    pub poll_id: String,
+    pub id: LateOwnerId,
+    pub poll_id: PollId,
     pub building: String,
     pub stair: String,
     pub room: String,
     /// The version of the roll that made the change.
     pub roll_number: i64,
-    pub claim_id: Option<String>,
+    pub claim_id: Option<ClaimId>,
     /// The names, as encrypted JSON. Rows from 0.5.0 have none, and add the claimant.
     pub content: Option<String>,
     pub state: LateOwnerState,
     /// The account that changed the roll or confirmed the claim.
-    pub confirmed_by: String,
+    pub confirmed_by: AccountId,
     pub confirmed_at: Millis,
     /// The account that approved or declined it afterwards.
-    pub reviewed_by: Option<String>,
+    pub reviewed_by: Option<AccountId>,
     pub reviewed_at: Option<Millis>,
 }
 
@@ -49,7 +50,7 @@ pub fn add(conn: &mut Connection, rows: &[LateOwner]) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, poll: &str, id: &str) -> Result<Option<LateOwner>> {
+pub fn by_id(conn: &mut Connection, poll: &PollId, id: &LateOwnerId) -> Result<Option<LateOwner>> {
     let row = late_owners::table.find(id).filter(late_owners::poll_id.eq(poll));
     Ok(row.select(LateOwner::as_select()).first(conn).optional()?)
 }
@@ -57,7 +58,7 @@ pub fn by_id(conn: &mut Connection, poll: &str, id: &str) -> Result<Option<LateO
 /// Lists up to `limit` of a poll's rows in this state, oldest first.
 pub fn list(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     state: LateOwnerState,
     limit: i64,
 ) -> Result<Vec<LateOwner>> {
@@ -72,7 +73,7 @@ pub fn list(
 /// first.
 pub fn list_by_rooms(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     rooms: &[String],
 ) -> Result<Vec<LateOwner>> {
     let mut changes = Vec::new();
@@ -88,7 +89,7 @@ pub fn list_by_rooms(
 }
 
 /// Lists a claim's rows, ordered by poll.
-pub fn list_by_claim(conn: &mut Connection, claim: &str) -> Result<Vec<LateOwner>> {
+pub fn list_by_claim(conn: &mut Connection, claim: &ClaimId) -> Result<Vec<LateOwner>> {
     let rows = late_owners::table.filter(late_owners::claim_id.eq(claim));
     Ok(rows.order(late_owners::poll_id).select(LateOwner::as_select()).load(conn)?)
 }
@@ -106,7 +107,7 @@ pub fn update(conn: &mut Connection, row: &LateOwner) -> Result<()> {
     Ok(())
 }
 
-pub fn delete(conn: &mut Connection, id: &str) -> Result<()> {
+pub fn delete(conn: &mut Connection, id: &LateOwnerId) -> Result<()> {
     diesel::delete(late_owners::table.find(id)).execute(conn)?;
     Ok(())
 }

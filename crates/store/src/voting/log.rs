@@ -9,6 +9,7 @@ use diesel::sql_types::{Array, BigInt, Text};
 use yepiao_election::log::leaf::State as LogState;
 use yepiao_election::log::rules::{ConflictRule, RevoteRule};
 
+use crate::ids::PollId;
 use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
 use crate::base::schema::{
@@ -23,7 +24,7 @@ use crate::{
 #[derive(Queryable, Selectable, Insertable, Clone)]
 #[diesel(table_name = logs, treat_none_as_default_value = false)]
 pub struct Log {
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// The log's name, in the form `<host>/<poll>`.
     pub origin: String,
     /// The election's fingerprint φ.
@@ -59,7 +60,7 @@ pub struct Log {
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = log_leaves, treat_none_as_default_value = false)]
 pub struct Leaf {
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// The leaf's index.
     pub idx: i64,
     /// The leaf's content, as canonical JSON.
@@ -76,7 +77,7 @@ pub struct Leaf {
     treat_none_as_null = true
 )]
 pub struct Participation {
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// The voter's public credential.
     pub credential: String,
     /// Number of ballots that are not void.
@@ -106,7 +107,7 @@ pub struct BallotRows {
 
 /// How ballots have changed one log and its turnout.
 pub struct Growth {
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// The log's new [`Log::size`], [`Log::parts`] and [`Log::last_at`].
     pub size: i64,
     pub parts: String,
@@ -140,7 +141,7 @@ pub fn create(conn: &mut Connection, log: &Log) -> Result<()> {
 
 /// Returns the number and area (0.01 m²) of the voters who have an electronic or paper ballot that
 /// is not void.
-pub fn turnout(conn: &mut Connection, poll: &str) -> Result<Option<(i64, i64)>> {
+pub fn turnout(conn: &mut Connection, poll: &PollId) -> Result<Option<(i64, i64)>> {
     Ok(turnouts::table
         .find(poll)
         .select((turnouts::people, turnouts::area))
@@ -149,11 +150,11 @@ pub fn turnout(conn: &mut Connection, poll: &str) -> Result<Option<(i64, i64)>> 
 }
 
 /// Adds to the turnout; negative numbers reduce it. The caller must have locked the log.
-pub fn add_turnout(conn: &mut Connection, poll: &str, people: i64, area: i64) -> Result<()> {
+pub fn add_turnout(conn: &mut Connection, poll: &PollId, people: i64, area: i64) -> Result<()> {
     execute_together(conn, &[&build_turnout_change(poll, people, area)])
 }
 
-fn build_turnout_change(poll: &str, people: i64, area: i64) -> impl QueryFragment<MultiBackend> {
+fn build_turnout_change(poll: &PollId, people: i64, area: i64) -> impl QueryFragment<MultiBackend> {
     let change = (
         turnouts::people.eq(column_plus(turnouts::people, people)),
         turnouts::area.eq(column_plus(turnouts::area, area)),
@@ -211,12 +212,12 @@ fn save_growths(conn: &mut Connection, growths: &[Growth]) -> Result<()> {
         .try_for_each(|(head, turnout)| execute_together(conn, &[&head, &turnout]))
 }
 
-pub fn by_poll(conn: &mut Connection, poll: &str) -> Result<Option<Log>> {
+pub fn by_poll(conn: &mut Connection, poll: &PollId) -> Result<Option<Log>> {
     Ok(logs::table.find(poll).select(Log::as_select()).first(conn).optional()?)
 }
 
 /// Returns the logs that these polls have, in no particular order.
-pub fn by_polls(conn: &mut Connection, polls: &[&str]) -> Result<Vec<Log>> {
+pub fn by_polls(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<Log>> {
     let mut all = Vec::new();
     for polls in polls.chunks(BATCH_SIZE) {
         let rows: Vec<Log> =
@@ -229,7 +230,7 @@ pub fn by_polls(conn: &mut Connection, polls: &[&str]) -> Result<Vec<Log>> {
 /// Returns whether any of these logs is waiting for a checkpoint after a restore, and the latest
 /// time that the service has seen. Either can block new entries. This runs for every batch of
 /// ballots, so it uses a single statement.
-pub fn find_obstacles(conn: &mut Connection, polls: &[&str]) -> Result<(bool, Option<Millis>)> {
+pub fn find_obstacles(conn: &mut Connection, polls: &[&PollId]) -> Result<(bool, Option<Millis>)> {
     let waiting = restored_logs::table.filter(restored_logs::confirmed_at.is_null());
     let seen_at = clock::table.select(clock::seen_at).single_value();
     Ok(match polls {
@@ -262,19 +263,19 @@ pub fn list_active(conn: &mut Connection) -> Result<Vec<Log>> {
 }
 
 /// The polls that have a log.
-pub fn poll_ids(conn: &mut Connection) -> Result<Vec<String>> {
+pub fn poll_ids(conn: &mut Connection) -> Result<Vec<PollId>> {
     Ok(logs::table.order(logs::poll_id).select(logs::poll_id).load(conn)?)
 }
 
 /// Locks a log for appending until the transaction ends.
-pub fn lock(conn: &mut Connection, poll: &str) -> Result<Option<Log>> {
+pub fn lock(conn: &mut Connection, poll: &PollId) -> Result<Option<Log>> {
     let update =
         diesel::update(logs::table.find(poll)).set(logs::appended.eq(plus_one(logs::appended)));
     Ok(update.returning(logs::all_columns).get_result(conn).optional()?)
 }
 
 /// Like [`lock`], but skips logs that another transaction has locked instead of waiting.
-pub fn lock_available(conn: &mut Connection, polls: &[&str]) -> Result<Vec<Log>> {
+pub fn lock_available(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<Log>> {
     // In SQLite, a write transaction already locks the whole database.
     let Connection::Postgres(inner) = conn else { return by_polls(conn, polls) };
     let rows = logs::table.filter(logs::poll_id.eq_any(polls)).select(Log::as_select());
@@ -302,32 +303,32 @@ pub fn add_leaves(conn: &mut Connection, leaves: &[Leaf]) -> Result<()> {
 }
 
 /// Stores the Merkle root of a tile (256 leaves).
-pub fn add_tile(conn: &mut Connection, poll: &str, number: i64, hash: &str) -> Result<()> {
+pub fn add_tile(conn: &mut Connection, poll: &PollId, number: i64, hash: &str) -> Result<()> {
     let row = (log_tiles::poll_id.eq(poll), log_tiles::number.eq(number), log_tiles::hash.eq(hash));
     diesel::insert_into(log_tiles::table).values(row).execute(conn)?;
     Ok(())
 }
 
-pub fn leaf(conn: &mut Connection, poll: &str, idx: i64) -> Result<Option<Leaf>> {
+pub fn leaf(conn: &mut Connection, poll: &PollId, idx: i64) -> Result<Option<Leaf>> {
     Ok(log_leaves::table.find((poll, idx)).select(Leaf::as_select()).first(conn).optional()?)
 }
 
 /// Returns the leaves in `range`, ordered by index.
-pub fn leaves(conn: &mut Connection, poll: &str, range: Range<i64>) -> Result<Vec<Leaf>> {
+pub fn leaves(conn: &mut Connection, poll: &PollId, range: Range<i64>) -> Result<Vec<Leaf>> {
     let rows = log_leaves::table.filter(log_leaves::poll_id.eq(poll));
     let rows = rows.filter(log_leaves::idx.ge(range.start)).filter(log_leaves::idx.lt(range.end));
     Ok(rows.order(log_leaves::idx).select(Leaf::as_select()).load(conn)?)
 }
 
 /// Returns the hashes of the leaves in `range`, ordered by index.
-pub fn hashes(conn: &mut Connection, poll: &str, range: Range<i64>) -> Result<Vec<String>> {
+pub fn hashes(conn: &mut Connection, poll: &PollId, range: Range<i64>) -> Result<Vec<String>> {
     let rows = log_leaves::table.filter(log_leaves::poll_id.eq(poll));
     let rows = rows.filter(log_leaves::idx.ge(range.start)).filter(log_leaves::idx.lt(range.end));
     Ok(rows.order(log_leaves::idx).select(log_leaves::hash).load(conn)?)
 }
 
 /// The Merkle roots of a range of tiles (256 leaves each), in order.
-pub fn tile_roots(conn: &mut Connection, poll: &str, range: Range<i64>) -> Result<Vec<String>> {
+pub fn tile_roots(conn: &mut Connection, poll: &PollId, range: Range<i64>) -> Result<Vec<String>> {
     let rows = log_tiles::table.filter(log_tiles::poll_id.eq(poll));
     let rows =
         rows.filter(log_tiles::number.ge(range.start)).filter(log_tiles::number.lt(range.end));
@@ -337,7 +338,7 @@ pub fn tile_roots(conn: &mut Connection, poll: &str, range: Range<i64>) -> Resul
 /// Returns a voter's participation row, if the voter has one.
 pub fn participation(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     credential: &str,
 ) -> Result<Option<Participation>> {
     let row = participation::table.find((poll, credential)).select(Participation::as_select());
@@ -348,7 +349,7 @@ pub fn participation(
 /// voter who is passed twice may be returned twice.
 pub fn participations(
     conn: &mut Connection,
-    voters: &[(&str, String)],
+    voters: &[(&PollId, String)],
 ) -> Result<Vec<Participation>> {
     if let (Connection::Postgres(inner), [_, _, ..]) = (&mut *conn, voters) {
         // PostgreSQL plans this query before a poll has any rows. Without statistics, it would scan
@@ -360,7 +361,7 @@ pub fn participations(
              wanted.poll AND credential = wanted.point LIMIT 1) AS found",
         );
         let (polls, credentials): (Vec<&str>, Vec<&str>) =
-            voters.iter().map(|(poll, point)| (*poll, point.as_str())).unzip();
+            voters.iter().map(|(poll, point)| (poll.as_str(), point.as_str())).unzip();
         return Ok(diesel::RunQueryDsl::load(
             query.bind::<Array<Text>, _>(polls).bind::<Array<Text>, _>(credentials),
             inner,
@@ -383,20 +384,20 @@ pub fn participations(
 }
 
 /// Returns the participation rows of all of a poll's voters who have one.
-pub fn list_participations(conn: &mut Connection, poll: &str) -> Result<Vec<Participation>> {
+pub fn list_participations(conn: &mut Connection, poll: &PollId) -> Result<Vec<Participation>> {
     let rows = participation::table.filter(participation::poll_id.eq(poll));
     Ok(rows.select(Participation::as_select()).load(conn)?)
 }
 
 /// The public credentials of all voters who took part.
-pub fn voted_credentials(conn: &mut Connection, poll: &str) -> Result<Vec<String>> {
+pub fn voted_credentials(conn: &mut Connection, poll: &PollId) -> Result<Vec<String>> {
     let rows = participation::table.filter(participation::poll_id.eq(poll));
     let rows = rows.filter(participation::ballots.gt(0).or(participation::paper_idx.is_not_null()));
     Ok(rows.select(participation::credential).load(conn)?)
 }
 
 /// The public credentials of the voters with a valid paper ballot.
-pub fn paper_voter_credentials(conn: &mut Connection, poll: &str) -> Result<Vec<String>> {
+pub fn paper_voter_credentials(conn: &mut Connection, poll: &PollId) -> Result<Vec<String>> {
     let rows = participation::table
         .filter(participation::poll_id.eq(poll))
         .filter(participation::paper_idx.is_not_null());

@@ -1,12 +1,13 @@
 //! Receipts that owners submitted for ballots that are missing from a restored log.
 
+use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::held_receipts;
 use crate::base::schema::lost_receipts::dsl;
 use crate::{Connection, Result};
 
 /// Stores a receipt with the index of the log entry that contains its digest.
-pub fn add(conn: &mut Connection, poll: &str, digest: &str, idx: i64, receipt: &str) -> Result<()> {
+pub fn add(conn: &mut Connection, poll: &PollId, digest: &str, idx: i64, receipt: &str) -> Result<()> {
     let row =
         (dsl::poll_id.eq(poll), dsl::digest.eq(digest), dsl::idx.eq(idx), dsl::receipt.eq(receipt));
     diesel::insert_into(dsl::lost_receipts).values(row).execute(conn)?;
@@ -14,18 +15,18 @@ pub fn add(conn: &mut Connection, poll: &str, digest: &str, idx: i64, receipt: &
 }
 
 /// Returns the index of a receipt's log entry, if the receipt was submitted.
-pub fn find_log_index(conn: &mut Connection, poll: &str, digest: &str) -> Result<Option<i64>> {
+pub fn find_log_index(conn: &mut Connection, poll: &PollId, digest: &str) -> Result<Option<i64>> {
     Ok(dsl::lost_receipts.find((poll, digest)).select(dsl::idx).first(conn).optional()?)
 }
 
 /// Returns the receipts that are recorded in the first `size` log entries, in log order.
-pub fn list(conn: &mut Connection, poll: &str, size: i64) -> Result<Vec<String>> {
+pub fn list(conn: &mut Connection, poll: &PollId, size: i64) -> Result<Vec<String>> {
     let rows = dsl::lost_receipts.filter(dsl::poll_id.eq(poll)).filter(dsl::idx.lt(size));
     Ok(rows.order(dsl::idx).select(dsl::receipt).load(conn)?)
 }
 
 /// Returns the number of submitted receipts, including pending ones.
-pub fn count(conn: &mut Connection, poll: &str) -> Result<i64> {
+pub fn count(conn: &mut Connection, poll: &PollId) -> Result<i64> {
     let logged: i64 = dsl::lost_receipts.filter(dsl::poll_id.eq(poll)).count().get_result(conn)?;
     let pending: i64 =
         held_receipts::table.filter(held_receipts::poll_id.eq(poll)).count().get_result(conn)?;
@@ -36,7 +37,7 @@ pub fn count(conn: &mut Connection, poll: &str) -> Result<i64> {
 /// the same digest.
 pub fn add_pending_receipt(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     digest: &str,
     receipt: &str,
 ) -> Result<()> {
@@ -51,7 +52,7 @@ pub fn add_pending_receipt(
 }
 
 /// Removes the pending receipts and returns them.
-pub fn take_pending_receipts(conn: &mut Connection, poll: &str) -> Result<Vec<String>> {
+pub fn take_pending_receipts(conn: &mut Connection, poll: &PollId) -> Result<Vec<String>> {
     let rows = held_receipts::table.filter(held_receipts::poll_id.eq(poll));
     Ok(diesel::delete(rows).returning(held_receipts::receipt).load(conn)?)
 }

@@ -1,5 +1,6 @@
 //! Mandates: proxies, guardians and helpers.
 
+use crate::ids::{AccountId, MandateId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::{mandates, poll_voters};
 use crate::{Connection, Millis, Result, column_enum};
@@ -14,8 +15,8 @@ column_enum! {
 #[diesel(table_name = mandates, treat_none_as_default_value = false)]
 pub struct Mandate {
     /// UUIDv7.
-    pub id: String,
-    pub poll_id: String,
+    pub id: MandateId,
+    pub poll_id: PollId,
     /// The voter's number.
     pub number: i64,
     pub kind: MandateKind,
@@ -23,7 +24,7 @@ pub struct Mandate {
     pub agent: Option<String>,
     /// The terms of the mandate, as encrypted JSON.
     pub terms: String,
-    pub recorded_by: String,
+    pub recorded_by: AccountId,
     pub recorded_at: Millis,
     /// When it was used to vote.
     pub used_at: Option<Millis>,
@@ -43,7 +44,7 @@ fn join_voters() -> _ {
 }
 
 /// A poll's mandates with an id greater than `after`, each with its voter's building.
-pub fn list(conn: &mut Connection, poll: &str, after: &str) -> Result<Vec<(String, Mandate)>> {
+pub fn list(conn: &mut Connection, poll: &PollId, after: &str) -> Result<Vec<(String, Mandate)>> {
     let rows = join_voters().filter(mandates::poll_id.eq(poll)).filter(mandates::id.gt(after));
     Ok(rows.order(mandates::id).select((poll_voters::building, Mandate::as_select())).load(conn)?)
 }
@@ -52,7 +53,7 @@ pub fn list(conn: &mut Connection, poll: &str, after: &str) -> Result<Vec<(Strin
 /// and mandate.
 pub fn list_help_mandates(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     credentials: &[String],
 ) -> Result<Vec<(String, Mandate)>> {
     if credentials.is_empty() {
@@ -67,13 +68,13 @@ pub fn list_help_mandates(
     Ok(rows.select((poll_voters::point.assume_not_null(), Mandate::as_select())).load(conn)?)
 }
 
-pub fn by_id(conn: &mut Connection, poll: &str, id: &str) -> Result<Option<Mandate>> {
+pub fn by_id(conn: &mut Connection, poll: &PollId, id: &MandateId) -> Result<Option<Mandate>> {
     let row = mandates::table.find(id).filter(mandates::poll_id.eq(poll));
     Ok(row.select(Mandate::as_select()).first(conn).optional()?)
 }
 
 /// A voter's mandate that is not withdrawn.
-pub fn find_by_voter(conn: &mut Connection, poll: &str, number: i64) -> Result<Option<Mandate>> {
+pub fn find_by_voter(conn: &mut Connection, poll: &PollId, number: i64) -> Result<Option<Mandate>> {
     let row =
         mandates::table.filter(mandates::poll_id.eq(poll)).filter(mandates::number.eq(number));
     Ok(row
@@ -84,19 +85,19 @@ pub fn find_by_voter(conn: &mut Connection, poll: &str, number: i64) -> Result<O
 }
 
 /// Returns a poll's mandates of this kind, except those that were withdrawn.
-pub fn list_by_kind(conn: &mut Connection, poll: &str, kind: MandateKind) -> Result<Vec<Mandate>> {
+pub fn list_by_kind(conn: &mut Connection, poll: &PollId, kind: MandateKind) -> Result<Vec<Mandate>> {
     let rows = mandates::table.filter(mandates::poll_id.eq(poll)).filter(mandates::kind.eq(kind));
     Ok(rows.filter(mandates::withdrawn_at.is_null()).select(Mandate::as_select()).load(conn)?)
 }
 
 /// Records that a mandate was used to vote.
-pub fn mark_used(conn: &mut Connection, id: &str, now: Millis) -> Result<()> {
+pub fn mark_used(conn: &mut Connection, id: &MandateId, now: Millis) -> Result<()> {
     diesel::update(mandates::table.find(id)).set(mandates::used_at.eq(now)).execute(conn)?;
     Ok(())
 }
 
 /// Withdraws a mandate. Returns false if it was already used or withdrawn.
-pub fn withdraw(conn: &mut Connection, id: &str, now: Millis) -> Result<bool> {
+pub fn withdraw(conn: &mut Connection, id: &MandateId, now: Millis) -> Result<bool> {
     let row = mandates::table
         .find(id)
         .filter(mandates::used_at.is_null())

@@ -1,5 +1,6 @@
 //! Staff notes about a poll.
 
+use crate::ids::{AccountId, MemoId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::memos;
 use crate::{Connection, Millis, Result, column_enum};
@@ -13,14 +14,14 @@ column_enum! {
 #[diesel(table_name = memos, treat_none_as_default_value = false)]
 pub struct Memo {
     /// UUIDv7.
-    pub id: String,
-    pub poll_id: String,
+    pub id: MemoId,
+    pub poll_id: PollId,
     pub kind: MemoKind,
     /// Position among the memos of this kind, from 0.
     pub place: i64,
     /// The memo's content, as encrypted JSON.
     pub content: String,
-    pub recorded_by: String,
+    pub recorded_by: AccountId,
     pub recorded_at: Millis,
 }
 
@@ -30,18 +31,18 @@ pub fn add(conn: &mut Connection, memo: &Memo) -> Result<()> {
 }
 
 /// A poll's memos of a kind, oldest first.
-pub fn list(conn: &mut Connection, poll: &str, kind: MemoKind) -> Result<Vec<Memo>> {
+pub fn list(conn: &mut Connection, poll: &PollId, kind: MemoKind) -> Result<Vec<Memo>> {
     let rows = memos::table.filter(memos::poll_id.eq(poll)).filter(memos::kind.eq(kind));
     Ok(rows.order(memos::place).select(Memo::as_select()).load(conn)?)
 }
 
 /// Like [`list`], but for several polls.
-pub fn list_for_polls(conn: &mut Connection, polls: &[&str], kind: MemoKind) -> Result<Vec<Memo>> {
+pub fn list_for_polls(conn: &mut Connection, polls: &[&PollId], kind: MemoKind) -> Result<Vec<Memo>> {
     let rows = memos::table.filter(memos::poll_id.eq_any(polls)).filter(memos::kind.eq(kind));
     Ok(rows.order(memos::place).select(Memo::as_select()).load(conn)?)
 }
 
-pub fn remove(conn: &mut Connection, id: &str) -> Result<()> {
+pub fn remove(conn: &mut Connection, id: &MemoId) -> Result<()> {
     diesel::delete(memos::table.find(id)).execute(conn)?;
     Ok(())
 }

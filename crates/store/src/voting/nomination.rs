@@ -1,5 +1,6 @@
 //! Nominations (自荐、推荐).
 
+use crate::ids::{AccountId, CommunityId, NominationId, OwnerId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::{nominations, polls};
 use crate::{Connection, Millis, Result, column_enum, plus_one};
@@ -22,8 +23,8 @@ column_enum! {
 #[diesel(table_name = nominations, treat_none_as_default_value = false)]
 pub struct Nomination {
     /// UUIDv7.
-    pub id: String,
-    pub poll_id: String,
+    pub id: NominationId,
+    pub poll_id: PollId,
     /// Row version, incremented on every update.
     pub version: i64,
     /// The nomination number. It has 8 characters, and the last one is a check character.
@@ -31,9 +32,9 @@ pub struct Nomination {
     /// SHA-256 of the secret that gives access to the nomination, hexadecimal.
     pub secret_digest: String,
     /// The lookup key that identifies the nominee as a right holder on the roll.
-    pub holder: String,
+    pub holder: OwnerId,
     /// The staff account that has the same phone number as the nominee, if there is one.
-    pub account_id: Option<String>,
+    pub account_id: Option<AccountId>,
     /// Who made the nomination.
     pub origin: OriginKind,
     pub standing: NominationStatus,
@@ -51,7 +52,7 @@ pub fn add(conn: &mut Connection, nomination: &Nomination) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, poll: &str, id: &str) -> Result<Option<Nomination>> {
+pub fn by_id(conn: &mut Connection, poll: &PollId, id: &NominationId) -> Result<Option<Nomination>> {
     let row = nominations::table.find(id).filter(nominations::poll_id.eq(poll));
     Ok(row.select(Nomination::as_select()).first(conn).optional()?)
 }
@@ -85,8 +86,8 @@ pub fn by_number(conn: &mut Connection, number: &str) -> Result<Option<Nominatio
 /// title.
 pub fn list_public_by_holder(
     conn: &mut Connection,
-    community: &str,
-    holder: &str,
+    community: &CommunityId,
+    holder: &OwnerId,
 ) -> Result<Vec<(Nomination, String)>> {
     let rows =
         nominations::table.filter(nominations::holder.eq(holder)).order(nominations::id.desc());
@@ -98,7 +99,7 @@ pub fn list_public_by_holder(
     let public_polls = polls::table
         .filter(polls::community_id.eq(community))
         .filter(polls::public_since.is_not_null());
-    let titles: Vec<(String, String)> =
+    let titles: Vec<(PollId, String)> =
         public_polls.select((polls::id, polls::title)).load(conn)?;
 
     let add_title = |row: Nomination| {
@@ -125,12 +126,12 @@ pub fn update(conn: &mut Connection, nomination: &Nomination) -> Result<bool> {
 }
 
 /// All nominations of a poll, oldest first. Like [`page`], it leaves out unchecked forms.
-pub fn all(conn: &mut Connection, poll: &str) -> Result<Vec<Nomination>> {
+pub fn all(conn: &mut Connection, poll: &PollId) -> Result<Vec<Nomination>> {
     page(conn, poll, "", i64::MAX)
 }
 
 /// Up to `limit` nominations of a poll with an id greater than `after`, ordered by id.
-pub fn page(conn: &mut Connection, poll: &str, after: &str, limit: i64) -> Result<Vec<Nomination>> {
+pub fn page(conn: &mut Connection, poll: &PollId, after: &str, limit: i64) -> Result<Vec<Nomination>> {
     let rows = nominations::table
         .filter(nominations::poll_id.eq(poll))
         .filter(nominations::form_queue.is_null())
@@ -141,7 +142,7 @@ pub fn page(conn: &mut Connection, poll: &str, after: &str, limit: i64) -> Resul
 /// Like [`page`], for the unchecked forms that were not withdrawn.
 pub fn page_forms(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     after: &str,
     limit: i64,
 ) -> Result<Vec<Nomination>> {
@@ -154,7 +155,7 @@ pub fn page_forms(
 }
 
 /// Counts a poll's unchecked forms with this status.
-pub fn count_forms(conn: &mut Connection, poll: &str, status: NominationStatus) -> Result<i64> {
+pub fn count_forms(conn: &mut Connection, poll: &PollId, status: NominationStatus) -> Result<i64> {
     let rows = nominations::table
         .filter(nominations::poll_id.eq(poll))
         .filter(nominations::form_queue.is_not_null())
@@ -162,7 +163,7 @@ pub fn count_forms(conn: &mut Connection, poll: &str, status: NominationStatus) 
     Ok(rows.count().get_result(conn)?)
 }
 
-pub fn by_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<Nomination>> {
+pub fn by_ids(conn: &mut Connection, ids: &[&NominationId]) -> Result<Vec<Nomination>> {
     Ok(nominations::table
         .filter(nominations::id.eq_any(ids.iter().copied()))
         .select(Nomination::as_select())

@@ -4,6 +4,7 @@ use yepiao_assembly::notice::Kind as NoticeKind;
 use yepiao_assembly::notice::posting::Seen;
 use yepiao_assembly::relay::Enterer;
 
+use crate::ids::{AccountId, CommunityId, FileId, NoticeId, PollId, PostingId};
 use crate::base::prelude::*;
 use crate::base::schema::{notices, polls, postings};
 use crate::{Connection, Millis, Result, plus_one};
@@ -12,8 +13,8 @@ use crate::{Connection, Millis, Result, plus_one};
 #[diesel(table_name = notices, treat_none_as_default_value = false)]
 pub struct Notice {
     /// UUIDv7.
-    pub id: String,
-    pub poll_id: String,
+    pub id: NoticeId,
+    pub poll_id: PollId,
     /// Row version, incremented on every update.
     pub version: i64,
     pub kind: NoticeKind,
@@ -26,10 +27,10 @@ pub struct Notice {
     /// Digest of the notice that this one corrects.
     pub corrects: Option<String>,
     pub created_at: Millis,
-    pub created_by: String,
+    pub created_by: AccountId,
     pub frozen_at: Option<Millis>,
     /// The account that froze it.
-    pub frozen_by: Option<String>,
+    pub frozen_by: Option<AccountId>,
     /// The role that froze the notice, if it did so on behalf of the issuing body (代录).
     pub relayed_by: Option<Enterer>,
     /// Structured data about the notice's content, as JSON.
@@ -42,8 +43,8 @@ pub struct Notice {
 #[diesel(table_name = postings, treat_none_as_default_value = false)]
 pub struct Posting {
     /// UUIDv7.
-    pub id: String,
-    pub notice_id: String,
+    pub id: PostingId,
+    pub notice_id: NoticeId,
     /// The location that was checked.
     pub place: String,
     /// Whether the notice was found at this location.
@@ -51,9 +52,9 @@ pub struct Posting {
     /// When the location was checked.
     pub at: Millis,
     pub recorded_at: Millis,
-    pub recorded_by: String,
+    pub recorded_by: AccountId,
     /// The photo's file id.
-    pub photo_id: String,
+    pub photo_id: FileId,
     /// SHA-256 of the photo, hexadecimal.
     pub photo_digest: String,
 }
@@ -63,7 +64,7 @@ pub fn add(conn: &mut Connection, notice: &Notice) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, poll: &str, id: &str) -> Result<Option<Notice>> {
+pub fn by_id(conn: &mut Connection, poll: &PollId, id: &NoticeId) -> Result<Option<Notice>> {
     let row = notices::table.find(id).filter(notices::poll_id.eq(poll));
     Ok(row.select(Notice::as_select()).first(conn).optional()?)
 }
@@ -78,7 +79,7 @@ pub fn by_digest(conn: &mut Connection, digest: &str) -> Result<Option<Notice>> 
 /// excludes drafts.
 pub fn page(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     only_frozen: bool,
     after: &str,
     limit: i64,
@@ -95,7 +96,7 @@ pub fn page(
 /// The frozen notices of one kind in these polls, and all their postings, oldest first.
 pub fn list_frozen_with_postings(
     conn: &mut Connection,
-    polls: &[&str],
+    polls: &[&PollId],
     kind: NoticeKind,
 ) -> Result<(Vec<Notice>, Vec<Posting>)> {
     let frozen = || {
@@ -116,8 +117,8 @@ pub fn list_frozen_with_postings(
 /// A frozen notice without its text.
 #[derive(Queryable)]
 pub struct FrozenNotice {
-    pub id: String,
-    pub poll_id: String,
+    pub id: NoticeId,
+    pub poll_id: PollId,
     pub digest: String,
     pub frozen_at: Millis,
     /// When its poll became public.
@@ -129,7 +130,7 @@ pub struct FrozenNotice {
 }
 
 /// The frozen notices of all polls of a community.
-pub fn list_frozen(conn: &mut Connection, community: &str) -> Result<Vec<FrozenNotice>> {
+pub fn list_frozen(conn: &mut Connection, community: &CommunityId) -> Result<Vec<FrozenNotice>> {
     let rows = notices::table.inner_join(polls::table.on(polls::id.eq(notices::poll_id)));
     let rows = rows.filter(polls::community_id.eq(community)).filter(notices::digest.is_not_null());
     let digest = notices::digest.assume_not_null();
@@ -150,8 +151,8 @@ pub fn list_frozen(conn: &mut Connection, community: &str) -> Result<Vec<FrozenN
 /// Whether another poll of the community has a frozen notice of this kind.
 pub fn is_frozen_in_other_poll(
     conn: &mut Connection,
-    community: &str,
-    poll: &str,
+    community: &CommunityId,
+    poll: &PollId,
     kind: NoticeKind,
 ) -> Result<bool> {
     let other_polls = polls::table
@@ -169,7 +170,7 @@ pub fn is_frozen_in_other_poll(
 }
 
 /// The posting locations of a poll's newest notice.
-pub fn latest_locations(conn: &mut Connection, poll: &str) -> Result<Option<String>> {
+pub fn latest_locations(conn: &mut Connection, poll: &PollId) -> Result<Option<String>> {
     let rows = notices::table.filter(notices::poll_id.eq(poll)).order(notices::id.desc());
     Ok(rows.select(notices::places).first(conn).optional()?)
 }
@@ -205,7 +206,7 @@ pub fn freeze(
     notice: &Notice,
     digest: &str,
     at: Millis,
-    account: &str,
+    account: &AccountId,
 ) -> Result<bool> {
     let row = notices::table
         .find(&notice.id)
@@ -224,7 +225,7 @@ pub fn freeze(
 }
 
 /// Deletes a draft, unless it was changed since `version`. Returns whether it was deleted.
-pub fn discard(conn: &mut Connection, id: &str, version: i64) -> Result<bool> {
+pub fn discard(conn: &mut Connection, id: &NoticeId, version: i64) -> Result<bool> {
     let row = notices::table
         .find(id)
         .filter(notices::version.eq(version))
@@ -240,7 +241,7 @@ pub fn add_posting(conn: &mut Connection, posting: &Posting) -> Result<()> {
 /// Returns a page of a notice's postings with an id greater than `after`, oldest first.
 pub fn postings(
     conn: &mut Connection,
-    notice: &str,
+    notice: &NoticeId,
     after: &str,
     limit: i64,
 ) -> Result<Vec<Posting>> {
@@ -249,7 +250,7 @@ pub fn postings(
     Ok(rows.order(postings::id).limit(limit).select(Posting::as_select()).load(conn)?)
 }
 
-pub fn posting(conn: &mut Connection, notice: &str, id: &str) -> Result<Option<Posting>> {
+pub fn posting(conn: &mut Connection, notice: &NoticeId, id: &PostingId) -> Result<Option<Posting>> {
     let row = postings::table.find(id).filter(postings::notice_id.eq(notice));
     Ok(row.select(Posting::as_select()).first(conn).optional()?)
 }

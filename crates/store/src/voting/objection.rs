@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use yepiao_assembly::course::Phase;
 
+use crate::ids::{ObjectionId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::{objection_findings as findings, objections, poll_counters};
 use crate::{Connection, Millis, Result, column_enum, plus_one};
@@ -33,8 +34,8 @@ column_enum! {
 #[diesel(table_name = objections, treat_none_as_default_value = false)]
 pub struct Objection {
     /// UUIDv7.
-    pub id: String,
-    pub poll_id: String,
+    pub id: ObjectionId,
+    pub poll_id: PollId,
     /// The objection's number, from 1, in order of arrival.
     pub number: i64,
     /// Row version, incremented on every update.
@@ -86,7 +87,7 @@ impl Objection {
 }
 
 /// Reserves the next objection number. Locks the poll until the transaction ends.
-pub fn reserve_next_number(conn: &mut Connection, poll: &str) -> Result<Option<i64>> {
+pub fn reserve_next_number(conn: &mut Connection, poll: &PollId) -> Result<Option<i64>> {
     let update = diesel::update(poll_counters::table.find(poll))
         .set(poll_counters::next_objection.eq(plus_one(poll_counters::next_objection)))
         .returning(poll_counters::next_objection);
@@ -99,11 +100,11 @@ pub fn add(conn: &mut Connection, objection: &Objection) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Objection>> {
+pub fn by_id(conn: &mut Connection, id: &ObjectionId) -> Result<Option<Objection>> {
     Ok(objections::table.find(id).select(Objection::as_select()).first(conn).optional()?)
 }
 
-pub fn by_number(conn: &mut Connection, poll: &str, number: i64) -> Result<Option<Objection>> {
+pub fn by_number(conn: &mut Connection, poll: &PollId, number: i64) -> Result<Option<Objection>> {
     let row = objections::table
         .filter(objections::poll_id.eq(poll))
         .filter(objections::number.eq(number));
@@ -114,7 +115,7 @@ pub fn by_number(conn: &mut Connection, poll: &str, number: i64) -> Result<Optio
 /// unanswered ones.
 pub fn page(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     answered: Option<bool>,
     after: i64,
     limit: i64,
@@ -133,7 +134,7 @@ pub fn page(
 }
 
 /// Lists the objections that were upheld in full or in part, oldest first.
-pub fn list_upheld(conn: &mut Connection, poll: &str) -> Result<Vec<Objection>> {
+pub fn list_upheld(conn: &mut Connection, poll: &PollId) -> Result<Vec<Objection>> {
     let rows = objections::table
         .filter(objections::poll_id.eq(poll))
         .filter(objections::decision.ne(ObjectionDecision::Rejected.as_str()));
@@ -141,7 +142,7 @@ pub fn list_upheld(conn: &mut Connection, poll: &str) -> Result<Vec<Objection>> 
 }
 
 /// Maps the number of each answered or withdrawn objection to whether a miscount was admitted.
-pub fn list_miscount_flags(conn: &mut Connection, poll: &str) -> Result<BTreeMap<i64, bool>> {
+pub fn list_miscount_flags(conn: &mut Connection, poll: &PollId) -> Result<BTreeMap<i64, bool>> {
     let rows = findings::table
         .filter(findings::poll_id.eq(poll))
         .filter(findings::answered_at.is_not_null());
@@ -149,12 +150,12 @@ pub fn list_miscount_flags(conn: &mut Connection, poll: &str) -> Result<BTreeMap
     Ok(flags.into_iter().collect())
 }
 
-pub fn load_finding(conn: &mut Connection, id: &str) -> Result<FindingRow> {
+pub fn load_finding(conn: &mut Connection, id: &ObjectionId) -> Result<FindingRow> {
     Ok(findings::table.find(id).select((findings::named_voters, findings::miscount)).first(conn)?)
 }
 
 /// Maps the number of each objection that names voters or admits a miscount to its finding.
-pub fn list_findings(conn: &mut Connection, poll: &str) -> Result<BTreeMap<i64, FindingRow>> {
+pub fn list_findings(conn: &mut Connection, poll: &PollId) -> Result<BTreeMap<i64, FindingRow>> {
     let rows = findings::table
         .filter(findings::poll_id.eq(poll))
         .filter(findings::miscount.or(findings::named_voters.ne("[]")));
@@ -162,7 +163,7 @@ pub fn list_findings(conn: &mut Connection, poll: &str) -> Result<BTreeMap<i64, 
     Ok(rows.select(columns).load::<(i64, FindingRow)>(conn)?.into_iter().collect())
 }
 
-pub fn save_finding(conn: &mut Connection, id: &str, finding: &FindingRow) -> Result<()> {
+pub fn save_finding(conn: &mut Connection, id: &ObjectionId, finding: &FindingRow) -> Result<()> {
     let change =
         (findings::named_voters.eq(&finding.named_voters), findings::miscount.eq(finding.miscount));
     diesel::update(findings::table.find(id)).set(change).execute(conn)?;
@@ -202,7 +203,7 @@ pub fn save_addition(conn: &mut Connection, objection: &Objection) -> Result<()>
 /// Number of unanswered objections with one of these topics.
 pub fn count_unanswered(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     topics: &[ObjectionTopic],
 ) -> Result<i64> {
     let topic_names: Vec<&str> = topics.iter().map(|topic| topic.as_str()).collect();
@@ -215,7 +216,7 @@ pub fn count_unanswered(
 /// The newest unanswered objections with this topic and masked name.
 pub fn newest_unanswered(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     topic: ObjectionTopic,
     masked_name: &str,
     limit: i64,
@@ -234,7 +235,7 @@ pub fn newest_unanswered(
 
 /// Overwrites the objector's data and the text with the given encrypted values, and clears the
 /// masked name and the named voters.
-pub fn erase(conn: &mut Connection, id: &str, person: &str, text: &str) -> Result<()> {
+pub fn erase(conn: &mut Connection, id: &ObjectionId, person: &str, text: &str) -> Result<()> {
     let change = (
         objections::person.eq(person),
         objections::text.eq(text),

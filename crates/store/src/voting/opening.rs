@@ -1,6 +1,7 @@
 //! Openings: the files that are fixed before voting starts, exactly as they appear in the poll's
 //! record.
 
+use crate::ids::{AccountId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::{announced_packages, openings};
 use crate::{Connection, Millis, Result};
@@ -9,7 +10,7 @@ use crate::{Connection, Millis, Result};
 #[derive(Debug, Queryable, Selectable, Insertable)]
 #[diesel(table_name = openings, treat_none_as_default_value = false)]
 pub struct Opening {
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// The text of `opening.json`.
     pub opening: String,
     /// The text of `election.json`.
@@ -18,7 +19,7 @@ pub struct Opening {
     pub trustees: String,
     /// The election's fingerprint φ.
     pub phi: String,
-    pub prepared_by: String,
+    pub prepared_by: AccountId,
     pub prepared_at: Millis,
 }
 
@@ -40,13 +41,13 @@ pub fn add(conn: &mut Connection, opening: &Opening, lists: &CredentialFiles) ->
     Ok(())
 }
 
-pub fn find(conn: &mut Connection, poll: &str) -> Result<Option<Opening>> {
+pub fn find(conn: &mut Connection, poll: &PollId) -> Result<Option<Opening>> {
     Ok(openings::table.find(poll).select(Opening::as_select()).first(conn).optional()?)
 }
 
 /// Returns one file of a poll's opening. `name` is the file name in the poll's record, such as
 /// `election.json`.
-pub fn file(conn: &mut Connection, poll: &str, name: &str) -> Result<Option<String>> {
+pub fn file(conn: &mut Connection, poll: &PollId, name: &str) -> Result<Option<String>> {
     let row = openings::table.find(poll);
     let text = match name {
         "opening.json" => row.select(openings::opening).first(conn),
@@ -59,12 +60,12 @@ pub fn file(conn: &mut Connection, poll: &str, name: &str) -> Result<Option<Stri
     Ok(text.optional()?)
 }
 
-pub fn is_prepared(conn: &mut Connection, poll: &str) -> Result<bool> {
+pub fn is_prepared(conn: &mut Connection, poll: &PollId) -> Result<bool> {
     Ok(diesel::select(diesel::dsl::exists(openings::table.find(poll))).get_result(conn)?)
 }
 
 /// The announced `package.json`.
-pub fn package(conn: &mut Connection, poll: &str) -> Result<Option<String>> {
+pub fn package(conn: &mut Connection, poll: &PollId) -> Result<Option<String>> {
     Ok(announced_packages::table
         .find(poll)
         .select(announced_packages::package)

@@ -1,5 +1,6 @@
 //! Paper ballots of polls, and their count.
 
+use crate::ids::{AccountId, PaperId, PollId};
 use crate::base::guards;
 use crate::base::prelude::*;
 use crate::base::schema::{paper_counts, paper_tallies, papers};
@@ -43,21 +44,21 @@ impl PaperStatus {
 #[diesel(table_name = papers, treat_none_as_default_value = false)]
 pub struct Paper {
     /// UUIDv7.
-    pub id: String,
-    pub poll_id: String,
+    pub id: PaperId,
+    pub poll_id: PollId,
     /// Keyed digest of the serial.
     pub digest: String,
     /// The serial, encrypted.
     pub serial: String,
     /// The voter's number; `None` until the paper ballot is issued.
     pub number: Option<i64>,
-    pub issued_by: Option<String>,
+    pub issued_by: Option<AccountId>,
     pub issued_at: Option<Millis>,
     /// The account that handed it to the voter.
-    pub handed_by: Option<String>,
+    pub handed_by: Option<AccountId>,
     pub handed_at: Option<Millis>,
     /// The account that received the returned paper ballot.
-    pub returned_by: Option<String>,
+    pub returned_by: Option<AccountId>,
     pub returned_at: Option<Millis>,
     pub fate: Option<PaperStatus>,
     /// Why the paper ballot is invalid.
@@ -75,7 +76,7 @@ pub struct Paper {
 #[diesel(table_name = papers, treat_none_as_null = true)]
 pub struct PaperReturn {
     /// The account that received the returned paper ballot.
-    pub returned_by: String,
+    pub returned_by: AccountId,
     pub returned_at: Millis,
     /// Why the paper ballot is invalid.
     pub because: Option<InvalidReason>,
@@ -100,7 +101,7 @@ pub struct PaperReturn {
 )]
 #[diesel(table_name = paper_counts, treat_none_as_default_value = false, treat_none_as_null = true)]
 pub struct Count {
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// The current round, from 1.
     pub round: i64,
     /// JSON array of JSON pointers to the totals on which the tellers disagreed in the previous
@@ -111,7 +112,7 @@ pub struct Count {
     /// SHA-256 of the scanned tally sheet.
     pub scan: Option<String>,
     /// The account that uploaded the scan.
-    pub scan_by: Option<String>,
+    pub scan_by: Option<AccountId>,
     /// The text of the tally sheet, `paper.json`.
     pub sheet: Option<String>,
     /// When the sheet was sealed and logged.
@@ -124,9 +125,9 @@ pub struct Count {
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = paper_tallies, treat_none_as_default_value = false)]
 pub struct Tally {
-    pub poll_id: String,
+    pub poll_id: PollId,
     pub round: i64,
-    pub account_id: String,
+    pub account_id: AccountId,
     pub name: String,
     pub entered_at: Millis,
     /// The totals as a JSON array, which is empty once the round has been superseded.
@@ -140,13 +141,13 @@ pub fn add(conn: &mut Connection, paper: &Paper) -> Result<()> {
 }
 
 /// All papers of a poll, in the order in which they were printed.
-pub fn all(conn: &mut Connection, poll: &str) -> Result<Vec<Paper>> {
+pub fn all(conn: &mut Connection, poll: &PollId) -> Result<Vec<Paper>> {
     let rows = papers::table.filter(papers::poll_id.eq(poll)).order(papers::id);
     Ok(rows.select(Paper::as_select()).load(conn)?)
 }
 
 /// Returns up to `limit` paper ballots of a poll with an id greater than `after`.
-pub fn page(conn: &mut Connection, poll: &str, after: &str, limit: i64) -> Result<Vec<Paper>> {
+pub fn page(conn: &mut Connection, poll: &PollId, after: &str, limit: i64) -> Result<Vec<Paper>> {
     let rows = papers::table
         .filter(papers::poll_id.eq(poll))
         .filter(papers::id.gt(after))
@@ -156,12 +157,12 @@ pub fn page(conn: &mut Connection, poll: &str, after: &str, limit: i64) -> Resul
 }
 
 /// Number of a poll's papers.
-pub fn count(conn: &mut Connection, poll: &str) -> Result<i64> {
+pub fn count(conn: &mut Connection, poll: &PollId) -> Result<i64> {
     Ok(papers::table.filter(papers::poll_id.eq(poll)).count().get_result(conn)?)
 }
 
 /// Returns up to `limit` paper ballots that are not issued yet, in print order.
-pub fn list_unused_papers(conn: &mut Connection, poll: &str, limit: i64) -> Result<Vec<Paper>> {
+pub fn list_unused_papers(conn: &mut Connection, poll: &PollId, limit: i64) -> Result<Vec<Paper>> {
     let rows = papers::table
         .filter(papers::poll_id.eq(poll))
         .filter(papers::number.is_null())
@@ -171,7 +172,7 @@ pub fn list_unused_papers(conn: &mut Connection, poll: &str, limit: i64) -> Resu
 }
 
 /// Returns all paper ballots of a voter, oldest first.
-pub fn list_by_voter(conn: &mut Connection, poll: &str, number: i64) -> Result<Vec<Paper>> {
+pub fn list_by_voter(conn: &mut Connection, poll: &PollId, number: i64) -> Result<Vec<Paper>> {
     let rows = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::number.eq(number));
     Ok(rows.order((papers::issued_at, papers::id)).select(Paper::as_select()).load(conn)?)
 }
@@ -179,7 +180,7 @@ pub fn list_by_voter(conn: &mut Connection, poll: &str, number: i64) -> Result<V
 /// The voter's number and the time of each paper ballot that was handed to one of these voters.
 pub fn list_hand_overs(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     numbers: &[i64],
 ) -> Result<Vec<(i64, Millis)>> {
     if numbers.is_empty() {
@@ -192,11 +193,11 @@ pub fn list_hand_overs(
     Ok(rows.into_iter().filter_map(|(number, handed_at)| number.zip(handed_at)).collect())
 }
 
-pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Paper>> {
+pub fn by_id(conn: &mut Connection, id: &PaperId) -> Result<Option<Paper>> {
     Ok(papers::table.find(id).select(Paper::as_select()).first(conn).optional()?)
 }
 
-pub fn by_digest(conn: &mut Connection, poll: &str, digest: &str) -> Result<Option<Paper>> {
+pub fn by_digest(conn: &mut Connection, poll: &PollId, digest: &str) -> Result<Option<Paper>> {
     let row = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::digest.eq(digest));
     Ok(row.select(Paper::as_select()).first(conn).optional()?)
 }
@@ -204,9 +205,9 @@ pub fn by_digest(conn: &mut Connection, poll: &str, digest: &str) -> Result<Opti
 /// Issues a paper to a voter. Returns false if it was issued already.
 pub fn issue(
     conn: &mut Connection,
-    id: &str,
+    id: &PaperId,
     number: i64,
-    account: &str,
+    account: &AccountId,
     now: Millis,
 ) -> Result<bool> {
     let row = papers::table.find(id).filter(papers::number.is_null());
@@ -218,8 +219,8 @@ pub fn issue(
 /// Records that the voter received the paper. Returns false if that was recorded already.
 pub fn mark_handed_over(
     conn: &mut Connection,
-    id: &str,
-    account: &str,
+    id: &PaperId,
+    account: &AccountId,
     now: Millis,
 ) -> Result<bool> {
     let row = papers::table.find(id).filter(papers::handed_at.is_null());
@@ -230,20 +231,20 @@ pub fn mark_handed_over(
 }
 
 /// Records the return of an issued paper, replacing any earlier verdict on it.
-pub fn mark_returned(conn: &mut Connection, id: &str, change: &PaperReturn) -> Result<()> {
+pub fn mark_returned(conn: &mut Connection, id: &PaperId, change: &PaperReturn) -> Result<()> {
     let fate = papers::fate.eq(PaperStatus::from_reason(change.because));
     diesel::update(papers::table.find(id)).set((change, fate)).execute(conn)?;
     Ok(())
 }
 
 /// Lists the papers that were returned but do not count, by voter.
-pub fn list_uncounted(conn: &mut Connection, poll: &str) -> Result<Vec<Paper>> {
+pub fn list_uncounted(conn: &mut Connection, poll: &PollId) -> Result<Vec<Paper>> {
     let rows = papers::table.filter(papers::poll_id.eq(poll)).filter(papers::because.is_not_null());
     Ok(rows.order((papers::number, papers::id)).select(Paper::as_select()).load(conn)?)
 }
 
 /// Takes an accepted paper out of the count, and frees its log entry for another paper.
-pub fn set_aside(conn: &mut Connection, id: &str, reason: InvalidReason) -> Result<()> {
+pub fn set_aside(conn: &mut Connection, id: &PaperId, reason: InvalidReason) -> Result<()> {
     let change = (
         papers::fate.eq(PaperStatus::from_reason(Some(reason))),
         papers::because.eq(reason),
@@ -256,7 +257,7 @@ pub fn set_aside(conn: &mut Connection, id: &str, reason: InvalidReason) -> Resu
 }
 
 /// Counts the unreturned papers that an account handed out, or issued if nobody recorded a hand-out.
-pub fn count_outstanding_from(conn: &mut Connection, poll: &str, account: &str) -> Result<i64> {
+pub fn count_outstanding_from(conn: &mut Connection, poll: &PollId, account: &AccountId) -> Result<i64> {
     let only_issued = papers::handed_by.is_null().and(papers::issued_by.eq(account));
     let rows = papers::table
         .filter(papers::poll_id.eq(poll))
@@ -266,7 +267,7 @@ pub fn count_outstanding_from(conn: &mut Connection, poll: &str, account: &str) 
 }
 
 /// The state of the count, if it has begun.
-pub fn find_count(conn: &mut Connection, poll: &str) -> Result<Option<Count>> {
+pub fn find_count(conn: &mut Connection, poll: &PollId) -> Result<Option<Count>> {
     Ok(paper_counts::table.find(poll).select(Count::as_select()).first(conn).optional()?)
 }
 
@@ -288,7 +289,7 @@ pub fn add_tally(conn: &mut Connection, tally: &Tally) -> Result<()> {
 }
 
 /// Erases the totals of this round and of all later ones, but keeps who entered them and when.
-pub fn erase_totals_from(conn: &mut Connection, poll: &str, round: i64) -> Result<()> {
+pub fn erase_totals_from(conn: &mut Connection, poll: &PollId, round: i64) -> Result<()> {
     let rows = paper_tallies::table
         .filter(paper_tallies::poll_id.eq(poll))
         .filter(paper_tallies::round.ge(round));
@@ -299,13 +300,13 @@ pub fn erase_totals_from(conn: &mut Connection, poll: &str, round: i64) -> Resul
 }
 
 /// The last round in which anybody entered totals.
-pub fn find_last_round(conn: &mut Connection, poll: &str) -> Result<Option<i64>> {
+pub fn find_last_round(conn: &mut Connection, poll: &PollId) -> Result<Option<i64>> {
     let rows = paper_tallies::table.filter(paper_tallies::poll_id.eq(poll));
     Ok(rows.select(diesel::dsl::max(paper_tallies::round)).first(conn)?)
 }
 
 /// The totals entered in a round, oldest first.
-pub fn tallies(conn: &mut Connection, poll: &str, round: i64) -> Result<Vec<Tally>> {
+pub fn tallies(conn: &mut Connection, poll: &PollId, round: i64) -> Result<Vec<Tally>> {
     let rows = paper_tallies::table
         .filter(paper_tallies::poll_id.eq(poll))
         .filter(paper_tallies::round.eq(round));

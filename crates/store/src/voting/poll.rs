@@ -2,6 +2,7 @@
 
 use yepiao_assembly::course::Phase;
 
+use crate::ids::{CommunityId, PollId, RollId};
 use crate::accounts::community;
 use crate::base::cursor::TimeCursor;
 use crate::base::prelude::*;
@@ -13,8 +14,8 @@ use crate::{Connection, Millis, Result, plus_one};
 #[diesel(table_name = polls, treat_none_as_default_value = false)]
 pub struct Poll {
     /// The poll's id, which consists of 22 Base58 characters.
-    pub id: String,
-    pub community_id: String,
+    pub id: PollId,
+    pub community_id: CommunityId,
     /// Row version, incremented on every update.
     pub version: i64,
     /// The title, as printed on the ballot.
@@ -36,7 +37,7 @@ pub struct Poll {
     /// When the poll first became public.
     pub public_since: Option<Millis>,
     /// The published version of the roll.
-    pub roll_version_id: Option<String>,
+    pub roll_version_id: Option<RollId>,
     /// SHA-256 of the published masked roll, hexadecimal.
     pub masked_digest: Option<String>,
     /// The number that the next step will get.
@@ -49,7 +50,7 @@ pub fn add(conn: &mut Connection, poll: &Poll) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Poll>> {
+pub fn by_id(conn: &mut Connection, id: &PollId) -> Result<Option<Poll>> {
     Ok(polls::table.find(id).select(Poll::as_select()).first(conn).optional()?)
 }
 
@@ -57,8 +58,8 @@ pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Poll>> {
 ///
 /// To avoid deadlocks, a community must be locked before its polls and audit chain. It is locked
 /// here because the transaction may go on to change the roll or the committee.
-pub fn lock(conn: &mut Connection, id: &str) -> Result<bool> {
-    let community_id: Option<String> =
+pub fn lock(conn: &mut Connection, id: &PollId) -> Result<bool> {
+    let community_id: Option<CommunityId> =
         polls::table.find(id).select(polls::community_id).first(conn).optional()?;
     let Some(community_id) = community_id else { return Ok(false) };
     community::lock(conn, &community_id)?;
@@ -71,7 +72,7 @@ pub fn lock(conn: &mut Connection, id: &str) -> Result<bool> {
         == 1)
 }
 
-pub fn ids_by_state(conn: &mut Connection, state: Phase) -> Result<Vec<String>> {
+pub fn ids_by_state(conn: &mut Connection, state: Phase) -> Result<Vec<PollId>> {
     Ok(polls::table.filter(polls::state.eq(state)).order(polls::id).select(polls::id).load(conn)?)
 }
 
@@ -93,7 +94,7 @@ pub fn has_active_poll_with_same_title(conn: &mut Connection, poll: &Poll) -> Re
 /// id.
 pub fn page(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     only_public: bool,
     after: TimeCursor<'_>,
     limit: i64,
@@ -118,7 +119,7 @@ pub fn page(
 /// A row in the list of public polls.
 #[derive(Queryable)]
 pub struct PublicPoll {
-    pub id: String,
+    pub id: PollId,
     pub title: String,
     pub state: Phase,
     pub created_at: Millis,

@@ -1,5 +1,6 @@
 //! A poll's scope and attachments, and the link from a run-off to its first round.
 
+use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::poll_agendas;
 use crate::{Connection, Result, load_where_in};
@@ -7,22 +8,22 @@ use crate::{Connection, Result, load_where_in};
 #[derive(Debug, Queryable, Selectable, Insertable)]
 #[diesel(table_name = poll_agendas, treat_none_as_default_value = false)]
 pub struct PollAgenda {
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// JSON array of the buildings and stairwells that vote. It is empty if the whole community
     /// votes.
     pub extent: String,
     /// JSON array of the attachments of the whole poll.
     pub annexes: String,
     /// For a run-off: the id of the first round.
-    pub follows: Option<String>,
+    pub follows: Option<PollId>,
 }
 
-pub fn find(conn: &mut Connection, poll: &str) -> Result<Option<PollAgenda>> {
+pub fn find(conn: &mut Connection, poll: &PollId) -> Result<Option<PollAgenda>> {
     Ok(poll_agendas::table.find(poll).select(PollAgenda::as_select()).first(conn).optional()?)
 }
 
 /// Returns the id and scope of each given poll that has an agenda row.
-pub fn list_extents(conn: &mut Connection, polls: &[&str]) -> Result<Vec<(String, String)>> {
+pub fn list_extents(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<(PollId, String)>> {
     let rows = poll_agendas::table.select((poll_agendas::poll_id, poll_agendas::extent));
     Ok(load_where_in!(conn, rows, poll_agendas::poll_id, polls))
 }
@@ -35,7 +36,7 @@ pub fn set(conn: &mut Connection, agenda: &PollAgenda) -> Result<()> {
 }
 
 /// Returns the ids of the run-offs that were created for a poll, including cancelled ones.
-pub fn list_run_offs(conn: &mut Connection, first_round: &str) -> Result<Vec<String>> {
+pub fn list_run_offs(conn: &mut Connection, first_round: &PollId) -> Result<Vec<PollId>> {
     Ok(poll_agendas::table
         .filter(poll_agendas::follows.eq(first_round))
         .select(poll_agendas::poll_id)

@@ -1,5 +1,6 @@
 //! The contact details that a poll shows to owners.
 
+use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::poll_contacts;
 use crate::{Connection, Result};
@@ -12,7 +13,7 @@ use crate::{Connection, Result};
     treat_none_as_null = true
 )]
 pub struct PollContact {
-    pub poll_id: String,
+    pub poll_id: PollId,
     pub name: String,
     pub phone: String,
     /// The office's address.
@@ -23,7 +24,7 @@ pub struct PollContact {
     pub boxes: String,
 }
 
-pub fn find(conn: &mut Connection, poll: &str) -> Result<Option<PollContact>> {
+pub fn find(conn: &mut Connection, poll: &PollId) -> Result<Option<PollContact>> {
     Ok(poll_contacts::table.find(poll).select(PollContact::as_select()).first(conn).optional()?)
 }
 

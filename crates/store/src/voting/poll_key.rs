@@ -1,5 +1,6 @@
 //! The signing keys of polls.
 
+use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::poll_keys;
 use crate::{Connection, Result, column_enum};
@@ -25,7 +26,7 @@ column_enum! {
 pub struct PollKey {
     /// UUIDv7.
     pub id: String,
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// The kind of document that it signs.
     pub purpose: Purpose,
     /// The seed from which the signing key is derived, or the trustee's key file. It is encrypted.
@@ -37,7 +38,7 @@ pub fn add(conn: &mut Connection, key: &PollKey) -> Result<()> {
     Ok(())
 }
 
-pub fn find(conn: &mut Connection, poll: &str, purpose: Purpose) -> Result<Option<PollKey>> {
+pub fn find(conn: &mut Connection, poll: &PollId, purpose: Purpose) -> Result<Option<PollKey>> {
     let rows =
         poll_keys::table.filter(poll_keys::poll_id.eq(poll)).filter(poll_keys::purpose.eq(purpose));
     Ok(rows.select(PollKey::as_select()).first(conn).optional()?)

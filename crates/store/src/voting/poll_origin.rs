@@ -3,6 +3,7 @@
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::relay::Enterer;
 
+use crate::ids::{NamedListId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::poll_origins;
 use crate::{Connection, Result};
@@ -12,15 +13,15 @@ use crate::{Connection, Result};
 pub struct Origin {
     pub convener: Convener,
     /// The poll whose settings were copied.
-    pub previous_poll_id: Option<String>,
+    pub previous_poll_id: Option<PollId>,
     /// The role that published the poll, if it did so on behalf of the convener (代录).
     pub relayed_by: Option<Enterer>,
     /// The petition that the poll answers.
-    pub petition_id: Option<String>,
+    pub petition_id: Option<NamedListId>,
 }
 
 /// The origin of a poll. A poll without a row has the default.
-pub fn get(conn: &mut Connection, poll: &str) -> Result<Origin> {
+pub fn get(conn: &mut Connection, poll: &PollId) -> Result<Origin> {
     Ok(poll_origins::table
         .find(poll)
         .select(Origin::as_select())
@@ -30,7 +31,7 @@ pub fn get(conn: &mut Connection, poll: &str) -> Result<Origin> {
 }
 
 /// Sets or replaces the origin. The caller must have locked or just created the poll.
-pub fn set(conn: &mut Connection, poll: &str, origin: &Origin) -> Result<()> {
+pub fn set(conn: &mut Connection, poll: &PollId, origin: &Origin) -> Result<()> {
     diesel::delete(poll_origins::table.find(poll)).execute(conn)?;
     let row = (
         poll_origins::poll_id.eq(poll),

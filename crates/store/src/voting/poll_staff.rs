@@ -1,5 +1,6 @@
 //! Tellers and canvassers of polls.
 
+use crate::ids::{AccountId, CommunityId, PollId};
 use crate::accounts::membership::Role;
 use crate::base::cursor::StaffCursor;
 use crate::base::prelude::*;
@@ -10,11 +11,11 @@ use crate::{Connection, Millis, Result};
 #[derive(Debug, Queryable, Selectable, Insertable)]
 #[diesel(table_name = poll_staff, treat_none_as_default_value = false)]
 pub struct Appointment {
-    pub poll_id: String,
-    pub account_id: String,
+    pub poll_id: PollId,
+    pub account_id: AccountId,
     pub role: Role,
     /// The account that made the appointment.
-    pub named_by: String,
+    pub named_by: AccountId,
     pub named_at: Millis,
 }
 
@@ -39,7 +40,7 @@ pub fn add(conn: &mut Connection, appointment: &Appointment) -> Result<()> {
 }
 
 /// Returns every role that was ever assigned in this poll. The poll must belong to the community.
-pub fn assigned_roles(conn: &mut Connection, community: &str, poll: &str) -> Result<Vec<Role>> {
+pub fn assigned_roles(conn: &mut Connection, community: &CommunityId, poll: &PollId) -> Result<Vec<Role>> {
     let rows = poll_offices::table.inner_join(polls::table.on(polls::id.eq(poll_offices::poll_id)));
     Ok(rows
         .filter(polls::id.eq(poll))
@@ -49,14 +50,14 @@ pub fn assigned_roles(conn: &mut Connection, community: &str, poll: &str) -> Res
 }
 
 /// The polls of all communities in which an account has this role.
-pub fn polls_by_account(conn: &mut Connection, account: &str, role: Role) -> Result<Vec<String>> {
+pub fn polls_by_account(conn: &mut Connection, account: &AccountId, role: Role) -> Result<Vec<PollId>> {
     let rows = poll_staff::table
         .filter(poll_staff::account_id.eq(account))
         .filter(poll_staff::role.eq(role));
     Ok(rows.order(poll_staff::poll_id).select(poll_staff::poll_id).load(conn)?)
 }
 
-pub fn list(conn: &mut Connection, poll: &str, account: &str) -> Result<Vec<Appointment>> {
+pub fn list(conn: &mut Connection, poll: &PollId, account: &AccountId) -> Result<Vec<Appointment>> {
     let rows = poll_staff::table
         .filter(poll_staff::poll_id.eq(poll))
         .filter(poll_staff::account_id.eq(account));
@@ -66,7 +67,7 @@ pub fn list(conn: &mut Connection, poll: &str, account: &str) -> Result<Vec<Appo
 /// A page of a poll's tellers and canvassers with their names, ordered by account and role.
 pub fn page(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     after: StaffCursor<'_>,
     limit: i64,
 ) -> Result<Vec<(Appointment, String)>> {
@@ -85,6 +86,6 @@ pub fn page(
 }
 
 /// Removes an appointment. Returns whether there was one.
-pub fn remove(conn: &mut Connection, poll: &str, account: &str, role: Role) -> Result<bool> {
+pub fn remove(conn: &mut Connection, poll: &PollId, account: &AccountId, role: Role) -> Result<bool> {
     Ok(diesel::delete(poll_staff::table.find((poll, account, role))).execute(conn)? == 1)
 }

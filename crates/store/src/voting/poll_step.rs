@@ -2,6 +2,7 @@
 
 use yepiao_assembly::course::{Action, Phase};
 
+use crate::ids::{AccountId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::poll_steps;
 use crate::{Connection, Millis, Result, column_enum};
@@ -51,12 +52,12 @@ impl From<&Action> for StepAction {
 #[derive(Debug, Clone, Queryable, Selectable, Insertable)]
 #[diesel(table_name = poll_steps, treat_none_as_default_value = false)]
 pub struct Step {
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// Number of the step in its poll, from 0.
     pub seq: i64,
     pub at: Millis,
     /// The account that performed the step; `None` if a timer did. Not public.
-    pub account_id: Option<String>,
+    pub account_id: Option<AccountId>,
     /// The name of the action.
     pub action: StepAction,
     /// The poll's state after the step.
@@ -75,14 +76,14 @@ pub fn add(conn: &mut Connection, step: &Step) -> Result<()> {
 }
 
 /// Returns a page of a poll's steps with a number greater than `after`.
-pub fn page(conn: &mut Connection, poll: &str, after: i64, limit: i64) -> Result<Vec<Step>> {
+pub fn page(conn: &mut Connection, poll: &PollId, after: i64, limit: i64) -> Result<Vec<Step>> {
     let rows =
         poll_steps::table.filter(poll_steps::poll_id.eq(poll)).filter(poll_steps::seq.gt(after));
     Ok(rows.order(poll_steps::seq).limit(limit).select(Step::as_select()).load(conn)?)
 }
 
 /// When a poll became final or was cancelled.
-pub fn ended_at(conn: &mut Connection, poll: &str) -> Result<Option<Millis>> {
+pub fn ended_at(conn: &mut Connection, poll: &PollId) -> Result<Option<Millis>> {
     let rows = poll_steps::table
         .filter(poll_steps::poll_id.eq(poll))
         .filter(poll_steps::state.eq_any([Phase::Final, Phase::Cancelled]));

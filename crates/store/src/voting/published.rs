@@ -1,6 +1,7 @@
 //! What a poll publishes. The masked roll is public for a limited time, and the announced package
 //! is public permanently.
 
+use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::{announced_packages, published_rolls};
 use crate::{Connection, Millis, Result};
@@ -9,7 +10,7 @@ use crate::{Connection, Millis, Result};
 #[derive(Debug, Insertable)]
 #[diesel(table_name = published_rolls, treat_none_as_default_value = false)]
 pub struct PublishedRoll {
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// The masked roll, as canonical JSON.
     pub masked: String,
     pub published_at: Millis,
@@ -21,7 +22,7 @@ pub struct PublishedRoll {
 #[derive(Debug, Queryable, Selectable, Insertable)]
 #[diesel(table_name = announced_packages, treat_none_as_default_value = false)]
 pub struct AnnouncedPackage {
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// SHA-256 of the package, hexadecimal.
     pub digest: String,
     /// The announced package, as canonical JSON.
@@ -37,7 +38,7 @@ pub fn publish_roll(conn: &mut Connection, roll: &PublishedRoll) -> Result<()> {
 
 /// Replaces the published roll with a corrected one. The end of the publication period does not
 /// change.
-pub fn correct_roll(conn: &mut Connection, poll: &str, masked: &str) -> Result<()> {
+pub fn correct_roll(conn: &mut Connection, poll: &PollId, masked: &str) -> Result<()> {
     diesel::update(published_rolls::table.find(poll))
         .set(published_rolls::masked.eq(masked))
         .execute(conn)?;
@@ -48,7 +49,7 @@ pub fn correct_roll(conn: &mut Connection, poll: &str, masked: &str) -> Result<(
 /// megabytes long.
 pub fn roll_publication_period(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
 ) -> Result<Option<(Millis, Option<Millis>)>> {
     let row = published_rolls::table
         .find(poll)
@@ -57,12 +58,12 @@ pub fn roll_publication_period(
 }
 
 /// The published roll as canonical JSON.
-pub fn roll(conn: &mut Connection, poll: &str) -> Result<Option<String>> {
+pub fn roll(conn: &mut Connection, poll: &PollId) -> Result<Option<String>> {
     Ok(published_rolls::table.find(poll).select(published_rolls::masked).first(conn).optional()?)
 }
 
 /// Ends the publication of the roll, if there is one.
-pub fn unpublish_roll(conn: &mut Connection, poll: &str) -> Result<()> {
+pub fn unpublish_roll(conn: &mut Connection, poll: &PollId) -> Result<()> {
     diesel::delete(published_rolls::table.find(poll)).execute(conn)?;
     Ok(())
 }
@@ -73,7 +74,7 @@ pub fn save_package(conn: &mut Connection, package: &AnnouncedPackage) -> Result
     Ok(())
 }
 
-pub fn package(conn: &mut Connection, poll: &str) -> Result<Option<AnnouncedPackage>> {
+pub fn package(conn: &mut Connection, poll: &PollId) -> Result<Option<AnnouncedPackage>> {
     Ok(announced_packages::table
         .find(poll)
         .select(AnnouncedPackage::as_select())

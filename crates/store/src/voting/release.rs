@@ -1,6 +1,7 @@
 //! One-time secrets. A voter gets one together with the credential, as proof that the second factor
 //! was checked.
 
+use crate::ids::SlipId;
 use crate::base::prelude::*;
 use crate::base::schema::releases;
 use crate::{BATCH_SIZE, Connection, Millis, Result};
@@ -11,7 +12,7 @@ use crate::{BATCH_SIZE, Connection, Millis, Result};
 pub struct CredentialSecret<'r> {
     /// SHA-256 of the secret. The secret itself is kept by the voter's browser.
     pub id: String,
-    pub slip_id: &'r str,
+    pub slip_id: &'r SlipId,
     pub expires_at: Millis,
 }
 
@@ -23,7 +24,7 @@ pub fn add(conn: &mut Connection, release: &CredentialSecret<'_>, now: Millis) -
 }
 
 /// Consumes a slip's one-time secret. If calls run concurrently, only one returns true.
-pub fn consume(conn: &mut Connection, id: &str, slip: &str, now: Millis) -> Result<bool> {
+pub fn consume(conn: &mut Connection, id: &str, slip: &SlipId, now: Millis) -> Result<bool> {
     let row = releases::table
         .find(id)
         .filter(releases::slip_id.eq(slip))
@@ -32,7 +33,7 @@ pub fn consume(conn: &mut Connection, id: &str, slip: &str, now: Millis) -> Resu
 }
 
 /// Deletes all one-time secrets of these slips.
-pub fn delete_by_slips(conn: &mut Connection, slips: &[&str]) -> Result<()> {
+pub fn delete_by_slips(conn: &mut Connection, slips: &[&SlipId]) -> Result<()> {
     for slips in slips.chunks(BATCH_SIZE) {
         diesel::delete(releases::table.filter(releases::slip_id.eq_any(slips.iter().copied())))
             .execute(conn)?;

@@ -1,6 +1,7 @@
 //! Reminders that voters requested, and reminders sent to all homes of a stairwell (单元). Callers
 //! must lock the poll before writing.
 
+use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::{stair_reminders, voter_reminders};
 use crate::{Connection, Millis, Result};
@@ -9,7 +10,7 @@ use crate::{Connection, Millis, Result};
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = stair_reminders, treat_none_as_default_value = false)]
 pub struct StairReminder {
-    pub poll_id: String,
+    pub poll_id: PollId,
     pub building: String,
     pub stair: String,
     /// When the messages are sent.
@@ -22,14 +23,14 @@ pub fn add_stair_reminder(conn: &mut Connection, row: &StairReminder) -> Result<
 }
 
 /// The reminders of all stairwells, oldest first.
-pub fn list_stair_reminders(conn: &mut Connection, poll: &str) -> Result<Vec<StairReminder>> {
+pub fn list_stair_reminders(conn: &mut Connection, poll: &PollId) -> Result<Vec<StairReminder>> {
     let rows = stair_reminders::table
         .filter(stair_reminders::poll_id.eq(poll))
         .order(stair_reminders::sent_at);
     Ok(rows.select(StairReminder::as_select()).load(conn)?)
 }
 
-pub fn add(conn: &mut Connection, poll: &str, voter: i64, at: Millis) -> Result<()> {
+pub fn add(conn: &mut Connection, poll: &PollId, voter: i64, at: Millis) -> Result<()> {
     use voter_reminders::{done, due_at, number, poll_id};
     let row = (poll_id.eq(poll), number.eq(voter), due_at.eq(at), done.eq(false));
     diesel::insert_into(voter_reminders::table).values(row).execute(conn)?;
@@ -37,7 +38,7 @@ pub fn add(conn: &mut Connection, poll: &str, voter: i64, at: Millis) -> Result<
 }
 
 /// When a voter's reminder is or was due.
-pub fn find_due_time(conn: &mut Connection, poll: &str, voter: i64) -> Result<Option<Millis>> {
+pub fn find_due_time(conn: &mut Connection, poll: &PollId, voter: i64) -> Result<Option<Millis>> {
     Ok(voter_reminders::table
         .find((poll, voter))
         .select(voter_reminders::due_at)
@@ -46,7 +47,7 @@ pub fn find_due_time(conn: &mut Connection, poll: &str, voter: i64) -> Result<Op
 }
 
 /// Records that the voter asked for the reminder on the voting page.
-pub fn mark_asked_online(conn: &mut Connection, poll: &str, voter: i64) -> Result<()> {
+pub fn mark_asked_online(conn: &mut Connection, poll: &PollId, voter: i64) -> Result<()> {
     diesel::update(voter_reminders::table.find((poll, voter)))
         .set(voter_reminders::asked_online.eq(true))
         .execute(conn)?;
@@ -55,7 +56,7 @@ pub fn mark_asked_online(conn: &mut Connection, poll: &str, voter: i64) -> Resul
 
 /// Deletes a voter's reminder, unless it was already sent or the voter requested it on the voting
 /// page.
-pub fn cancel(conn: &mut Connection, poll: &str, voter: i64) -> Result<()> {
+pub fn cancel(conn: &mut Connection, poll: &PollId, voter: i64) -> Result<()> {
     let waiting =
         voter_reminders::table.find((poll, voter)).filter(voter_reminders::done.eq(false));
     diesel::delete(waiting.filter(voter_reminders::asked_online.eq(false))).execute(conn)?;
@@ -63,7 +64,7 @@ pub fn cancel(conn: &mut Connection, poll: &str, voter: i64) -> Result<()> {
 }
 
 /// How many voters asked for a reminder.
-pub fn count(conn: &mut Connection, poll: &str) -> Result<i64> {
+pub fn count(conn: &mut Connection, poll: &PollId) -> Result<i64> {
     Ok(voter_reminders::table.filter(voter_reminders::poll_id.eq(poll)).count().get_result(conn)?)
 }
 
@@ -72,7 +73,7 @@ pub fn list_due_reminders(
     conn: &mut Connection,
     now: Millis,
     limit: i64,
-) -> Result<Vec<(String, i64)>> {
+) -> Result<Vec<(PollId, i64)>> {
     let rows = voter_reminders::table
         .filter(voter_reminders::done.eq(false))
         .filter(voter_reminders::due_at.le(now));
@@ -80,7 +81,7 @@ pub fn list_due_reminders(
 }
 
 /// Marks a reminder as done. Returns false if another instance did so first.
-pub fn claim(conn: &mut Connection, poll: &str, voter: i64) -> Result<bool> {
+pub fn claim(conn: &mut Connection, poll: &PollId, voter: i64) -> Result<bool> {
     let row = voter_reminders::table.find((poll, voter)).filter(voter_reminders::done.eq(false));
     Ok(diesel::update(row).set(voter_reminders::done.eq(true)).execute(conn)? == 1)
 }

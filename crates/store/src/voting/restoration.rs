@@ -2,6 +2,7 @@
 
 use diesel::dsl::max;
 
+use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::{audit_entries, logs, poll_timers, restorations, restored_logs};
 use crate::base::{clock, identity};
@@ -14,7 +15,7 @@ use crate::{Connection, Millis, Result};
 #[diesel(table_name = restored_logs, treat_none_as_default_value = false)]
 pub struct RestoredLog {
     pub restoration_id: String,
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// Number of log entries in the backup; 0 if voting began after the backup was made.
     pub kept: i64,
     /// Time of the last entry in the backup.
@@ -66,7 +67,7 @@ pub fn mark_restored(
     let kept_until = restorations::kept_until.eq(last_write_time(conn, now)?);
     diesel::insert_into(restorations::table).values((row, kept_until)).execute(conn)?;
 
-    let row = |poll_id: String, size, last_at| RestoredLog {
+    let row = |poll_id: PollId, size, last_at| RestoredLog {
         restoration_id: id.to_owned(),
         poll_id,
         kept: size,
@@ -158,7 +159,7 @@ pub fn mark_all_cleared(conn: &mut Connection, now: Millis) -> Result<()> {
 }
 
 /// Whether a poll's log waits for its latest checkpoint.
-pub fn awaits_checkpoint(conn: &mut Connection, poll: &str) -> Result<bool> {
+pub fn awaits_checkpoint(conn: &mut Connection, poll: &PollId) -> Result<bool> {
     let rows = restored_logs::table
         .filter(restored_logs::poll_id.eq(poll))
         .filter(restored_logs::confirmed_at.is_null());
@@ -166,7 +167,7 @@ pub fn awaits_checkpoint(conn: &mut Connection, poll: &str) -> Result<bool> {
 }
 
 /// The polls whose log waits for its latest checkpoint.
-pub fn waiting_polls(conn: &mut Connection) -> Result<Vec<String>> {
+pub fn waiting_polls(conn: &mut Connection) -> Result<Vec<PollId>> {
     let rows = restored_logs::table
         .filter(restored_logs::confirmed_at.is_null())
         .order(restored_logs::poll_id);
@@ -174,7 +175,7 @@ pub fn waiting_polls(conn: &mut Connection) -> Result<Vec<String>> {
 }
 
 /// Every restoration of a poll's log, oldest first.
-pub fn list(conn: &mut Connection, poll: &str) -> Result<Vec<RestoredLog>> {
+pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<RestoredLog>> {
     let rows = restored_logs::table
         .filter(restored_logs::poll_id.eq(poll))
         .order(restored_logs::restoration_id);
@@ -182,7 +183,7 @@ pub fn list(conn: &mut Connection, poll: &str) -> Result<Vec<RestoredLog>> {
 }
 
 /// Marks a poll's restored log as confirmed, so that it no longer waits for a checkpoint.
-pub fn confirm(conn: &mut Connection, poll: &str, now: Millis) -> Result<()> {
+pub fn confirm(conn: &mut Connection, poll: &PollId, now: Millis) -> Result<()> {
     let rows = restored_logs::table
         .filter(restored_logs::poll_id.eq(poll))
         .filter(restored_logs::confirmed_at.is_null());
@@ -194,7 +195,7 @@ pub fn confirm(conn: &mut Connection, poll: &str, now: Millis) -> Result<()> {
 /// `root` is set if the proof is a checkpoint. If a larger size is already stored, it is kept.
 pub fn record_signed_size(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     size: i64,
     root: Option<&str>,
 ) -> Result<()> {

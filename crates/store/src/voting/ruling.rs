@@ -1,5 +1,6 @@
 //! Rulings on a poll's result, and proposals for them.
 
+use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::rulings;
 use crate::{Connection, Result, column_enum};
@@ -11,7 +12,7 @@ column_enum! {
 #[derive(Queryable, Selectable, Insertable)]
 #[diesel(table_name = rulings, treat_none_as_default_value = false)]
 pub struct RulingRow {
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// The ruling's number within its poll, from 1.
     pub number: i64,
     pub state: RulingState,
@@ -27,12 +28,12 @@ pub fn save(conn: &mut Connection, row: &RulingRow) -> Result<()> {
 }
 
 /// Counts a poll's rulings, including withdrawn proposals.
-pub fn count(conn: &mut Connection, poll: &str) -> Result<i64> {
+pub fn count(conn: &mut Connection, poll: &PollId) -> Result<i64> {
     Ok(rulings::table.filter(rulings::poll_id.eq(poll)).count().get_result(conn)?)
 }
 
 /// Lists a poll's rulings by number, without withdrawn proposals.
-pub fn list(conn: &mut Connection, poll: &str) -> Result<Vec<RulingRow>> {
+pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<RulingRow>> {
     let rows = rulings::table
         .filter(rulings::poll_id.eq(poll))
         .filter(rulings::state.ne(RulingState::Withdrawn));

@@ -1,5 +1,6 @@
 //! Slips (投票通知单) of polls.
 
+use crate::ids::{AccountId, MessageId, PollId, SlipId};
 use crate::base::prelude::*;
 use crate::base::schema::{slip_printers, slips};
 use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum, insert_many, load_where_in};
@@ -22,8 +23,8 @@ column_enum! {
 #[diesel(table_name = slips, treat_none_as_default_value = false)]
 pub struct Slip {
     /// UUIDv7.
-    pub id: String,
-    pub poll_id: String,
+    pub id: SlipId,
+    pub poll_id: PollId,
     /// The voter's number.
     pub number: i64,
     /// Keyed digest of the serial.
@@ -31,10 +32,10 @@ pub struct Slip {
     /// The serial, encrypted.
     pub serial: String,
     /// The account that issued it.
-    pub issued_by: String,
+    pub issued_by: AccountId,
     pub issued_at: Millis,
     /// The account that voided it.
-    pub void_by: Option<String>,
+    pub void_by: Option<AccountId>,
     /// When it was voided.
     pub void_at: Option<Millis>,
     /// Why the slip was voided.
@@ -43,7 +44,7 @@ pub struct Slip {
     /// sent by SMS.
     pub sent: Option<String>,
     /// Id of the SMS that contains the serial.
-    pub message: Option<String>,
+    pub message: Option<MessageId>,
 }
 
 /// A valid slip as it is loaded for lists. The encrypted serial is left out.
@@ -51,13 +52,13 @@ pub struct Slip {
 #[diesel(table_name = slips)]
 pub struct ValidSlip {
     /// UUIDv7.
-    pub id: String,
+    pub id: SlipId,
     /// The voter's number.
     pub number: i64,
     /// Keyed digest of the serial. It is set only if the slip was sent by SMS.
     pub sent: Option<String>,
     /// Id of the SMS that contains the serial.
-    pub message: Option<String>,
+    pub message: Option<MessageId>,
 }
 
 pub fn add(conn: &mut Connection, slips: &[Slip]) -> Result<()> {
@@ -66,7 +67,7 @@ pub fn add(conn: &mut Connection, slips: &[Slip]) -> Result<()> {
 }
 
 /// Returns the valid slips of a poll, ordered by voter number.
-pub fn list_valid(conn: &mut Connection, poll: &str) -> Result<Vec<Slip>> {
+pub fn list_valid(conn: &mut Connection, poll: &PollId) -> Result<Vec<Slip>> {
     let rows = slips::table
         .filter(slips::poll_id.eq(poll))
         .filter(slips::void_at.is_null())
@@ -77,7 +78,7 @@ pub fn list_valid(conn: &mut Connection, poll: &str) -> Result<Vec<Slip>> {
 /// The valid slips of the voters with numbers in `from..=to`.
 pub fn list_valid_in_range(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     from: i64,
     to: i64,
 ) -> Result<Vec<ValidSlip>> {
@@ -87,7 +88,7 @@ pub fn list_valid_in_range(
 }
 
 /// All slips of a voter, oldest first.
-pub fn list_by_voter(conn: &mut Connection, poll: &str, number: i64) -> Result<Vec<Slip>> {
+pub fn list_by_voter(conn: &mut Connection, poll: &PollId, number: i64) -> Result<Vec<Slip>> {
     let rows = slips::table
         .filter(slips::poll_id.eq(poll))
         .filter(slips::number.eq(number))
@@ -95,7 +96,7 @@ pub fn list_by_voter(conn: &mut Connection, poll: &str, number: i64) -> Result<V
     Ok(rows.select(Slip::as_select()).load(conn)?)
 }
 
-pub fn by_digest(conn: &mut Connection, poll: &str, digest: &str) -> Result<Option<Slip>> {
+pub fn by_digest(conn: &mut Connection, poll: &PollId, digest: &str) -> Result<Option<Slip>> {
     let row = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::digest.eq(digest));
     Ok(row.select(Slip::as_select()).first(conn).optional()?)
 }
@@ -114,14 +115,14 @@ pub fn by_sms_digest(conn: &mut Connection, digest: &str) -> Result<Option<Slip>
 /// void slips.
 pub fn list_sent_by_sms(
     conn: &mut Connection,
-    poll: &str,
-) -> Result<Vec<(String, Option<String>)>> {
+    poll: &PollId,
+) -> Result<Vec<(SlipId, Option<MessageId>)>> {
     let rows = slips::table.filter(slips::poll_id.eq(poll)).filter(slips::sent.is_not_null());
     Ok(rows.select((slips::id, slips::message)).load(conn)?)
 }
 
 /// Stores the id of the SMS in which a voter's valid slip was sent.
-pub fn set_message_id(conn: &mut Connection, poll: &str, number: i64, message: &str) -> Result<()> {
+pub fn set_message_id(conn: &mut Connection, poll: &PollId, number: i64, message: &MessageId) -> Result<()> {
     let row = slips::table
         .filter(slips::poll_id.eq(poll))
         .filter(slips::number.eq(number))
@@ -133,9 +134,9 @@ pub fn set_message_id(conn: &mut Connection, poll: &str, number: i64, message: &
 /// Voids a voter's valid slip and returns it, if there is one.
 pub fn void(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     number: i64,
-    account: &str,
+    account: &AccountId,
     reason: VoidReason,
     now: Millis,
 ) -> Result<Option<Slip>> {
@@ -149,34 +150,34 @@ pub fn void(
 }
 
 /// Takes slip ids and returns those of the slips that are void.
-pub fn voided_ids(conn: &mut Connection, ids: &[&str]) -> Result<Vec<String>> {
+pub fn voided_ids(conn: &mut Connection, ids: &[&SlipId]) -> Result<Vec<SlipId>> {
     let rows = slips::table
         .filter(slips::id.eq_any(ids.iter().copied()))
         .filter(slips::void_at.is_not_null());
     Ok(rows.select(slips::id).load(conn)?)
 }
 
-pub fn has_exported_credentials(conn: &mut Connection, poll: &str, account: &str) -> Result<bool> {
+pub fn has_exported_credentials(conn: &mut Connection, poll: &PollId, account: &AccountId) -> Result<bool> {
     Ok(diesel::select(diesel::dsl::exists(slip_printers::table.find((poll, account))))
         .get_result(conn)?)
 }
 
 /// Lists the accounts that have exported a poll's credentials.
-pub fn list_exporters(conn: &mut Connection, poll: &str) -> Result<Vec<String>> {
+pub fn list_exporters(conn: &mut Connection, poll: &PollId) -> Result<Vec<AccountId>> {
     let rows = slip_printers::table.filter(slip_printers::poll_id.eq(poll));
     Ok(rows.select(slip_printers::account_id).load(conn)?)
 }
 
 /// Records that an account has exported a poll's credentials. Returns `StoreError::Duplicate` if
 /// this is already recorded.
-pub fn record_credential_export(conn: &mut Connection, poll: &str, account: &str) -> Result<()> {
+pub fn record_credential_export(conn: &mut Connection, poll: &PollId, account: &AccountId) -> Result<()> {
     let row = (slip_printers::poll_id.eq(poll), slip_printers::account_id.eq(account));
     diesel::insert_into(slip_printers::table).values(row).execute(conn)?;
     Ok(())
 }
 
 /// All slips, valid or void, of the voters with numbers in `from..=to`.
-pub fn list_in_range(conn: &mut Connection, poll: &str, from: i64, to: i64) -> Result<Vec<Slip>> {
+pub fn list_in_range(conn: &mut Connection, poll: &PollId, from: i64, to: i64) -> Result<Vec<Slip>> {
     let rows = slips::table
         .filter(slips::poll_id.eq(poll))
         .filter(slips::number.ge(from))
@@ -185,7 +186,7 @@ pub fn list_in_range(conn: &mut Connection, poll: &str, from: i64, to: i64) -> R
 }
 
 /// The valid and void slips of the voters with these numbers, in no order.
-pub fn list_by_voters(conn: &mut Connection, poll: &str, numbers: &[i64]) -> Result<Vec<Slip>> {
+pub fn list_by_voters(conn: &mut Connection, poll: &PollId, numbers: &[i64]) -> Result<Vec<Slip>> {
     let mut all = Vec::new();
     for numbers in numbers.chunks(BATCH_SIZE) {
         let rows = slips::table.filter(slips::poll_id.eq(poll)).select(Slip::as_select());

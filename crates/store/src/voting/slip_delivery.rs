@@ -1,6 +1,7 @@
 //! Records of slip deliveries, and retractions of wrong records. Rows are never changed or deleted
 //! ([`crate::base::guards`]).
 
+use crate::ids::{AccountId, DeliveryId, PollId, SlipId};
 use crate::base::prelude::*;
 use crate::base::schema::{papers, slip_deliveries, slip_deliveries_taken_back, slips};
 use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum, load_where_in};
@@ -50,19 +51,19 @@ column_enum! {
 #[diesel(table_name = slip_deliveries, treat_none_as_default_value = false)]
 pub struct Delivery {
     /// UUIDv7.
-    pub id: String,
-    pub poll_id: String,
+    pub id: DeliveryId,
+    pub poll_id: PollId,
     /// The voter's number.
     pub number: i64,
-    pub slip_id: String,
+    pub slip_id: SlipId,
     /// How the slip was delivered.
     pub how: DeliveryMethod,
     /// The account that delivered it.
-    pub handed_by: String,
+    pub handed_by: AccountId,
     /// When it was handed out.
     pub handed_at: Millis,
     /// The account that recorded it.
-    pub recorded_by: String,
+    pub recorded_by: AccountId,
     pub recorded_at: Millis,
 }
 
@@ -71,12 +72,12 @@ pub struct Delivery {
 #[diesel(table_name = slip_deliveries_taken_back, treat_none_as_default_value = false)]
 pub struct Retraction {
     /// Id of the delivery record that is retracted.
-    pub delivery_id: String,
-    pub poll_id: String,
+    pub delivery_id: DeliveryId,
+    pub poll_id: PollId,
     /// Why the delivery record is wrong.
     pub because: CorrectionReason,
     /// The account that recorded it.
-    pub recorded_by: String,
+    pub recorded_by: AccountId,
     pub recorded_at: Millis,
 }
 
@@ -91,13 +92,13 @@ pub fn retract(conn: &mut Connection, retraction: &Retraction) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, poll: &str, id: &str) -> Result<Option<Delivery>> {
+pub fn by_id(conn: &mut Connection, poll: &PollId, id: &DeliveryId) -> Result<Option<Delivery>> {
     let row = slip_deliveries::table.find(id).filter(slip_deliveries::poll_id.eq(poll));
     Ok(row.select(Delivery::as_select()).first(conn).optional()?)
 }
 
 /// All delivery records of a voter, for any slip, including those marked as wrong.
-pub fn list_by_voter(conn: &mut Connection, poll: &str, number: i64) -> Result<Vec<Delivery>> {
+pub fn list_by_voter(conn: &mut Connection, poll: &PollId, number: i64) -> Result<Vec<Delivery>> {
     let rows = slip_deliveries::table
         .filter(slip_deliveries::poll_id.eq(poll))
         .filter(slip_deliveries::number.eq(number));
@@ -107,7 +108,7 @@ pub fn list_by_voter(conn: &mut Connection, poll: &str, number: i64) -> Result<V
 /// The delivery records of the voters with numbers in `from..=to`, oldest first.
 pub fn list_in_range(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     from: i64,
     to: i64,
 ) -> Result<Vec<Delivery>> {
@@ -117,7 +118,7 @@ pub fn list_in_range(
 }
 
 /// The retractions of the deliveries with these ids.
-pub fn retractions(conn: &mut Connection, ids: &[&str]) -> Result<Vec<Retraction>> {
+pub fn retractions(conn: &mut Connection, ids: &[&DeliveryId]) -> Result<Vec<Retraction>> {
     let mut retractions = Vec::new();
     for ids in ids.chunks(BATCH_SIZE) {
         let rows = slip_deliveries_taken_back::table;
@@ -128,7 +129,7 @@ pub fn retractions(conn: &mut Connection, ids: &[&str]) -> Result<Vec<Retraction
 }
 
 /// Whether slips have been made for a poll.
-pub fn has_slips(conn: &mut Connection, poll: &str) -> Result<bool> {
+pub fn has_slips(conn: &mut Connection, poll: &PollId) -> Result<bool> {
     Ok(slips::table
         .filter(slips::poll_id.eq(poll))
         .select(slips::id)
@@ -140,7 +141,7 @@ pub fn has_slips(conn: &mut Connection, poll: &str) -> Result<bool> {
 /// The numbers in `from..=to` of the voters who were handed a paper ballot.
 pub fn list_voters_with_paper(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     from: i64,
     to: i64,
 ) -> Result<Vec<i64>> {
@@ -155,7 +156,7 @@ pub fn list_voters_with_paper(
 }
 
 /// The delivery records of the voters with these numbers, in no order.
-pub fn list_by_voters(conn: &mut Connection, poll: &str, numbers: &[i64]) -> Result<Vec<Delivery>> {
+pub fn list_by_voters(conn: &mut Connection, poll: &PollId, numbers: &[i64]) -> Result<Vec<Delivery>> {
     let mut all = Vec::new();
     for numbers in numbers.chunks(BATCH_SIZE) {
         let rows = slip_deliveries::table

@@ -2,6 +2,7 @@
 
 use yepiao_assembly::course::Phase;
 
+use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::{polls, slip_origins};
 use crate::{Connection, Result};
@@ -10,20 +11,20 @@ use crate::{Connection, Result};
 pub const NOT_RECORDED: &str = "";
 
 /// Returns `StoreError::Duplicate` if the poll already has this origin.
-pub fn add(conn: &mut Connection, poll: &str, origin: &str) -> Result<()> {
+pub fn add(conn: &mut Connection, poll: &PollId, origin: &str) -> Result<()> {
     let row = (slip_origins::poll_id.eq(poll), slip_origins::origin.eq(origin));
     diesel::insert_into(slip_origins::table).values(row).execute(conn)?;
     Ok(())
 }
 
 /// Lists the origins of one poll.
-pub fn list(conn: &mut Connection, poll: &str) -> Result<Vec<String>> {
+pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<String>> {
     let rows = slip_origins::table.filter(slip_origins::poll_id.eq(poll));
     Ok(rows.select(slip_origins::origin).load(conn)?)
 }
 
 /// Lists pairs of poll ID and origin for all announced or open polls.
-pub fn list_in_use(conn: &mut Connection) -> Result<Vec<(String, String)>> {
+pub fn list_in_use(conn: &mut Connection) -> Result<Vec<(PollId, String)>> {
     let running =
         polls::table.filter(polls::state.eq_any([Phase::Announced, Phase::Open])).select(polls::id);
     Ok(slip_origins::table.filter(slip_origins::poll_id.eq_any(running)).load(conn)?)

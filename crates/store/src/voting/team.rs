@@ -1,5 +1,6 @@
 //! The three people who run a poll.
 
+use crate::ids::{AccountId, InvitationId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::team_members;
 use crate::{Connection, Result, column_enum};
@@ -16,14 +17,14 @@ column_enum! {
 #[derive(Debug, Clone, Queryable, Selectable, Insertable)]
 #[diesel(table_name = team_members, treat_none_as_default_value = false)]
 pub struct TeamMember {
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// The member's number. The chair has number 1.
     pub place: i64,
     pub name: String,
     pub side: Side,
     /// `None` until the invitation is accepted.
-    pub account_id: Option<String>,
-    pub invitation_id: Option<String>,
+    pub account_id: Option<AccountId>,
+    pub invitation_id: Option<InvitationId>,
     /// Whether this person is the poll's trustee with the same number.
     pub is_trustee: bool,
 }
@@ -36,18 +37,18 @@ pub fn save(conn: &mut Connection, member: &TeamMember) -> Result<()> {
 }
 
 /// Returns a poll's team, ordered by place.
-pub fn list(conn: &mut Connection, poll: &str) -> Result<Vec<TeamMember>> {
+pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<TeamMember>> {
     let rows = team_members::table.filter(team_members::poll_id.eq(poll));
     Ok(rows.order(team_members::place).select(TeamMember::as_select()).load(conn)?)
 }
 
-pub fn by_invitation(conn: &mut Connection, invitation: &str) -> Result<Option<TeamMember>> {
+pub fn by_invitation(conn: &mut Connection, invitation: &InvitationId) -> Result<Option<TeamMember>> {
     let row = team_members::table.filter(team_members::invitation_id.eq(invitation));
     Ok(row.select(TeamMember::as_select()).first(conn).optional()?)
 }
 
 /// Records that no member of the team is a trustee any more.
-pub fn clear_trustees(conn: &mut Connection, poll: &str) -> Result<()> {
+pub fn clear_trustees(conn: &mut Connection, poll: &PollId) -> Result<()> {
     let rows = team_members::table.filter(team_members::poll_id.eq(poll));
     diesel::update(rows).set(team_members::is_trustee.eq(false)).execute(conn)?;
     Ok(())

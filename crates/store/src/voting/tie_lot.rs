@@ -1,5 +1,6 @@
 //! Random draws that break ties.
 
+use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::tie_lots;
 use crate::{Connection, Millis, Result};
@@ -8,7 +9,7 @@ use crate::{Connection, Millis, Result};
 #[derive(Debug, Queryable, Selectable, Insertable)]
 #[diesel(table_name = tie_lots, treat_none_as_default_value = false)]
 pub struct TieDraw {
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// The announcement of the draw, as canonical JSON.
     pub announcement: String,
     /// The earliest time at which the seed can be known.
@@ -30,19 +31,19 @@ pub fn add(conn: &mut Connection, lot: &TieDraw) -> Result<()> {
 }
 
 /// Deletes a poll's draw, if it has one.
-pub fn remove(conn: &mut Connection, poll: &str) -> Result<()> {
+pub fn remove(conn: &mut Connection, poll: &PollId) -> Result<()> {
     diesel::delete(tie_lots::table.find(poll)).execute(conn)?;
     Ok(())
 }
 
-pub fn find(conn: &mut Connection, poll: &str) -> Result<Option<TieDraw>> {
+pub fn find(conn: &mut Connection, poll: &PollId) -> Result<Option<TieDraw>> {
     Ok(tie_lots::table.find(poll).select(TieDraw::as_select()).first(conn).optional()?)
 }
 
 /// Stores the seed. Returns false if the draw already has a seed.
 pub fn set_seed(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     seed: &str,
     at: Millis,
     index: i64,

@@ -2,6 +2,7 @@
 
 use std::ops::RangeInclusive;
 
+use crate::ids::{CommunityId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::time_stamps;
 use crate::{Connection, Millis, Result, column_enum};
@@ -17,10 +18,10 @@ column_enum! {
 pub struct StampRequest {
     /// SHA-256 of the text, hexadecimal.
     pub digest: String,
-    pub community_id: String,
+    pub community_id: CommunityId,
     pub kind: StampedKind,
     /// The poll of an opening or a certificate.
-    pub poll_id: Option<String>,
+    pub poll_id: Option<PollId>,
     /// The size of a board's checkpoint.
     pub board_size: Option<i64>,
     pub requested_at: Millis,
@@ -38,7 +39,7 @@ pub fn exists(conn: &mut Connection, digest: &str) -> Result<bool> {
 }
 
 /// Deletes a board's queued checkpoints that were never sent to the authority.
-pub fn delete_untried_checkpoints(conn: &mut Connection, community: &str) -> Result<()> {
+pub fn delete_untried_checkpoints(conn: &mut Connection, community: &CommunityId) -> Result<()> {
     let rows = time_stamps::table
         .filter(time_stamps::community_id.eq(community))
         .filter(time_stamps::kind.eq(StampedKind::Board));
@@ -47,7 +48,7 @@ pub fn delete_untried_checkpoints(conn: &mut Connection, community: &str) -> Res
 }
 
 /// When the authority was last asked for a checkpoint of this board.
-pub fn find_last_board_attempt(conn: &mut Connection, community: &str) -> Result<Option<Millis>> {
+pub fn find_last_board_attempt(conn: &mut Connection, community: &CommunityId) -> Result<Option<Millis>> {
     let rows = time_stamps::table
         .filter(time_stamps::community_id.eq(community))
         .filter(time_stamps::kind.eq(StampedKind::Board));
@@ -101,8 +102,8 @@ pub fn find_reply(conn: &mut Connection, digest: &str) -> Result<Option<String>>
 /// The reply for a poll's opening or certificate.
 pub fn find_poll_reply(
     conn: &mut Connection,
-    community: &str,
-    poll: &str,
+    community: &CommunityId,
+    poll: &PollId,
     kind: StampedKind,
 ) -> Result<Option<String>> {
     let rows = time_stamps::table
@@ -115,7 +116,7 @@ pub fn find_poll_reply(
 /// The size and the reply of a board's smallest stamped checkpoint among these sizes.
 pub fn find_board_reply(
     conn: &mut Connection,
-    community: &str,
+    community: &CommunityId,
     sizes: RangeInclusive<i64>,
 ) -> Result<Option<(i64, String)>> {
     let rows = time_stamps::table

@@ -1,5 +1,6 @@
 //! Timers that move polls to their next state.
 
+use crate::ids::PollId;
 use crate::base::cursor::TimeCursor;
 use crate::base::prelude::*;
 use crate::base::schema::poll_timers::{self, dsl};
@@ -14,7 +15,7 @@ column_enum! {
 #[derive(Debug, Clone, PartialEq, Eq, Queryable, Selectable, Insertable)]
 #[diesel(table_name = poll_timers, treat_none_as_default_value = false)]
 pub struct Timer {
-    pub poll_id: String,
+    pub poll_id: PollId,
     pub action: TimerAction,
     /// The earliest time at which the action may run.
     pub due_at: Millis,
@@ -25,7 +26,7 @@ pub struct Timer {
     pub done_at: Option<Millis>,
 }
 
-pub fn set(conn: &mut Connection, poll: &str, action: TimerAction, at: Millis) -> Result<()> {
+pub fn set(conn: &mut Connection, poll: &PollId, action: TimerAction, at: Millis) -> Result<()> {
     let timer = Timer {
         poll_id: poll.to_owned(),
         action,
@@ -41,7 +42,7 @@ pub fn set(conn: &mut Connection, poll: &str, action: TimerAction, at: Millis) -
 /// Reschedules a timer that has not run yet. Returns whether such a timer existed.
 pub fn postpone(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     action: TimerAction,
     at: Millis,
 ) -> Result<bool> {
@@ -66,7 +67,7 @@ pub fn list_due_timers(
 
 /// Claims a due timer. If several instances try, only one succeeds. The claim takes effect when its
 /// transaction commits.
-pub fn claim(conn: &mut Connection, poll: &str, action: TimerAction, now: Millis) -> Result<bool> {
+pub fn claim(conn: &mut Connection, poll: &PollId, action: TimerAction, now: Millis) -> Result<bool> {
     let row = dsl::poll_timers
         .find((poll, action))
         .filter(dsl::done_at.is_null())
@@ -90,7 +91,7 @@ pub fn record_refusal(
 }
 
 /// Makes a poll's refused timers due now.
-pub fn retry_refused(conn: &mut Connection, poll: &str, now: Millis) -> Result<()> {
+pub fn retry_refused(conn: &mut Connection, poll: &PollId, now: Millis) -> Result<()> {
     let rows = dsl::poll_timers
         .filter(dsl::poll_id.eq(poll))
         .filter(dsl::done_at.is_null())
@@ -102,13 +103,13 @@ pub fn retry_refused(conn: &mut Connection, poll: &str, now: Millis) -> Result<(
 }
 
 /// Deletes a poll's pending timers. Used when the poll will not continue.
-pub fn delete_pending_timers(conn: &mut Connection, poll: &str) -> Result<()> {
+pub fn delete_pending_timers(conn: &mut Connection, poll: &PollId) -> Result<()> {
     diesel::delete(dsl::poll_timers.filter(dsl::poll_id.eq(poll)).filter(dsl::done_at.is_null()))
         .execute(conn)?;
     Ok(())
 }
 
-pub fn list(conn: &mut Connection, poll: &str) -> Result<Vec<Timer>> {
+pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<Timer>> {
     let rows = dsl::poll_timers.filter(dsl::poll_id.eq(poll)).order(dsl::action);
     Ok(rows.select(Timer::as_select()).load(conn)?)
 }

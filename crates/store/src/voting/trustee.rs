@@ -1,5 +1,6 @@
 //! Trustees of polls, their access links, and the messages of the key ceremony.
 
+use crate::ids::{AccountId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::{trustee_boards, trustee_messages, trustee_seats};
 use crate::{Connection, Millis, Result, plus_one};
@@ -8,13 +9,13 @@ use crate::{Connection, Millis, Result, plus_one};
 #[derive(Debug, Queryable, Selectable, Insertable)]
 #[diesel(table_name = trustee_boards, treat_none_as_default_value = false)]
 pub struct KeyCeremony {
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// How many holders of the joint key are needed to decrypt. `None` if there is no joint key.
     pub threshold: Option<i64>,
     /// Number of submitted messages. Transactions update this column to lock the ceremony's row.
     pub messages: i64,
     /// The account that appointed the trustees.
-    pub named_by: String,
+    pub named_by: AccountId,
     /// When the trustees were appointed.
     pub named_at: Millis,
     /// `trustees.json`; set once all messages are submitted.
@@ -24,7 +25,7 @@ pub struct KeyCeremony {
 #[derive(Debug, Clone, Queryable, Selectable, Insertable)]
 #[diesel(table_name = trustee_seats, treat_none_as_default_value = false)]
 pub struct TrusteeRow {
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// The trustee's number, from 1.
     pub place: i64,
     /// The trustee's name, which is public.
@@ -40,7 +41,7 @@ pub struct TrusteeRow {
 #[derive(Debug, Clone, Queryable, Selectable, Insertable)]
 #[diesel(table_name = trustee_messages, treat_none_as_default_value = false)]
 pub struct Message {
-    pub poll_id: String,
+    pub poll_id: PollId,
     /// The trustee's number.
     pub place: i64,
     /// The step of the key ceremony, starting at 1.
@@ -65,7 +66,7 @@ pub fn appoint(
 }
 
 /// Deletes a poll's trustees and their messages.
-pub fn remove_all(conn: &mut Connection, poll: &str) -> Result<()> {
+pub fn remove_all(conn: &mut Connection, poll: &PollId) -> Result<()> {
     diesel::delete(trustee_messages::table.filter(trustee_messages::poll_id.eq(poll)))
         .execute(conn)?;
     diesel::delete(trustee_seats::table.filter(trustee_seats::poll_id.eq(poll))).execute(conn)?;
@@ -73,13 +74,13 @@ pub fn remove_all(conn: &mut Connection, poll: &str) -> Result<()> {
     Ok(())
 }
 
-pub fn find_ceremony(conn: &mut Connection, poll: &str) -> Result<Option<KeyCeremony>> {
+pub fn find_ceremony(conn: &mut Connection, poll: &PollId) -> Result<Option<KeyCeremony>> {
     Ok(trustee_boards::table.find(poll).select(KeyCeremony::as_select()).first(conn).optional()?)
 }
 
 /// Like [`find_ceremony`], but locks the row. Nobody can submit messages or appoint trustees until
 /// the transaction ends.
-pub fn lock(conn: &mut Connection, poll: &str) -> Result<Option<KeyCeremony>> {
+pub fn lock(conn: &mut Connection, poll: &PollId) -> Result<Option<KeyCeremony>> {
     // A no-op update takes the same lock as `SELECT … FOR UPDATE`, which is not available on both
     // engines.
     let row = diesel::update(trustee_boards::table.find(poll))
@@ -88,14 +89,14 @@ pub fn lock(conn: &mut Connection, poll: &str) -> Result<Option<KeyCeremony>> {
 }
 
 /// Like [`lock`], but also increments the message count.
-pub fn lock_and_increment(conn: &mut Connection, poll: &str) -> Result<Option<KeyCeremony>> {
+pub fn lock_and_increment(conn: &mut Connection, poll: &PollId) -> Result<Option<KeyCeremony>> {
     let update = diesel::update(trustee_boards::table.find(poll))
         .set(trustee_boards::messages.eq(plus_one(trustee_boards::messages)));
     Ok(update.returning(trustee_boards::all_columns).get_result(conn).optional()?)
 }
 
 /// Completes the key ceremony by storing `trustees.json`.
-pub fn complete_ceremony(conn: &mut Connection, poll: &str, list: &str) -> Result<()> {
+pub fn complete_ceremony(conn: &mut Connection, poll: &PollId, list: &str) -> Result<()> {
     diesel::update(trustee_boards::table.find(poll))
         .set(trustee_boards::list.eq(list))
         .execute(conn)?;
@@ -103,7 +104,7 @@ pub fn complete_ceremony(conn: &mut Connection, poll: &str, list: &str) -> Resul
 }
 
 /// Returns the trustees of a poll, ordered by number.
-pub fn list(conn: &mut Connection, poll: &str) -> Result<Vec<TrusteeRow>> {
+pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<TrusteeRow>> {
     let rows =
         trustee_seats::table.filter(trustee_seats::poll_id.eq(poll)).order(trustee_seats::place);
     Ok(rows.select(TrusteeRow::as_select()).load(conn)?)
@@ -115,13 +116,13 @@ pub fn by_link_digest(conn: &mut Connection, digest: &str) -> Result<Option<Trus
 }
 
 /// Replaces a trustee's link. Returns whether there is such a trustee.
-pub fn replace_link(conn: &mut Connection, poll: &str, number: i64, digest: &str) -> Result<bool> {
+pub fn replace_link(conn: &mut Connection, poll: &PollId, number: i64, digest: &str) -> Result<bool> {
     let row = trustee_seats::table.find((poll, number));
     Ok(diesel::update(row).set(trustee_seats::link_digest.eq(digest)).execute(conn)? == 1)
 }
 
 /// Returns all messages of a poll, ordered by step and trustee.
-pub fn messages(conn: &mut Connection, poll: &str) -> Result<Vec<Message>> {
+pub fn messages(conn: &mut Connection, poll: &PollId) -> Result<Vec<Message>> {
     let rows = trustee_messages::table.filter(trustee_messages::poll_id.eq(poll));
     let rows = rows.order((trustee_messages::step, trustee_messages::place));
     Ok(rows.select(Message::as_select()).load(conn)?)

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use diesel::dsl::sql;
 use diesel::sql_types::{BigInt, Bool};
 
+use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::{
     poll_voters, slip_deliveries, slip_deliveries_taken_back as retractions, slips,
@@ -36,7 +37,7 @@ const HAS_RECORD_SQL: &str = "EXISTS (
 
 /// Counts a poll's unreached voters. For most voters, the index of delivery records gives the
 /// answer, so only the exceptions are checked individually.
-pub fn count(conn: &mut Connection, poll: &str) -> Result<i64> {
+pub fn count(conn: &mut Connection, poll: &PollId) -> Result<i64> {
     let voters = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
     let records = slip_deliveries::table.filter(slip_deliveries::poll_id.eq(poll));
     let with_record: i64 =
@@ -57,7 +58,7 @@ pub fn count(conn: &mut Connection, poll: &str) -> Result<i64> {
 }
 
 /// The numbers of the voters with a void slip, a slip by SMS, a retracted record or a paper ballot.
-fn list_exceptions(conn: &mut Connection, poll: &str) -> Result<Vec<i64>> {
+fn list_exceptions(conn: &mut Connection, poll: &PollId) -> Result<Vec<i64>> {
     let unusual = slips::table
         .filter(slips::poll_id.eq(poll))
         .filter(slips::void_at.is_not_null().or(slips::sent.is_not_null()));
@@ -73,12 +74,12 @@ fn list_exceptions(conn: &mut Connection, poll: &str) -> Result<Vec<i64>> {
 }
 
 /// Like [`count`], but faster if most voters get a paper ballot, since each would be an exception.
-pub fn count_by_scan(conn: &mut Connection, poll: &str) -> Result<i64> {
+pub fn count_by_scan(conn: &mut Connection, poll: &PollId) -> Result<i64> {
     let voters = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
     Ok(voters.filter(sql::<Bool>(IS_UNREACHED_SQL)).count().get_result(conn)?)
 }
 
-pub fn count_in_buildings(conn: &mut Connection, poll: &str, buildings: &[String]) -> Result<i64> {
+pub fn count_in_buildings(conn: &mut Connection, poll: &PollId, buildings: &[String]) -> Result<i64> {
     let voters = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::building.eq_any(buildings));
@@ -88,7 +89,7 @@ pub fn count_in_buildings(conn: &mut Connection, poll: &str, buildings: &[String
 /// Returns the next unreached voters by number, in all buildings or in the given ones.
 pub fn page(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     buildings: Option<&[String]>,
     after: i64,
     limit: i64,
@@ -106,7 +107,7 @@ pub fn page(
     Ok(voters.limit(limit).select(VoterSummary::as_select()).load(conn)?)
 }
 
-pub fn list(conn: &mut Connection, poll: &str) -> Result<Vec<VoterSummary>> {
+pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<VoterSummary>> {
     let voters = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(sql::<Bool>(IS_UNREACHED_SQL));
@@ -116,7 +117,7 @@ pub fn list(conn: &mut Connection, poll: &str) -> Result<Vec<VoterSummary>> {
 /// Lists the unreached voters with one of these room numbers, in any building.
 pub fn list_in_rooms(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     rooms: &[&str],
 ) -> Result<Vec<VoterSummary>> {
     let mut found = Vec::new();
@@ -137,7 +138,7 @@ pub fn list_in_rooms(
 /// Returns the first voter after this number who has not been issued a paper ballot.
 pub fn find_next_without_paper(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     after: i64,
 ) -> Result<Option<Voter>> {
     let voters = poll_voters::table

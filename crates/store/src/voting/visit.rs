@@ -1,5 +1,6 @@
 //! Home visits, their photos, and the rule for which deliveries need a photo.
 
+use crate::ids::{AccountId, DeliveryId, PollId, SlipId, VisitId};
 use crate::base::prelude::*;
 use crate::base::schema::{door_photos, door_visits, photo_rules};
 use crate::voting::slip_delivery::DeliveryMethod;
@@ -59,8 +60,8 @@ column_enum! {
 #[diesel(table_name = door_visits, treat_none_as_default_value = false)]
 pub struct Visit {
     /// A random id that is generated on the visitor's phone.
-    pub id: String,
-    pub poll_id: String,
+    pub id: VisitId,
+    pub poll_id: PollId,
     /// The voter's number.
     pub number: i64,
     /// Position among the visits to this voter, in the order in which the service received them.
@@ -68,9 +69,9 @@ pub struct Visit {
     /// The result of the visit.
     pub outcome: Outcome,
     /// The slip that was handed over.
-    pub slip_id: Option<String>,
+    pub slip_id: Option<SlipId>,
     /// Id of the delivery record that this visit created; `None` if the slip already had one.
-    pub delivery_id: Option<String>,
+    pub delivery_id: Option<DeliveryId>,
     /// The person who received the slip. The value is encrypted.
     pub recipient: Option<String>,
     /// Whether the visit has a photo.
@@ -78,7 +79,7 @@ pub struct Visit {
     /// When the owner expects the next visit.
     pub come_back_at: Option<Millis>,
     /// The visitor's account.
-    pub visited_by: String,
+    pub visited_by: AccountId,
     /// When it took place.
     pub visited_at: Millis,
     /// When the service received the record of the visit.
@@ -101,12 +102,12 @@ pub fn add(conn: &mut Connection, visit: &Visit, photo: Option<&str>) -> Result<
 }
 
 /// Finds a visit by id, without filtering by poll.
-pub fn by_id(conn: &mut Connection, id: &str) -> Result<Option<Visit>> {
+pub fn by_id(conn: &mut Connection, id: &VisitId) -> Result<Option<Visit>> {
     Ok(door_visits::table.find(id).select(Visit::as_select()).first(conn).optional()?)
 }
 
 /// The visits to the voters with numbers in `from..=to`, oldest first.
-pub fn list_in_range(conn: &mut Connection, poll: &str, from: i64, to: i64) -> Result<Vec<Visit>> {
+pub fn list_in_range(conn: &mut Connection, poll: &PollId, from: i64, to: i64) -> Result<Vec<Visit>> {
     let rows = door_visits::table.filter(door_visits::poll_id.eq(poll));
     let rows = rows.filter(door_visits::number.ge(from)).filter(door_visits::number.le(to));
     Ok(rows
@@ -118,7 +119,7 @@ pub fn list_in_range(conn: &mut Connection, poll: &str, from: i64, to: i64) -> R
 /// The visits with one of these outcomes, oldest first, without withdrawn ones.
 pub fn list_by_outcomes(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     outcomes: &[Outcome],
 ) -> Result<Vec<Visit>> {
     let rows = door_visits::table
@@ -131,7 +132,7 @@ pub fn list_by_outcomes(
 }
 
 /// Marks the record of a visit as wrong.
-pub fn withdraw(conn: &mut Connection, id: &str, now: Millis) -> Result<()> {
+pub fn withdraw(conn: &mut Connection, id: &VisitId, now: Millis) -> Result<()> {
     diesel::update(door_visits::table.find(id))
         .set(door_visits::withdrawn_at.eq(now))
         .execute(conn)?;
@@ -139,24 +140,24 @@ pub fn withdraw(conn: &mut Connection, id: &str, now: Millis) -> Result<()> {
 }
 
 /// Links a visit to the record of its delivery.
-pub fn link_delivery(conn: &mut Connection, id: &str, delivery: &str) -> Result<()> {
+pub fn link_delivery(conn: &mut Connection, id: &VisitId, delivery: &DeliveryId) -> Result<()> {
     diesel::update(door_visits::table.find(id))
         .set(door_visits::delivery_id.eq(delivery))
         .execute(conn)?;
     Ok(())
 }
 
-pub fn photo(conn: &mut Connection, id: &str) -> Result<Option<String>> {
+pub fn photo(conn: &mut Connection, id: &VisitId) -> Result<Option<String>> {
     Ok(door_photos::table.find(id).select(door_photos::sealed).first(conn).optional()?)
 }
 
 /// Returns the rule that says which of the poll's deliveries need a photo, if one was set.
-pub fn photo_rule(conn: &mut Connection, poll: &str) -> Result<Option<PhotoRule>> {
+pub fn photo_rule(conn: &mut Connection, poll: &PollId) -> Result<Option<PhotoRule>> {
     Ok(photo_rules::table.find(poll).select(photo_rules::demand).first(conn).optional()?)
 }
 
 /// Sets a poll's photo rule. The caller must have locked the poll.
-pub fn set_photo_rule(conn: &mut Connection, poll: &str, rule: PhotoRule) -> Result<()> {
+pub fn set_photo_rule(conn: &mut Connection, poll: &PollId, rule: PhotoRule) -> Result<()> {
     diesel::delete(photo_rules::table.find(poll)).execute(conn)?;
     let row = (photo_rules::poll_id.eq(poll), photo_rules::demand.eq(rule));
     diesel::insert_into(photo_rules::table).values(row).execute(conn)?;
@@ -164,7 +165,7 @@ pub fn set_photo_rule(conn: &mut Connection, poll: &str, rule: PhotoRule) -> Res
 }
 
 /// The visits of the voters with these numbers, in no order.
-pub fn list_by_voters(conn: &mut Connection, poll: &str, numbers: &[i64]) -> Result<Vec<Visit>> {
+pub fn list_by_voters(conn: &mut Connection, poll: &PollId, numbers: &[i64]) -> Result<Vec<Visit>> {
     let mut all = Vec::new();
     for numbers in numbers.chunks(BATCH_SIZE) {
         let rows =

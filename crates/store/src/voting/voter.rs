@@ -6,6 +6,7 @@ use std::collections::{BTreeSet, HashMap};
 use yepiao_election::log::opening::Maker;
 use yepiao_election::roll::UnitAddress;
 
+use crate::ids::{AccountId, PollId, RollId, VoterId};
 use crate::base::prelude::*;
 use crate::base::schema::{poll_voters, slips, voter_lists};
 use crate::{BATCH_SIZE, Connection, Millis, Result, insert_many, load_where_in};
@@ -14,14 +15,14 @@ use crate::{BATCH_SIZE, Connection, Millis, Result, insert_many, load_where_in};
 #[derive(Debug, Queryable, Selectable, Insertable)]
 #[diesel(table_name = voter_lists, treat_none_as_default_value = false)]
 pub struct VoterList {
-    pub poll_id: String,
-    pub roll_version_id: String,
+    pub poll_id: PollId,
+    pub roll_version_id: RollId,
     pub made_by: Maker,
     /// The reason that staff gave for letting the service, instead of a credential authority,
     /// generate the credentials.
     pub because: Option<String>,
     /// The account that froze the voter list.
-    pub frozen_by: String,
+    pub frozen_by: AccountId,
     pub frozen_at: Millis,
     /// Number of voters.
     pub people: i64,
@@ -38,8 +39,8 @@ pub struct VoterList {
 #[diesel(table_name = poll_voters, treat_none_as_default_value = false)]
 pub struct Voter {
     /// UUIDv7.
-    pub id: String,
-    pub poll_id: String,
+    pub id: VoterId,
+    pub poll_id: PollId,
     /// The voter's number on the masked roll.
     pub number: i64,
     /// Area in 0.01 m².
@@ -103,32 +104,32 @@ pub fn freeze(conn: &mut Connection, list: &VoterList) -> Result<()> {
 }
 
 /// Finds the voter list of a poll, if it is complete.
-pub fn find_voter_list(conn: &mut Connection, poll: &str) -> Result<Option<VoterList>> {
+pub fn find_voter_list(conn: &mut Connection, poll: &PollId) -> Result<Option<VoterList>> {
     let row = voter_lists::table.find(poll).filter(voter_lists::complete);
     Ok(row.select(VoterList::as_select()).first(conn).optional()?)
 }
 
 /// Whether the voters of a poll are being written.
-pub fn is_being_written(conn: &mut Connection, poll: &str) -> Result<bool> {
+pub fn is_being_written(conn: &mut Connection, poll: &PollId) -> Result<bool> {
     let row = voter_lists::table.find(poll).filter(voter_lists::complete.eq(false));
     Ok(diesel::select(diesel::dsl::exists(row)).get_result(conn)?)
 }
 
 /// Records that a list is still being written. Returns false if the list no longer exists.
-pub fn record_heartbeat(conn: &mut Connection, poll: &str, now: Millis) -> Result<bool> {
+pub fn record_heartbeat(conn: &mut Connection, poll: &PollId, now: Millis) -> Result<bool> {
     let row = voter_lists::table.find(poll).filter(voter_lists::complete.eq(false));
     Ok(diesel::update(row).set(voter_lists::frozen_at.eq(now)).execute(conn)? == 1)
 }
 
 /// Makes a list visible once all its voters are written. Returns false if it no longer exists.
-pub fn mark_complete(conn: &mut Connection, poll: &str, now: Millis) -> Result<bool> {
+pub fn mark_complete(conn: &mut Connection, poll: &PollId, now: Millis) -> Result<bool> {
     let row = voter_lists::table.find(poll).filter(voter_lists::complete.eq(false));
     let change = (voter_lists::complete.eq(true), voter_lists::frozen_at.eq(now));
     Ok(diesel::update(row).set(change).execute(conn)? == 1)
 }
 
 /// Returns the poll id of an incomplete voter list that has not been written to since `since`.
-pub fn find_abandoned_list(conn: &mut Connection, since: Millis) -> Result<Option<String>> {
+pub fn find_abandoned_list(conn: &mut Connection, since: Millis) -> Result<Option<PollId>> {
     let rows = voter_lists::table
         .filter(voter_lists::complete.eq(false))
         .filter(voter_lists::frozen_at.lt(since));
@@ -137,7 +138,7 @@ pub fn find_abandoned_list(conn: &mut Connection, since: Millis) -> Result<Optio
 
 /// Deletes up to `limit` voters, and their slips, from an abandoned list. If no voters are left,
 /// deletes the list.
-pub fn delete_abandoned_batch(conn: &mut Connection, poll: &str, limit: i64) -> Result<()> {
+pub fn delete_abandoned_batch(conn: &mut Connection, poll: &PollId, limit: i64) -> Result<()> {
     let rows = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .order(poll_voters::number)
@@ -164,14 +165,14 @@ pub fn add(conn: &mut Connection, voters: &[Voter]) -> Result<()> {
 }
 
 /// All voters of a poll, in the order of the roll.
-pub fn all(conn: &mut Connection, poll: &str) -> Result<Vec<Voter>> {
+pub fn all(conn: &mut Connection, poll: &PollId) -> Result<Vec<Voter>> {
     let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).order(poll_voters::number);
     Ok(rows.select(Voter::as_select()).load(conn)?)
 }
 
 pub fn list_by_stairwell(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     building: &str,
     stair: &str,
 ) -> Result<Vec<Voter>> {
@@ -181,7 +182,7 @@ pub fn list_by_stairwell(
     Ok(rows.filter(poll_voters::stair.eq(stair)).select(Voter::as_select()).load(conn)?)
 }
 
-pub fn list_addresses(conn: &mut Connection, poll: &str) -> Result<Vec<VoterAddresses>> {
+pub fn list_addresses(conn: &mut Connection, poll: &PollId) -> Result<Vec<VoterAddresses>> {
     Ok(poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .select(VoterAddresses::as_select())
@@ -191,14 +192,14 @@ pub fn list_addresses(conn: &mut Connection, poll: &str) -> Result<Vec<VoterAddr
 /// Public credential and area of every voter, without the other columns, which are much larger.
 pub fn credentials_and_areas(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
 ) -> Result<Vec<(Option<String>, i64)>> {
     let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
     Ok(rows.select((poll_voters::point, poll_voters::area)).load(conn)?)
 }
 
 /// Returns the public credential and the voter number of every voter who has a credential.
-pub fn credentials(conn: &mut Connection, poll: &str) -> Result<Vec<(String, i64)>> {
+pub fn credentials(conn: &mut Connection, poll: &PollId) -> Result<Vec<(String, i64)>> {
     let rows = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::point.is_not_null());
@@ -206,7 +207,7 @@ pub fn credentials(conn: &mut Connection, poll: &str) -> Result<Vec<(String, i64
 }
 
 /// The area (0.01 m²) of the voter with this public credential.
-pub fn area(conn: &mut Connection, poll: &str, credential: &str) -> Result<Option<i64>> {
+pub fn area(conn: &mut Connection, poll: &PollId, credential: &str) -> Result<Option<i64>> {
     let rows = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::point.eq(credential));
@@ -216,7 +217,7 @@ pub fn area(conn: &mut Connection, poll: &str, credential: &str) -> Result<Optio
 /// Returns a page of voters with a number greater than `after`, in the order of the roll.
 pub fn summaries(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     after: i64,
     limit: i64,
 ) -> Result<Vec<VoterSummary>> {
@@ -226,7 +227,7 @@ pub fn summaries(
     Ok(rows.order(poll_voters::number).limit(limit).select(VoterSummary::as_select()).load(conn)?)
 }
 
-pub fn by_number(conn: &mut Connection, poll: &str, number: i64) -> Result<Option<Voter>> {
+pub fn by_number(conn: &mut Connection, poll: &PollId, number: i64) -> Result<Option<Voter>> {
     let row = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::number.eq(number));
@@ -236,7 +237,7 @@ pub fn by_number(conn: &mut Connection, poll: &str, number: i64) -> Result<Optio
 /// Voters with these public credentials.
 pub fn by_credentials(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     credentials: &[String],
 ) -> Result<Vec<Voter>> {
     let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll)).select(Voter::as_select());
@@ -244,27 +245,27 @@ pub fn by_credentials(
 }
 
 /// Returns the number of all voters and the number of voters without a credential.
-pub fn count(conn: &mut Connection, poll: &str) -> Result<(i64, i64)> {
+pub fn count(conn: &mut Connection, poll: &PollId) -> Result<(i64, i64)> {
     let all = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
     let missing = all.filter(poll_voters::point.is_null()).count().get_result(conn)?;
     Ok((all.count().get_result(conn)?, missing))
 }
 
 /// Deletes all public credentials of a poll. Called before new ones are imported.
-pub fn clear_credentials(conn: &mut Connection, poll: &str) -> Result<()> {
+pub fn clear_credentials(conn: &mut Connection, poll: &PollId) -> Result<()> {
     let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
     diesel::update(rows).set(poll_voters::point.eq(None::<String>)).execute(conn)?;
     Ok(())
 }
 
 /// Sets a voter's public credential. Returns whether the voter exists.
-pub fn set_credential(conn: &mut Connection, poll: &str, id: &str, point: &str) -> Result<bool> {
+pub fn set_credential(conn: &mut Connection, poll: &PollId, id: &VoterId, point: &str) -> Result<bool> {
     let row = poll_voters::table.find(id).filter(poll_voters::poll_id.eq(poll));
     Ok(diesel::update(row).set(poll_voters::point.eq(point)).execute(conn)? == 1)
 }
 
 /// Deletes the private credentials and phone numbers of a poll.
-pub fn erase_secrets(conn: &mut Connection, poll: &str) -> Result<()> {
+pub fn erase_secrets(conn: &mut Connection, poll: &PollId) -> Result<()> {
     let rows = poll_voters::table.filter(poll_voters::poll_id.eq(poll));
     let change =
         (poll_voters::credential.eq(None::<String>), poll_voters::phone.eq(None::<String>));
@@ -272,7 +273,7 @@ pub fn erase_secrets(conn: &mut Connection, poll: &str) -> Result<()> {
     Ok(())
 }
 
-pub fn set_masked_name(conn: &mut Connection, poll: &str, number: i64, name: &str) -> Result<()> {
+pub fn set_masked_name(conn: &mut Connection, poll: &PollId, number: i64, name: &str) -> Result<()> {
     let row = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::number.eq(number));
@@ -281,7 +282,7 @@ pub fn set_masked_name(conn: &mut Connection, poll: &str, number: i64, name: &st
 }
 
 /// Finds the number of the voter whose slip is delivered to this address.
-pub fn find_number(conn: &mut Connection, poll: &str, unit: &UnitAddress) -> Result<Option<i64>> {
+pub fn find_number(conn: &mut Connection, poll: &PollId, unit: &UnitAddress) -> Result<Option<i64>> {
     let row = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::building.eq(&unit.building))
@@ -293,7 +294,7 @@ pub fn find_number(conn: &mut Connection, poll: &str, unit: &UnitAddress) -> Res
 /// Like [`find_number`], for many units. The result may include some of their neighbours.
 pub fn find_numbers(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     units: &[UnitAddress],
 ) -> Result<HashMap<UnitAddress, i64>> {
     let mut numbers = HashMap::new();

@@ -4,6 +4,7 @@ use diesel::dsl::sql;
 use diesel::sql_types::Bool;
 use yepiao_assembly::course::Phase;
 
+use crate::ids::{CommunityId, OwnerId, PollId, VoterRequestId};
 use crate::base::prelude::*;
 use crate::base::schema::{poll_voters, polls, voter_requests};
 use crate::voting::slip_delivery::is_delivered_sql;
@@ -24,8 +25,8 @@ column_enum! {
 #[diesel(table_name = voter_requests, treat_none_as_default_value = false)]
 pub struct VoterRequest {
     /// UUIDv7.
-    pub id: String,
-    pub poll_id: String,
+    pub id: VoterRequestId,
+    pub poll_id: PollId,
     pub number: i64,
     pub wants: RequestKind,
     /// Whether the voter used their slip to make the request.
@@ -50,7 +51,7 @@ pub fn add(conn: &mut Connection, request: &VoterRequest) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, poll: &str, id: &str) -> Result<Option<VoterRequest>> {
+pub fn by_id(conn: &mut Connection, poll: &PollId, id: &VoterRequestId) -> Result<Option<VoterRequest>> {
     let row = voter_requests::table.find(id).filter(voter_requests::poll_id.eq(poll));
     Ok(row.select(VoterRequest::as_select()).first(conn).optional()?)
 }
@@ -58,7 +59,7 @@ pub fn by_id(conn: &mut Connection, poll: &str, id: &str) -> Result<Option<Voter
 /// Finds a voter's open request of this kind.
 pub fn find_open_request(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     number: i64,
     kind: RequestKind,
 ) -> Result<Option<VoterRequest>> {
@@ -82,14 +83,14 @@ pub fn renew(conn: &mut Connection, request: &VoterRequest) -> Result<()> {
 }
 
 /// Closes a request, or reopens it if `ended_at` is `None`.
-pub fn set_end(conn: &mut Connection, id: &str, ended_at: Option<Millis>) -> Result<()> {
+pub fn set_end(conn: &mut Connection, id: &VoterRequestId, ended_at: Option<Millis>) -> Result<()> {
     diesel::update(voter_requests::table.find(id))
         .set(voter_requests::ended_at.eq(ended_at))
         .execute(conn)?;
     Ok(())
 }
 
-pub fn erase_callbacks(conn: &mut Connection, poll: &str) -> Result<()> {
+pub fn erase_callbacks(conn: &mut Connection, poll: &PollId) -> Result<()> {
     let rows = voter_requests::table.filter(voter_requests::poll_id.eq(poll));
     diesel::update(rows).set(voter_requests::callbacks.eq(None::<String>)).execute(conn)?;
     Ok(())
@@ -98,7 +99,7 @@ pub fn erase_callbacks(conn: &mut Connection, poll: &str) -> Result<()> {
 /// The requests of the voters with numbers in `from..=to`, oldest first.
 pub fn list_in_range(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
     from: i64,
     to: i64,
 ) -> Result<Vec<VoterRequest>> {
@@ -111,7 +112,7 @@ pub fn list_in_range(
 }
 
 /// The ids of a community's polls that are in one of these states.
-pub fn list_polls(conn: &mut Connection, community: &str, states: &[Phase]) -> Result<Vec<String>> {
+pub fn list_polls(conn: &mut Connection, community: &CommunityId, states: &[Phase]) -> Result<Vec<PollId>> {
     let rows =
         polls::table.filter(polls::community_id.eq(community)).filter(polls::state.eq_any(states));
     Ok(rows.select(polls::id).load(conn)?)
@@ -121,8 +122,8 @@ pub fn list_polls(conn: &mut Connection, community: &str, states: &[Phase]) -> R
 /// with requests are scanned.
 pub fn list_requesters(
     conn: &mut Connection,
-    poll: &str,
-    holder: &str,
+    poll: &PollId,
+    holder: &OwnerId,
 ) -> Result<Vec<(i64, String)>> {
     let numbers = voter_requests::table
         .filter(voter_requests::poll_id.eq(poll))
@@ -137,7 +138,7 @@ pub fn list_requesters(
 /// The requests of a poll that have not ended, with their voters, oldest first.
 pub fn list_open_requests(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
 ) -> Result<Vec<(VoterRequest, VoterSummary)>> {
     let same_voter = poll_voters::poll_id
         .eq(voter_requests::poll_id)
@@ -169,7 +170,7 @@ const AWAITS_DELIVERY_SQL: &str = concat!(
 /// oldest first.
 pub fn list_awaiting_delivery(
     conn: &mut Connection,
-    poll: &str,
+    poll: &PollId,
 ) -> Result<Vec<(VoterRequest, String)>> {
     let same_voter = poll_voters::poll_id
         .eq(voter_requests::poll_id)

@@ -11,6 +11,7 @@ use std::time::Duration;
 
 use actix_web::web;
 use ring::digest::{SHA256, digest};
+use yepiao_store::ids::PollId;
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::note::Note;
 use yepiao_flows::voting::log;
@@ -29,7 +30,7 @@ const TEST_SAVE_INTERVAL: Duration = Duration::from_millis(200);
 const ROUNDS_PER_FULL_CHECK: u64 = 12;
 
 /// Maps each monitored poll to the checkpoint last saved in its file.
-type SavedHeads = BTreeMap<String, Option<Checkpoint>>;
+type SavedHeads = BTreeMap<PollId, Option<Checkpoint>>;
 
 #[derive(Debug, thiserror::Error)]
 enum SaveFault {
@@ -70,7 +71,7 @@ fn save_all(
 ) -> SavedHeads {
     // Errors are ignored, because the scheduler already logs an unreachable database.
     let Ok(active_logs) = transaction::read(service, log::list_active_logs) else { return polls };
-    let heads: BTreeMap<String, Option<Checkpoint>> = active_logs.into_iter().collect();
+    let heads: BTreeMap<PollId, Option<Checkpoint>> = active_logs.into_iter().collect();
     for poll in heads.keys() {
         polls.entry(poll.clone()).or_default();
     }
@@ -111,7 +112,7 @@ fn save_all(
 fn save_one(
     service: &Service,
     folder: &BackupFolder,
-    poll: &str,
+    poll: &PollId,
     head: Option<&Checkpoint>,
 ) -> Result<(), SaveFault> {
     let path = folder.checkpoint_path(poll);

@@ -11,6 +11,7 @@ use std::path::{Path, PathBuf};
 
 pub(crate) use checkpoints::save_checkpoints;
 use tempfile::NamedTempFile;
+use yepiao_store::ids::PollId;
 use yepiao_election::time::HOUR_MS;
 use yepiao_flows::accounts::audit;
 use yepiao_store::upkeep::moving;
@@ -171,12 +172,12 @@ impl BackupFolder {
     }
 
     /// The file with the latest checkpoint of a poll.
-    pub fn checkpoint_path(&self, poll: &str) -> PathBuf {
+    pub fn checkpoint_path(&self, poll: &PollId) -> PathBuf {
         self.checkpoint_folder().join(format!("{poll}.txt"))
     }
 
     /// Lists the polls that have a checkpoint in the folder.
-    pub fn list_saved_polls(&self) -> io::Result<Vec<String>> {
+    pub fn list_saved_polls(&self) -> io::Result<Vec<PollId>> {
         let entries = match std::fs::read_dir(self.checkpoint_folder()) {
             Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(Vec::new()),
             result => result?,
@@ -185,7 +186,7 @@ impl BackupFolder {
         let mut polls = Vec::new();
         for entry in entries {
             let name = entry?.file_name();
-            polls.extend(name.to_string_lossy().strip_suffix(".txt").map(str::to_owned));
+            polls.extend(name.to_string_lossy().strip_suffix(".txt").map(PollId::new));
         }
 
         polls.sort();

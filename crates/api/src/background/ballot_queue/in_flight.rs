@@ -40,12 +40,14 @@ impl Drop for InFlightGuard {
 
 #[cfg(test)]
 mod tests {
+    use yepiao_store::ids::PollId;
+
     use super::*;
 
     #[test]
     fn a_second_ballot_is_refused_until_the_first_has_ended() {
         let in_flight = InFlightSet::default();
-        let begin = |name: &str| in_flight.try_mark(("poll".to_owned(), name.to_owned()));
+        let begin = |name: &str| in_flight.try_mark((PollId::new("poll"), name.to_owned()));
         let first = begin("a");
         let other = begin("b");
         assert!(first.is_some() && other.is_some() && begin("a").is_none() && begin("a").is_none());

@@ -2,10 +2,12 @@
 //! hints, its ballots are checked without hints from then on. That takes three times as long, so
 //! such a credential gets a lower limit.
 
+use yepiao_store::ids::PollId;
+
 use crate::state::limits::KeyedLimiter;
 
 /// A poll's id and a credential.
-pub(super) type CredentialKey = (String, String);
+pub(super) type CredentialKey = (PollId, String);
 
 /// Maximum number of ballots per minute for one credential, including refused ballots.
 const MAX_PER_MINUTE: u32 = 20;
@@ -52,7 +54,7 @@ mod tests {
     #[test]
     fn invalid_hints_lower_the_rate_limit_only_for_the_offending_credential() {
         let limiter = CastLimiter::new();
-        let key = |name: &str| ("poll".to_owned(), name.to_owned());
+        let key = |name: &str| (PollId::new("poll"), name.to_owned());
         let casts = |name: &str| (0..30).filter(|_| limiter.may_cast(&key(name))).count();
 
         limiter.penalize(key("a"));

@@ -26,6 +26,7 @@ use in_flight::{InFlightGuard, InFlightSet};
 use limiter::CastLimiter;
 use queue::Queue;
 use tokio::sync::oneshot;
+use yepiao_store::ids::PollId;
 use yepiao_election::ballot::Ballot;
 use yepiao_election::ballot::hints::{HintedBallot, Submission};
 use yepiao_flows::voting::casting::cast::IncomingBallot;
@@ -144,7 +145,7 @@ impl BallotQueue {
     }
 
     /// Returns a poll that is or was open, from the cache or else from the database.
-    pub async fn get_poll(&self, poll: String) -> Result<Arc<CastingPoll>> {
+    pub async fn get_poll(&self, poll: PollId) -> Result<Arc<CastingPoll>> {
         if let Some(open_poll) = self.shared.service.caches().memory.get::<CastingPoll>(&poll) {
             return Ok(open_poll);
         }
@@ -182,7 +183,7 @@ impl BallotQueue {
 
 /// Loads a poll into the cache. Its list of credentials takes a while to read, and never changes
 /// after the opening.
-fn load_poll(service: &Service, poll: &str) -> Result<Arc<CastingPoll>> {
+fn load_poll(service: &Service, poll: &PollId) -> Result<Arc<CastingPoll>> {
     let load = || -> Result<CastingPoll, Error> {
         let _slot = service.caches().poll_loads.wait();
         let loaded = transaction::read(service, |ctx| casting::load(ctx, poll))?;

@@ -3,17 +3,18 @@
 
 use std::sync::{Mutex, PoisonError};
 
+use yepiao_store::ids::PollId;
 use yepiao_election::time::HOUR_MS;
 use yepiao_flows::voting::polls::MissingHolidays;
 use yepiao_store::Millis;
 
 /// The time of the last full scan, and the ids of the polls that were missing a holiday calendar.
 #[derive(Debug, Default)]
-pub struct HolidayGaps(Mutex<Option<(Millis, Vec<String>)>>);
+pub struct HolidayGaps(Mutex<Option<(Millis, Vec<PollId>)>>);
 
 impl HolidayGaps {
     /// The polls to check again, or `None` if it is time to check all polls.
-    pub(super) fn recall(&self, now: Millis) -> Option<Vec<String>> {
+    pub(super) fn recall(&self, now: Millis) -> Option<Vec<PollId>> {
         let known = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         known
             .as_ref()

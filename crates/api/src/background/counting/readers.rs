@@ -1,6 +1,7 @@
 //! Decides who may download a record, and logs downloads of records that are no longer public.
 
 use actix_web::http::header;
+use yepiao_store::ids::PollId;
 use yepiao_flows::Refusal;
 use yepiao_flows::upkeep::retention::record::{self, Audience};
 use yepiao_flows::voting::polls;
@@ -9,7 +10,7 @@ use crate::http::call::Call;
 use crate::http::problem::Problem;
 
 /// Returns who may currently download the record of a public poll.
-pub async fn find_audience(call: &Call, poll: &str) -> Result<Audience, Problem> {
+pub async fn find_audience(call: &Call, poll: &PollId) -> Result<Audience, Problem> {
     let poll = poll.to_owned();
     call.query_anonymous_value(move |ctx| {
         let (poll, _) = polls::load_public(ctx, &poll)?;
@@ -27,7 +28,7 @@ pub fn has_credentials(call: &Call) -> bool {
 /// not public. Returns whether the record is public.
 pub async fn authorize_download(
     call: &Call,
-    poll: &str,
+    poll: &PollId,
     file: &'static str,
 ) -> Result<bool, Problem> {
     let audience = find_audience(call, poll).await?;

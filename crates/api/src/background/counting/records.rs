@@ -5,6 +5,7 @@ use std::fs::File;
 use std::io::{self, Read as _, Seek as _};
 use std::sync::Arc;
 
+use yepiao_store::ids::PollId;
 use yepiao_crypto::hash::{Digest, Hasher};
 use yepiao_flows::base::cache::Cached;
 use yepiao_flows::voting::counting::{self, Edition, OutputFiles, RecordStage};
@@ -129,7 +130,7 @@ impl Cached for RecordFiles {
 /// for 10,000 ballots.
 pub fn get_or_build_record(
     service: &Service,
-    poll: &str,
+    poll: &PollId,
     edition: Edition,
 ) -> Result<Arc<RecordFiles>> {
     let cache = &service.caches().files;
@@ -138,7 +139,7 @@ pub fn get_or_build_record(
     // The original record stays available, so a corrected one must not evict it.
     let key = match stage {
         RecordStage::Corrected(_) => format!("{poll}/corrected"),
-        _ => poll.to_owned(),
+        _ => poll.to_string(),
     };
 
     let files = cache.get_or_load(&key, || build_record(service, poll, edition))?;
@@ -150,7 +151,7 @@ pub fn get_or_build_record(
     Ok(cache.get_or_load(&key, || build_record(service, poll, edition))?)
 }
 
-fn build_record(service: &Service, poll: &str, edition: Edition) -> Result<RecordFiles, Error> {
+fn build_record(service: &Service, poll: &PollId, edition: Edition) -> Result<RecordFiles, Error> {
     let _slot = service.caches().record_loads.wait();
     let (stage, files) = transaction::read(service, |ctx| {
         Ok::<_, Error>((

@@ -4,6 +4,7 @@ use std::collections::HashMap;
 use std::time::{Duration, Instant};
 
 use actix_web::web;
+use yepiao_store::ids::PollId;
 use yepiao_flows::voting::counting::{self, DueStep, Edition, RecordStage, Step};
 use yepiao_flows::{Error, Fault, write_error};
 
@@ -36,8 +37,8 @@ pub(crate) async fn watch(service: web::Data<Service>) {
 /// for each failed poll.
 fn run_due_steps(
     service: &Service,
-    mut retry_at: HashMap<String, Instant>,
-) -> HashMap<String, Instant> {
+    mut retry_at: HashMap<PollId, Instant>,
+) -> HashMap<PollId, Instant> {
     retry_at.retain(|_, at| *at > Instant::now());
     let due_steps = match transaction::read(service, counting::list_due_steps) {
         Ok(due) => due,
@@ -69,7 +70,7 @@ fn run_due_steps(
 
 /// Runs one step. Returns `false` if there was nothing to do, or another instance ran it first.
 fn run_step(service: &Service, due: &DueStep) -> Result<bool> {
-    let poll = due.poll.as_str();
+    let poll = &due.poll;
     match due.step {
         Step::Begin => {
             ignore_duplicate_step(transaction::write(service, |ctx| counting::begin(ctx, poll)))

@@ -1,5 +1,6 @@
 //! Administrative actions, which the command line runs without an HTTP request.
 
+use yepiao_store::ids::CommunityId;
 use yepiao_flows::accounts::invite;
 use yepiao_flows::accounts::roles::Role;
 use yepiao_flows::upkeep::retention::estate;
@@ -78,7 +79,7 @@ impl Service {
     /// as `chair`.
     pub fn invite_into(
         &self,
-        community: &str,
+        community: &CommunityId,
         role: &str,
     ) -> Result<Zeroizing<String>, StartFault> {
         let role = Role::parse(role)
@@ -98,7 +99,7 @@ impl Service {
     /// name.
     pub fn erase_community(
         &self,
-        id: &str,
+        id: &CommunityId,
         confirmed_name: Option<&str>,
     ) -> Result<estate::EraseOutcome, StartFault> {
         self.run_flow(|ctx| estate::erase(ctx, id, confirmed_name))

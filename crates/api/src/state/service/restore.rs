@@ -1,5 +1,6 @@
 //! Resumes the public logs after the database was restored from a backup.
 
+use yepiao_store::ids::PollId;
 use yepiao_election::log::note::Note;
 use yepiao_flows::voting::log::RestoreVerdict;
 use yepiao_flows::{self as flows, Context, Error, Refusal};
@@ -62,7 +63,7 @@ impl Service {
         &self,
         checkpoint: &Note,
         accept_loss: bool,
-    ) -> Result<(String, RestoreVerdict), StartFault> {
+    ) -> Result<(PollId, RestoreVerdict), StartFault> {
         self.run_flow_with_message(|ctx| {
             flows::voting::log::confirm_restore(
                 ctx,
@@ -76,7 +77,7 @@ impl Service {
     /// Resumes a restored log for which nobody has a checkpoint.
     pub fn resume_without_checkpoint(
         &self,
-        poll: &str,
+        poll: &PollId,
         accept_loss: bool,
     ) -> Result<Option<RestoreVerdict>, StartFault> {
         self.run_flow_with_message(|ctx| {
@@ -85,12 +86,12 @@ impl Service {
     }
 
     /// Like [`Self::list_unconfirmed_logs`], but it never ends the restore.
-    pub fn list_waiting_polls(&self) -> Result<Vec<String>, StartFault> {
+    pub fn list_waiting_polls(&self) -> Result<Vec<PollId>, StartFault> {
         self.run_flow(|ctx| Ok(restoration::waiting_polls(ctx.conn)?))
     }
 
     /// Lists the polls whose restored log has not yet been confirmed with a checkpoint.
-    pub fn list_unconfirmed_logs(&self) -> Result<Vec<String>, StartFault> {
+    pub fn list_unconfirmed_logs(&self) -> Result<Vec<PollId>, StartFault> {
         self.run_flow(flows::voting::log::waiting_polls)
     }
 

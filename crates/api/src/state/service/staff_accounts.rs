@@ -1,6 +1,7 @@
 //! Staff account operations that run outside a request's transaction: SMS messages and the `yepiao
 //! admin` commands.
 
+use yepiao_store::ids::AccountId;
 use yepiao_assembly::message::set::StaffText;
 use yepiao_flows::accounts::authenticator;
 use yepiao_flows::accounts::second_factor::{self, CodeRecipient, Readiness};
@@ -41,7 +42,7 @@ impl Service {
     ///
     /// Failures are only logged, because the link already exists and appears in the account's
     /// sign-in history. Blocks until the provider responds.
-    pub fn notify_of_reset_link(&self, account: &str) {
+    pub fn notify_of_reset_link(&self, account: &AccountId) {
         if self.sms().check_can_send(StaffText::ResetLinkMade).is_err() {
             return;
         }
@@ -62,7 +63,7 @@ impl Service {
     }
 
     /// The id of the account with this login.
-    pub fn find_account(&self, login: &str) -> Result<Option<String>, StartFault> {
+    pub fn find_account(&self, login: &str) -> Result<Option<AccountId>, StartFault> {
         let login = login.trim().to_lowercase();
         self.run_flow(|ctx| Ok(account::by_login(ctx.conn, &login)?.map(|account| account.id)))
     }
@@ -78,18 +79,18 @@ impl Service {
     }
 
     /// Creates a sign-in code to use instead of an SMS code.
-    pub fn make_sign_in_code(&self, account: &str) -> Result<Zeroizing<String>, StartFault> {
+    pub fn make_sign_in_code(&self, account: &AccountId) -> Result<Zeroizing<String>, StartFault> {
         self.run_flow(|ctx| staff::create_from_cli(ctx, account))
     }
 
     /// Removes an account's authenticator app. Returns false if it has none.
     #[doc(hidden)]
-    pub fn remove_lost_authenticator(&self, account: &str) -> Result<bool, StartFault> {
+    pub fn remove_lost_authenticator(&self, account: &AccountId) -> Result<bool, StartFault> {
         self.run_flow(|ctx| authenticator::remove_lost(ctx, account))
     }
 
     /// Replaces an account's phone number. Returns false if the new number cannot receive codes.
-    pub fn replace_lost_phone(&self, account: &str, phone: &str) -> Result<bool, StartFault> {
+    pub fn replace_lost_phone(&self, account: &AccountId, phone: &str) -> Result<bool, StartFault> {
         let Ok(phone) = second_factor::parse_phone(phone) else { return Ok(false) };
         self.run_flow(|ctx| {
             second_factor::replace_lost_phone(ctx, account, phone.clone()).map(|()| true)

@@ -2,6 +2,7 @@
 //!
 //! A check belongs to the community, so it outlasts the poll for which its witness was appointed.
 
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_election::rules::Identification;
 use yepiao_store::accounts::community;
@@ -38,13 +39,13 @@ pub enum Step {
 pub fn handle_request(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll_id: Option<&str>,
+    poll_id: Option<&PollId>,
     serial: &str,
     step: Step,
 ) -> Result<Result<Owner, Refusal>> {
     community::lock(ctx.conn, access.community())?;
     let poll = poll_id.map(|id| lock_poll_as_witness(ctx, access, id)).transpose()?;
-    let subject = poll_id.unwrap_or(access.community());
+    let subject = poll_id.map_or(access.community().as_str(), PollId::as_str);
 
     let request = requests::load_by_serial(ctx, access.community(), serial)?;
     let details = [("check", request.id.as_str().into())];
@@ -71,7 +72,7 @@ pub fn handle_request(
     Ok(Ok(owner))
 }
 
-fn lock_poll_as_witness(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<Poll> {
+fn lock_poll_as_witness(ctx: &mut Context<'_>, access: &CommunityAccess, id: &PollId) -> Result<Poll> {
     let poll = polls::lock(ctx, access, id)?;
     access.check_witness(ctx, id)?;
     polls::check_no_conflict(ctx, &poll, &access.caller().account)?;
@@ -163,7 +164,7 @@ pub fn identify_voter(
 }
 
 /// Returns the identity check linked to an owner token, if it is still valid.
-fn find_valid_check(ctx: &mut Context<'_>, community: &str, secret: &str) -> Result<Option<Check>> {
+fn find_valid_check(ctx: &mut Context<'_>, community: &CommunityId, secret: &str) -> Result<Option<Check>> {
     match pass::authenticate_remembered(ctx, community, secret) {
         Err(Error::Refused(_)) => Ok(None),
         owner => identity_checks::find_for_sign_in(ctx, community, &owner?),

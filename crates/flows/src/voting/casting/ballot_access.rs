@@ -3,6 +3,7 @@
 
 use std::collections::HashMap;
 
+use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_assembly::course::Phase;
 use yepiao_election::package::extent_covers;
 use yepiao_election::roll::UnitAddress;
@@ -65,13 +66,13 @@ impl Vote {
 struct Votes {
     all: Vec<Vote>,
     by_unit: HashMap<UnitAddress, usize>,
-    by_holder: HashMap<String, Vec<usize>>,
+    by_holder: HashMap<OwnerId, Vec<usize>>,
 }
 
 impl Votes {
     fn load(ctx: &mut Context<'_>, poll: &Poll, owners: &[&Owner]) -> Result<Self> {
         let flats: Vec<UnitAddress> = owners.iter().map(|owner| owner.unit.clone()).collect();
-        let keys: Vec<&str> = owners.iter().map(|owner| owner.holder.as_str()).collect();
+        let keys: Vec<&OwnerId> = owners.iter().map(|owner| &owner.holder).collect();
         let found = Household::list(ctx, poll, VoterCriteria::UnitsOrHolders(&flats, &keys))?;
 
         let mut votes = Self::default();
@@ -115,14 +116,14 @@ pub(super) fn list_voter_numbers(
 }
 
 /// Lists the polls in which owners can still vote.
-fn list_running_polls(ctx: &mut Context<'_>, community: &str) -> Result<Vec<Poll>> {
+fn list_running_polls(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<Poll>> {
     let mut rows = poll::page(ctx.conn, community, true, TimeCursor::START, i64::MAX)?;
     rows.retain(|row| (Phase::RollPublished..=Phase::Open).contains(&row.state));
     rows.into_iter().map(|row| Poll::read(ctx, row)).collect()
 }
 
 /// Fills in [`Check::ballots`] for the checks that are valid.
-pub fn add_to_checks(ctx: &mut Context<'_>, community: &str, checks: &mut [Check]) -> Result<()> {
+pub fn add_to_checks(ctx: &mut Context<'_>, community: &CommunityId, checks: &mut [Check]) -> Result<()> {
     if !checks.iter().any(Check::is_valid) {
         return Ok(());
     }
@@ -161,7 +162,7 @@ fn add_poll(ctx: &mut Context<'_>, poll: &Poll, checks: &mut [Check]) -> Result<
 /// witness can tell them at once.
 pub fn find_owners_hindrance(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     owner: &Owner,
 ) -> Result<Option<Refusal>> {
     for poll in list_running_polls(ctx, community)? {

@@ -2,6 +2,7 @@
 //! back to check who is asking.
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::VoterRequestId;
 use yepiao_assembly::roll_import::typed;
 use yepiao_store::voting::voter_request::VoterRequest;
 use zeroize::Zeroizing;
@@ -73,7 +74,7 @@ pub fn load_and_log_access(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-    id: &str,
+    id: &VoterRequestId,
 ) -> Result<Vec<Callback>> {
     let row = requests::load(ctx, access, &poll.row.id, id)?;
     audit::record_in_community(

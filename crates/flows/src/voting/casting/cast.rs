@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, HashMap};
 
+use yepiao_store::ids::{CastSessionId, MandateId, PollId};
 use yepiao_assembly::message::kind::Kind;
 use yepiao_assembly::short_code::ShortCode;
 use yepiao_crypto::group::Encoding;
@@ -24,7 +25,7 @@ use crate::{Context, Error, Fault, Refusal, Result, ResultExt as _};
 /// A ballot that was submitted with a voting session's token.
 pub struct IncomingBallot {
     /// The id of the token's session.
-    pub session_id: String,
+    pub session_id: CastSessionId,
     /// The ballot's public credential, which equals the one in the token.
     pub credential: Encoding,
     /// SHA-256 of the ballot's bytes.
@@ -55,10 +56,10 @@ pub struct PollBallots<'b> {
 
 /// The result of checking a ballot's session. On success, it holds the mandate id of the voter's
 /// helper, if there is one.
-type Admission = Result<Option<String>, Refusal>;
+type Admission = Result<Option<MandateId>, Refusal>;
 
 /// The log leaf of the ballot with this digest, if it is logged.
-pub fn find_leaf(ctx: &mut Context<'_>, poll: &str, digest: &Digest) -> Result<Option<Leaf>> {
+pub fn find_leaf(ctx: &mut Context<'_>, poll: &PollId, digest: &Digest) -> Result<Option<Leaf>> {
     let Some(idx) = ballot::index_by_digest(ctx.conn, poll, &digest.to_string())? else {
         return Ok(None);
     };
@@ -73,7 +74,7 @@ pub fn commit_batches(
     batches: &[PollBallots<'_>],
     locking: Locking,
 ) -> Result<Vec<Option<CommittedBatch>>> {
-    let polls: Vec<&str> = batches.iter().map(|batch| batch.poll.poll_id()).collect();
+    let polls: Vec<&PollId> = batches.iter().map(|batch| batch.poll.poll_id()).collect();
     let writers = match locking {
         Locking::Wait => polls
             .iter()
@@ -96,10 +97,10 @@ fn commit_locked_batches(
     batches: Vec<(&PollBallots<'_>, log::Writer)>,
 ) -> Result<Vec<CommittedBatch>> {
     let ballots = batches.iter().flat_map(|(batch, _)| &batch.ballots);
-    let session_ids: Vec<&str> = ballots.map(|incoming| incoming.session_id.as_str()).collect();
+    let session_ids: Vec<&CastSessionId> = ballots.map(|incoming| &incoming.session_id).collect();
     let sessions = cast_session::list_with_status(ctx.conn, &session_ids)?;
-    let sessions: HashMap<&str, &SessionWithStatus> =
-        sessions.iter().map(|row| (row.session.id.as_str(), row)).collect();
+    let sessions: HashMap<&CastSessionId, &SessionWithStatus> =
+        sessions.iter().map(|row| (&row.session.id, row)).collect();
 
     let mut logs = Vec::new();
     let mut admitted = Vec::new();
@@ -133,10 +134,10 @@ fn commit_locked_batches(
 fn admit_ballots<'b>(
     ctx: &mut Context<'_>,
     batch: &PollBallots<'b>,
-    sessions: &HashMap<&str, &SessionWithStatus>,
+    sessions: &HashMap<&CastSessionId, &SessionWithStatus>,
 ) -> Result<(Vec<log::CheckedBallot<'b>>, Vec<Admission>)> {
     let find_session = |incoming: &IncomingBallot| {
-        let session = sessions.get(incoming.session_id.as_str());
+        let session = sessions.get(&incoming.session_id);
         session.filter(|row| row.session.credential == incoming.credential.to_string())
     };
     let assisted = batch
@@ -230,7 +231,7 @@ pub fn send_cast_notifications(ctx: &mut Context<'_>, limit: i64) -> Result<bool
     let pending = ballot::list_unnotified(ctx.conn, limit)?;
     let has_more = i64::try_from(pending.len())? >= limit;
 
-    let mut polls: BTreeMap<String, Vec<i64>> = BTreeMap::new();
+    let mut polls: BTreeMap<PollId, Vec<i64>> = BTreeMap::new();
     for (poll, idx) in pending {
         polls.entry(poll).or_default().push(idx);
     }
@@ -254,7 +255,7 @@ pub fn send_cast_notifications(ctx: &mut Context<'_>, limit: i64) -> Result<bool
             .filter_map(|credential| voters_by_credential.get(&Some(credential.as_str())).copied())
             .collect();
         if voters.len() < credentials.len() {
-            tracing::error!(poll = poll_id, "a ballot of nobody");
+            tracing::error!(poll = poll_id.as_str(), "a ballot of nobody");
         }
 
         notify_voters(ctx, &community, &voters, Kind::BallotReceived)?;
@@ -272,7 +273,7 @@ pub fn sign_receipt(poll: &CastingPoll, leaf: Leaf) -> Result<Note> {
 /// Returns the digests of all ballots that match a short code, including ballots that do not count.
 pub fn find_by_short_code(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     code: ShortCode,
 ) -> Result<Vec<Digest>> {
     let digests = ballot::digests_with_prefix(ctx.conn, poll, &code.digest_prefix())?;

@@ -4,6 +4,7 @@
 //! No one else can see this, because the totals of a rarely used channel can reveal how its users
 //! voted.
 
+use yepiao_store::ids::PollId;
 use yepiao_election::channels::line::{Channel, minute};
 use yepiao_election::roll::{MaskedVoter, UnitAddress};
 use yepiao_election::rules::Identification;
@@ -62,7 +63,7 @@ pub(crate) fn load_by_flat(
     Ok(found)
 }
 
-fn load_casts(ctx: &mut Context<'_>, poll: &str, number: i64) -> Result<Vec<Cast>> {
+fn load_casts(ctx: &mut Context<'_>, poll: &PollId, number: i64) -> Result<Vec<Cast>> {
     let Some(credential) = voter::by_number(ctx.conn, poll, number)?.and_then(|row| row.point)
     else {
         return Ok(Vec::new());

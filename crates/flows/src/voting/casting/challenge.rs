@@ -4,6 +4,7 @@
 
 use rand_core::Rng as _;
 use subtle::ConstantTimeEq as _;
+use yepiao_store::ids::PollId;
 use yepiao_store::Millis;
 use yepiao_store::voting::cast_session;
 
@@ -20,7 +21,7 @@ pub struct Challenge {
     pub expires_at: Millis,
 }
 
-pub fn create_challenge(ctx: &mut Context<'_>, poll: &str) -> Challenge {
+pub fn create_challenge(ctx: &mut Context<'_>, poll: &PollId) -> Challenge {
     let expires_at = ctx.now.saturating_add(NONCE_TTL_MS);
     let mut random_bytes = [0; 8];
     ctx.rng.fill_bytes(&mut random_bytes);
@@ -30,14 +31,14 @@ pub fn create_challenge(ctx: &mut Context<'_>, poll: &str) -> Challenge {
 }
 
 /// Computes a nonce's authentication tag: 16 bytes that only the service can compute.
-fn compute_tag(ctx: &Context<'_>, poll: &str, nonce_prefix: &str) -> String {
+fn compute_tag(ctx: &Context<'_>, poll: &PollId, nonce_prefix: &str) -> String {
     let mut tag = ctx.vault.keyed_digest("nonce", &[poll, nonce_prefix]);
     tag.truncate(32);
     tag
 }
 
 /// Checks that a nonce was issued for this poll, has not expired and was not used. Writes nothing.
-pub(super) fn check_nonce(ctx: &mut Context<'_>, poll: &str, nonce: &str) -> Result<()> {
+pub(super) fn check_nonce(ctx: &mut Context<'_>, poll: &PollId, nonce: &str) -> Result<()> {
     let invalid = Error::Refused(Refusal::ChallengeWorthless);
     let Some((head, nonce_tag)) = nonce.split_at_checked(32).filter(|(_, tag)| tag.len() == 32)
     else {

@@ -6,6 +6,7 @@
 
 use std::collections::HashMap;
 
+use yepiao_store::ids::{CommunityId, OwnerId, PollId, RollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::language::Text;
@@ -25,15 +26,15 @@ use crate::voting::polls::Poll;
 use crate::voting::{log, opening};
 use crate::{Context, Fault, Refusal, Result};
 
-pub(crate) fn parse_holder_keys(voter: &Voter) -> Result<Vec<String>> {
+pub(crate) fn parse_holder_keys(voter: &Voter) -> Result<Vec<OwnerId>> {
     Ok(column::from_json("poll_voters.holders", &voter.holders)?)
 }
 
 /// The units that share one vote in a poll.
 pub(crate) struct Household {
-    community: String,
-    poll_id: String,
-    version: String,
+    community: CommunityId,
+    poll_id: PollId,
+    version: RollId,
     /// The unit that receives the slip comes first.
     units: Vec<UnitAddress>,
     /// The number on the voter list, once that has been made.
@@ -41,7 +42,7 @@ pub(crate) struct Household {
 }
 
 impl Household {
-    pub(crate) fn of_voter(ctx: &mut Context<'_>, community: &str, voter: &Voter) -> Result<Self> {
+    pub(crate) fn of_voter(ctx: &mut Context<'_>, community: &CommunityId, voter: &Voter) -> Result<Self> {
         let list = voter::find_voter_list(ctx.conn, &voter.poll_id)?
             .ok_or(Fault::Impossible("a voter of no list"))?;
         let mut units: Vec<UnitAddress> =
@@ -57,7 +58,7 @@ impl Household {
         })
     }
 
-    pub(crate) fn on_roll(poll: &Poll, version: &str, roll: &Roll, voter: &roll::Voter) -> Self {
+    pub(crate) fn on_roll(poll: &Poll, version: &RollId, roll: &Roll, voter: &roll::Voter) -> Self {
         let counting = Counting { parking_as_area: poll.rules.rules().parking_as_area.value };
         let mut units: Vec<&roll::Unit> =
             voter.units.iter().filter_map(|index| roll.units().get(*index)).collect();
@@ -94,8 +95,8 @@ impl Household {
         ctx: &mut Context<'_>,
         poll: &Poll,
         wanted: VoterCriteria<'_>,
-    ) -> Result<Vec<(Self, Vec<String>)>> {
-        let community = poll.row.community_id.as_str();
+    ) -> Result<Vec<(Self, Vec<OwnerId>)>> {
+        let community = &poll.row.community_id;
         let version = if poll.phase() < Phase::Announced {
             rolls::latest(ctx, community)?.map(|version| version.id)
         } else {
@@ -104,7 +105,7 @@ impl Household {
         let Some(version) = version else { return Ok(Vec::new()) };
 
         let (roll, keys) = lookup::load_voters(ctx, community, &version, &poll.extent, wanted)?;
-        let mut found: Vec<(Self, Vec<String>)> = Vec::new();
+        let mut found: Vec<(Self, Vec<OwnerId>)> = Vec::new();
         let mut homes = Vec::new();
         for voter in roll.voters() {
             let household = Self::on_roll(poll, &version, &roll, voter);
@@ -125,7 +126,7 @@ impl Household {
         poll: &Poll,
         home: &UnitAddress,
     ) -> Result<Option<Self>> {
-        let poll_id = poll.row.id.as_str();
+        let poll_id = &poll.row.id;
         if voter::find_voter_list(ctx.conn, poll_id)?.is_none() {
             return Ok(None);
         }
@@ -430,7 +431,7 @@ fn is_company(owner: &Owner) -> bool {
 
 pub(crate) fn load_expected_owners(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     voter: &Voter,
 ) -> Result<ExpectedOwners> {
     Household::of_voter(ctx, community, voter)?.load_expected_owners(ctx)
@@ -439,7 +440,7 @@ pub(crate) fn load_expected_owners(
 /// Whether anyone is known to be entitled to cast this voter's ballot.
 pub(crate) fn is_owner_known(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     voter: &Voter,
 ) -> Result<bool> {
     Ok(load_expected_owners(ctx, community, voter)?.check_known().is_ok())
@@ -448,21 +449,21 @@ pub(crate) fn is_owner_known(
 /// Call this before issuing anything to a voter. See [`ExpectedOwners::check_known`].
 pub(crate) fn check_owner_known(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     voter: &Voter,
 ) -> Result<()> {
     Ok(load_expected_owners(ctx, community, voter)?.check_known()?)
 }
 
 /// Call this before accepting a ballot or envelope. See [`ExpectedOwners::check_may_vote`].
-pub(crate) fn check_may_vote(ctx: &mut Context<'_>, community: &str, voter: &Voter) -> Result<()> {
+pub(crate) fn check_may_vote(ctx: &mut Context<'_>, community: &CommunityId, voter: &Voter) -> Result<()> {
     Ok(load_expected_owners(ctx, community, voter)?.check_may_vote()?)
 }
 
 /// See [`ExpectedOwners::describe_change`].
 pub(crate) fn describe_change(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     voter: &Voter,
 ) -> Result<Option<Text<String>>> {
     Ok(load_expected_owners(ctx, community, voter)?.describe_change())
@@ -471,7 +472,7 @@ pub(crate) fn describe_change(
 /// Refuses an identification level that cannot be used for this voter.
 pub(crate) fn check_level_usable(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     voter: &Voter,
     level: Identification,
 ) -> Result<()> {

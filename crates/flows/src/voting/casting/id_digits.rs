@@ -2,6 +2,7 @@
 //! later open no ballot, because one staff member can add them.
 
 use subtle::ConstantTimeEq as _;
+use yepiao_store::ids::CommunityId;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::name;
 use yepiao_election::roll::UnitAddress;
@@ -12,7 +13,7 @@ use crate::owners::rolls::{self, Owner, Unit};
 use crate::voting::casting::holders::parse_holder_keys;
 use crate::{Context, Fault, Result};
 
-fn load_home_unit(ctx: &mut Context<'_>, community: &str, voter: &Voter) -> Result<Unit> {
+fn load_home_unit(ctx: &mut Context<'_>, community: &CommunityId, voter: &Voter) -> Result<Unit> {
     let list = voter::find_voter_list(ctx.conn, &voter.poll_id)?
         .ok_or(Fault::Impossible("a voter of no list"))?;
     let Voter { building, stair, room, .. } = voter;
@@ -22,7 +23,7 @@ fn load_home_unit(ctx: &mut Context<'_>, community: &str, voter: &Voter) -> Resu
 }
 
 /// Loads the voter's living right holders from the unit to which the slip is delivered.
-fn load_holders(ctx: &mut Context<'_>, community: &str, voter: &Voter) -> Result<Vec<Owner>> {
+fn load_holders(ctx: &mut Context<'_>, community: &CommunityId, voter: &Voter) -> Result<Vec<Owner>> {
     let holder_keys = parse_holder_keys(voter)?;
     let Unit { address, content } = load_home_unit(ctx, community, voter)?;
     let holders = content
@@ -45,7 +46,7 @@ fn normalise_last_four(input: &str) -> Zeroizing<String> {
 /// Whether `typed` matches the last four characters of any right holder's ID number.
 pub(super) fn matches_last_four(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     voter: &Voter,
     typed: &str,
 ) -> Result<bool> {
@@ -63,7 +64,7 @@ pub(super) fn matches_last_four(
 /// number.
 pub(super) fn matches_any_holder(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     voter: &Voter,
     typed_name: &str,
     last_four: &str,
@@ -80,6 +81,6 @@ pub(super) fn matches_any_holder(
 
 /// Whether the frozen roll has the last four characters of an ID number for any of the voter's
 /// right holders.
-pub(crate) fn has_last_four(ctx: &mut Context<'_>, community: &str, voter: &Voter) -> Result<bool> {
+pub(crate) fn has_last_four(ctx: &mut Context<'_>, community: &CommunityId, voter: &Voter) -> Result<bool> {
     Ok(load_holders(ctx, community, voter)?.iter().any(|owner| owner.last_four().is_some()))
 }

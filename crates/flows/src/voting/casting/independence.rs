@@ -2,6 +2,7 @@
 
 use std::collections::hash_map::{Entry, HashMap};
 
+use yepiao_store::ids::AccountId;
 use yepiao_store::owners::identity_check::CheckRow;
 
 use crate::accounts::history::Histories;
@@ -40,9 +41,9 @@ pub(crate) fn check_independent(
 /// Checks with the same key have the same person behind them.
 #[derive(PartialEq, Eq, Hash)]
 struct WitnessKey {
-    account: String,
+    account: AccountId,
     earlier_events: usize,
-    reset_by: Option<String>,
+    reset_by: Option<AccountId>,
 }
 
 /// Applies the rules for witnesses to any number of voters, loading each staff member only once.
@@ -50,7 +51,7 @@ pub(super) struct WitnessRules<'p> {
     poll: &'p Poll,
     slips: SlipHandlers,
     histories: Histories,
-    handlers: HashMap<String, Person>,
+    handlers: HashMap<AccountId, Person>,
     /// `None` for a witness who has a conflict of interest.
     witnesses: HashMap<WitnessKey, Option<Person>>,
 }

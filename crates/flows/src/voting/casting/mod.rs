@@ -41,6 +41,7 @@ use std::sync::Arc;
 
 pub use challenge::{Challenge, create_challenge};
 pub(crate) use notify::notify_voters;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::channels::line;
@@ -64,8 +65,8 @@ const POLL_BYTES: usize = 48 << 10;
 
 /// The data needed to cast ballots in a poll that is or was open. Loaded once and cached.
 pub struct CastingPoll {
-    pub community: String,
-    poll: String,
+    pub community: CommunityId,
+    poll: PollId,
     /// The contents of `opening.json`.
     opening: Opening,
     /// The election's parameters, from `election.json`.
@@ -84,7 +85,7 @@ pub struct CastingPoll {
 }
 
 impl CastingPoll {
-    pub fn poll_id(&self) -> &str {
+    pub const fn poll_id(&self) -> &PollId {
         &self.poll
     }
 
@@ -103,7 +104,7 @@ impl Cached for CastingPoll {
 
 /// Loads a poll for casting and for the public view of its log. Fails with [`Refusal::NotOpenYet`]
 /// if the poll is only announced, and with [`Error::NotFound`] if it is not announced yet.
-pub fn load(ctx: &mut Context<'_>, id: &str) -> Result<CastingPoll> {
+pub fn load(ctx: &mut Context<'_>, id: &PollId) -> Result<CastingPoll> {
     let (poll, community) = polls::load_public(ctx, id)?;
     check_opened(&poll)?;
     build_casting_poll(ctx, &poll, community.id)
@@ -112,7 +113,7 @@ pub fn load(ctx: &mut Context<'_>, id: &str) -> Result<CastingPoll> {
 /// Loads a poll that is or was open, for its community's staff. Unlike [`load`], it skips the voter
 /// list, which is slow to read in a large poll. Returns [`Error::NotFound`] for another community's
 /// poll.
-fn load_opened_poll(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<Poll> {
+fn load_opened_poll(ctx: &mut Context<'_>, access: &CommunityAccess, id: &PollId) -> Result<Poll> {
     let poll = polls::load(ctx, access, id)?;
     if poll.row.public_since.is_none() {
         return Err(Error::NotFound);
@@ -133,7 +134,7 @@ fn check_opened(poll: &Poll) -> Result<()> {
 fn build_casting_poll(
     ctx: &mut Context<'_>,
     poll: &Poll,
-    community: String,
+    community: CommunityId,
 ) -> Result<CastingPoll> {
     let ParsedOpening { opening, election, rules, .. } = opening::load_active_opening(ctx, poll)?;
     let (_, area_credentials) = opening::load_credentials(ctx, &poll.row.id)?;
@@ -161,14 +162,14 @@ fn build_casting_poll(
 
 /// Derives the secret used to hash a poll's serials, so that they cannot be guessed from the
 /// record.
-fn derive_serial_secret(ctx: &Context<'_>, poll: &str) -> Result<[u8; 32]> {
+fn derive_serial_secret(ctx: &Context<'_>, poll: &PollId) -> Result<[u8; 32]> {
     let digest: Digest =
         ctx.vault.keyed_digest("serials", &[poll]).parse().or_fault("invalid digest")?;
     Ok(digest.0)
 }
 
 /// Digest of a paper ballot's serial, as it appears in the record.
-pub(crate) fn serial_digest(ctx: &mut Context<'_>, poll: &str, serial: &str) -> Result<Digest> {
+pub(crate) fn serial_digest(ctx: &mut Context<'_>, poll: &PollId, serial: &str) -> Result<Digest> {
     let secret = derive_serial_secret(ctx, poll)?;
     // Read φ from the log's row. In the opening's row, SQLite would have to read megabytes of
     // credentials to reach it.

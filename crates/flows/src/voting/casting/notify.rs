@@ -8,6 +8,7 @@
 
 use std::collections::HashSet;
 
+use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_assembly::message::kind::Kind;
 use yepiao_store::Millis;
 use yepiao_store::voting::voter::Voter;
@@ -32,7 +33,7 @@ enum Destination {
 /// Sends a message of this kind to each of these voters.
 pub(crate) fn notify_voters(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     voters: &[&Voter],
     kind: Kind,
 ) -> Result<()> {
@@ -46,7 +47,7 @@ pub(crate) fn notify_voters(
 /// reminder together.
 pub(super) fn remind_voters(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     voters: &[&Voter],
     ends: Option<Millis>,
 ) -> Result<()> {
@@ -62,7 +63,7 @@ pub(super) fn remind_voters(
 /// Whether the voter has a known phone number that can receive SMS.
 pub(super) fn can_receive_sms(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     voter: &Voter,
 ) -> Result<bool> {
     Ok(matches!(find_destinations(ctx, community, &[voter])?.as_slice(), [Destination::Number(_)]))
@@ -70,7 +71,7 @@ pub(super) fn can_receive_sms(
 
 fn queue_messages<'d>(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     destinations: impl Iterator<Item = &'d Destination>,
     build_message: impl Fn(Option<&str>) -> NewMessage<'_>,
 ) -> Result<()> {
@@ -85,7 +86,7 @@ fn queue_messages<'d>(
 
 fn find_destinations(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     voters: &[&Voter],
 ) -> Result<Vec<Destination>> {
     let mut destinations = Vec::with_capacity(voters.len());
@@ -110,7 +111,7 @@ fn find_destinations(
         return Ok(destinations);
     }
 
-    let holders: Vec<String> =
+    let holders: Vec<OwnerId> =
         voters_without_number.iter().flat_map(|(_, holders)| holders.iter().cloned()).collect();
     let phones_by_holder = rolls::load_sms_numbers(ctx, community, &holders)?;
     phones_by_holder

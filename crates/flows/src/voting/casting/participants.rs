@@ -9,6 +9,7 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
+use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_election::extract::Extract;
 use yepiao_election::log::note::NoteSigner;
@@ -39,7 +40,7 @@ pub struct Participants {
 
 /// Returns the participation list. Fails with [`Refusal::NotPublished`] before the result is
 /// published, and with [`Refusal::ParticipantsTakenDown`] once the result is final.
-pub fn load_participation_list(ctx: &mut Context<'_>, id: &str) -> Result<Participants> {
+pub fn load_participation_list(ctx: &mut Context<'_>, id: &PollId) -> Result<Participants> {
     let (poll, _) = polls::load_public(ctx, id)?;
     match (poll.phase(), poll.course.result()) {
         (Phase::Published, Some(result)) => {
@@ -67,7 +68,7 @@ pub fn load_participation_list(ctx: &mut Context<'_>, id: &str) -> Result<Partic
 /// Returns a voter's signed proof of participation (参加证明). It reveals no more than the
 /// participation list and is public for the same period. Fails with [`Error::NotFound`] if the
 /// voter is not on the list.
-pub fn load_public_extract(ctx: &mut Context<'_>, id: &str, number: u32) -> Result<String> {
+pub fn load_public_extract(ctx: &mut Context<'_>, id: &PollId, number: u32) -> Result<String> {
     let participants = load_participation_list(ctx, id)?;
     let voter = participants
         .list
@@ -97,7 +98,7 @@ pub(super) fn sign_extract(
         return Ok(None);
     };
 
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let cache = ctx.cache;
     check_may_sign(ctx, id)?;
     let signer = cache.get_or_load(&result.digest.to_string(), || {
@@ -121,7 +122,7 @@ pub(super) fn sign_extract(
 }
 
 /// The numbers of the voters who took part.
-pub(crate) fn participant_numbers(ctx: &mut Context<'_>, id: &str) -> Result<HashSet<i64>> {
+pub(crate) fn participant_numbers(ctx: &mut Context<'_>, id: &PollId) -> Result<HashSet<i64>> {
     let used_credentials = voted_credentials(ctx, id)?;
     let credentials = voter::credentials(ctx.conn, id)?.into_iter();
     Ok(credentials

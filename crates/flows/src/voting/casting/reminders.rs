@@ -6,6 +6,7 @@
 
 use std::collections::BTreeMap;
 
+use yepiao_store::ids::PollId;
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_assembly::message::quiet::{self, Purpose};
 use yepiao_election::time::DAY_MS;
@@ -91,8 +92,8 @@ pub fn request_reminder(
 }
 
 /// Returns one batch of voters whose reminders are due, grouped by poll.
-pub fn list_due(ctx: &mut Context<'_>) -> Result<BTreeMap<String, Vec<i64>>> {
-    let mut due: BTreeMap<String, Vec<i64>> = BTreeMap::new();
+pub fn list_due(ctx: &mut Context<'_>) -> Result<BTreeMap<PollId, Vec<i64>>> {
+    let mut due: BTreeMap<PollId, Vec<i64>> = BTreeMap::new();
     for (poll, number) in reminder::list_due_reminders(ctx.conn, ctx.now, BATCH_SIZE)? {
         due.entry(poll).or_default().push(number);
     }
@@ -103,7 +104,7 @@ pub fn list_due(ctx: &mut Context<'_>) -> Result<BTreeMap<String, Vec<i64>>> {
 ///
 /// They are also sent to voters who have already voted. Otherwise staff could request a reminder in
 /// somebody's name, and see in the list of messages whether that person has voted.
-pub fn send_due(ctx: &mut Context<'_>, poll: &str, numbers: &[i64]) -> Result<()> {
+pub fn send_due(ctx: &mut Context<'_>, poll: &PollId, numbers: &[i64]) -> Result<()> {
     let locked_poll = polls::lock_as_system(ctx, poll)?;
     let mut voters = Vec::new();
     for number in numbers {

@@ -25,6 +25,7 @@
 //! code, which states its purpose, and the confirmation of the ballot. An owner who receives
 //! neither would not receive a third message.
 
+use yepiao_store::ids::{CommunityId, PollId, SlipId};
 use yepiao_assembly::course::Phase;
 use yepiao_election::rules::Identification;
 use yepiao_election::serial::Serial;
@@ -48,7 +49,7 @@ use crate::{Context, Fault, Refusal, Result};
 const RELEASE_TTL_MS: Millis = 10 * 60_000;
 
 pub struct ReleasedCredential {
-    pub poll: String,
+    pub poll: PollId,
     /// The secret credential. In the link on a printed slip, this is the text between `#` and the
     /// serial.
     pub credential: Zeroizing<String>,
@@ -69,9 +70,9 @@ pub struct ReleaseInput<'t> {
 
 /// A slip sent by SMS, in an open poll.
 struct SentSlip {
-    slip: String,
+    slip: SlipId,
     poll: Poll,
-    community: String,
+    community: CommunityId,
     voter: Voter,
 }
 
@@ -176,7 +177,7 @@ fn check_last_four(
 /// credential.
 pub(super) fn consume_release_secret(
     ctx: &mut Context<'_>,
-    slip: &str,
+    slip: &SlipId,
     secret: &str,
 ) -> Result<bool> {
     Ok(release::consume(ctx.conn, &token::sha256_hex(secret), slip, ctx.now)?)

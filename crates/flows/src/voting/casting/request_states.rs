@@ -5,6 +5,7 @@
 //! request for any flat.
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{AccountId, CommunityId, DeliveryId, OwnerId, PollId, VoterRequestId};
 use yepiao_assembly::course::Phase;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::accounts::membership;
@@ -56,7 +57,7 @@ impl RequestState {
 
 /// A request as its owner sees it.
 pub struct RequestProgress {
-    pub poll: String,
+    pub poll: PollId,
     pub way: Way,
     pub state: RequestState,
     pub requested_at: Millis,
@@ -75,11 +76,11 @@ pub struct RequestProgress {
 /// different one for the same flat.
 #[derive(Serialize, Deserialize)]
 struct Ticket {
-    request: String,
+    request: VoterRequestId,
     way: Way,
 }
 
-fn ticket_scope(poll: &str) -> String {
+fn ticket_scope(poll: &PollId) -> String {
     format!("request|{poll}")
 }
 
@@ -131,7 +132,7 @@ fn load_state(ctx: &mut Context<'_>, poll: &Poll, row: &VoterRequest) -> Result<
         slips.iter().any(|slip| slip.id == record.slip_id && slip.void_at.is_none())
     });
 
-    let ids: Vec<&str> = records.iter().map(|record| record.id.as_str()).collect();
+    let ids: Vec<&DeliveryId> = records.iter().map(|record| &record.id).collect();
     let retractions = slip_delivery::retractions(ctx.conn, &ids)?;
     let delivery = records
         .iter()
@@ -155,16 +156,16 @@ pub(crate) fn find_promised_delivery(
 
 /// Returns the name of a canvasser who is assigned to this voter's building.
 fn find_canvasser(ctx: &mut Context<'_>, poll: &Poll, number: i64) -> Result<Option<String>> {
-    let community = poll.row.community_id.as_str();
-    let id = poll.row.id.as_str();
+    let community = &poll.row.community_id;
+    let id = &poll.row.id;
     let voter =
         voter::by_number(ctx.conn, id, number)?.ok_or(Fault::Impossible("a request of nobody"))?;
 
     let needs_appointment =
         poll_staff::assigned_roles(ctx.conn, community, id)?.contains(&Role::Canvasser);
     let appointments = poll_staff::page(ctx.conn, id, StaffCursor::START, i64::MAX)?;
-    let is_appointed = |account: &str| {
-        appointments.iter().any(|(row, _)| row.role == Role::Canvasser && row.account_id == account)
+    let is_appointed = |account: &AccountId| {
+        appointments.iter().any(|(row, _)| row.role == Role::Canvasser && row.account_id == *account)
     };
 
     let mut names = Vec::new();
@@ -210,8 +211,8 @@ fn load_progress(
 /// Returns a ticket for tracking a new request, along with the request's current status.
 pub fn issue_ticket(
     ctx: &mut Context<'_>,
-    poll: &str,
-    request: String,
+    poll: &PollId,
+    request: VoterRequestId,
     details: &RequestDetails,
 ) -> Result<(Zeroizing<String>, RequestProgress)> {
     let until = ctx.now.saturating_add(TICKET_TTL_MS);
@@ -221,7 +222,7 @@ pub fn issue_ticket(
     Ok((ticket, progress))
 }
 
-pub fn find_by_ticket(ctx: &mut Context<'_>, poll: &str, ticket: &str) -> Result<RequestProgress> {
+pub fn find_by_ticket(ctx: &mut Context<'_>, poll: &PollId, ticket: &str) -> Result<RequestProgress> {
     let ticket: Ticket =
         pass::read_pass(ctx, &ticket_scope(poll), ticket).map_err(|error| match error {
             Error::Refused(_) => Error::NotFound,
@@ -236,13 +237,13 @@ pub fn find_by_ticket(ctx: &mut Context<'_>, poll: &str, ticket: &str) -> Result
 /// final. Ownership comes from the frozen voter list, so someone who bought a flat later sees none.
 pub fn list_own(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     owner: &Owner,
 ) -> Result<Vec<RequestProgress>> {
     let mut own = Vec::new();
     for id in voter_request::list_polls(ctx.conn, community, &SHOWN_PHASES)? {
         for (number, holders) in voter_request::list_requesters(ctx.conn, &id, &owner.holder)? {
-            let holders: Vec<String> = column::from_json("poll_voters.holders", &holders)?;
+            let holders: Vec<OwnerId> = column::from_json("poll_voters.holders", &holders)?;
             if !holders.contains(&owner.holder)
                 || holders.iter().all(|holder| holder != owner.phone_holder())
             {

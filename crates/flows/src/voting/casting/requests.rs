@@ -8,6 +8,7 @@
 //! somebody marks it as done, or voting ends. Casting a vote closes none: the staff would learn who
 //! has voted by watching which requests disappear.
 
+use yepiao_store::ids::{PollId, VoterRequestId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::message::set::Decision;
 use yepiao_election::log::opening::Maker;
@@ -101,7 +102,7 @@ impl From<RequestKind> for RequestDetails {
 
 /// A request that staff have not handled yet.
 pub struct PendingRequest {
-    pub id: String,
+    pub id: VoterRequestId,
     /// The voter's number.
     pub number: i64,
     /// The address to which the voter's slip is delivered.
@@ -168,7 +169,7 @@ pub fn create_with_slip(
     poll: &CastingPoll,
     secret: &str,
     details: &RequestDetails,
-) -> Result<String> {
+) -> Result<VoterRequestId> {
     let session = session::load_active_session(ctx, poll, secret)?;
     save_request(ctx, poll.poll_id(), session.number, details, true)
 }
@@ -176,10 +177,10 @@ pub fn create_with_slip(
 /// Records a request for the home at an address, in any format, and returns its id.
 pub fn create_by_address(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     address: &UnitAddress,
     details: &RequestDetails,
-) -> Result<String> {
+) -> Result<VoterRequestId> {
     for (field, text) in
         [("building", &address.building), ("stair", &address.stair), ("room", &address.room)]
     {
@@ -206,11 +207,11 @@ pub fn create_by_address(
 
 fn save_request(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     number: i64,
     details: &RequestDetails,
     with_slip: bool,
-) -> Result<String> {
+) -> Result<VoterRequestId> {
     // Lock the poll, so that concurrent requests run one after another and the second one sees the
     // first.
     let locked_poll = polls::lock_as_system(ctx, poll)?;
@@ -273,7 +274,7 @@ pub(crate) enum Audience {
 pub(crate) fn end(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
+    poll: &PollId,
     number: i64,
     kind: RequestKind,
     audience: Audience,
@@ -305,7 +306,7 @@ pub(crate) fn end(
 /// if it was made after the visit.
 pub(crate) fn close_after_visit(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     number: i64,
     kind: RequestKind,
     visited_at: Millis,
@@ -320,7 +321,7 @@ pub(crate) fn close_after_visit(
 /// Reopens the request that was closed by a mistaken record made at `recorded_at`.
 pub(crate) fn reopen(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     number: i64,
     kind: RequestKind,
     recorded_at: Millis,
@@ -376,8 +377,8 @@ pub fn list(
 pub(super) fn load(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
-    id: &str,
+    poll: &PollId,
+    id: &VoterRequestId,
 ) -> Result<VoterRequest> {
     let row = voter_request::by_id(ctx.conn, poll, id)?.ok_or(Error::NotFound)?;
     let voter = voter::by_number(ctx.conn, poll, row.number)?
@@ -390,9 +391,9 @@ pub fn mark_done(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-    id: &str,
+    id: &VoterRequestId,
 ) -> Result<()> {
-    let poll = poll.row.id.as_str();
+    let poll = &poll.row.id;
     let row = load(ctx, access, poll, id)?;
     if row.ended_at.is_some() {
         return Ok(());

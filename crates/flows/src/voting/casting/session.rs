@@ -3,6 +3,7 @@
 //! the second factor has already been checked.
 
 use rand_core::Rng as _;
+use yepiao_store::ids::{CastSessionId, SlipId};
 use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
 use yepiao_crypto::proof::Proof;
@@ -118,10 +119,10 @@ fn find_current_ballot(
 /// A voter whose identity was confirmed. The session token is built from this data.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct IdentifiedVoter {
-    pub session: String,
+    pub session: CastSessionId,
     /// The public credential.
     pub credential: String,
-    pub slip: String,
+    pub slip: SlipId,
     pub level: Identification,
     /// The deadline for renewing the session.
     pub renew_until: Millis,
@@ -214,7 +215,7 @@ pub fn begin(
     };
 
     let secret = token::generate(ctx.rng);
-    let id = token::sha256_hex(&secret);
+    let id = derive_session_id(&secret);
     let mut random = [0; 8];
     ctx.rng.fill_bytes(&mut random);
     let pairing = format!("{:04}", u64::from_be_bytes(random).rem_euclid(10_000));
@@ -281,6 +282,10 @@ pub fn begin(
     })
 }
 
+fn derive_session_id(secret: &str) -> CastSessionId {
+    CastSessionId::new(token::sha256_hex(secret))
+}
+
 fn load_voter(ctx: &mut Context<'_>, poll: &CastingPoll, number: i64) -> Result<Voter> {
     Ok(voter::by_number(ctx.conn, poll.poll_id(), number)?
         .ok_or(Fault::Impossible("a slip of nobody"))?)
@@ -295,7 +300,7 @@ fn owns_credential(
     Ok(load_voter(ctx, poll, number)?.point.as_deref() == Some(credential))
 }
 
-pub(super) fn pairing_digest(ctx: &Context<'_>, session: &str, pairing: &str) -> String {
+pub(super) fn pairing_digest(ctx: &Context<'_>, session: &CastSessionId, pairing: &str) -> String {
     ctx.vault.keyed_digest("pairing", &[session, pairing])
 }
 
@@ -305,8 +310,8 @@ pub(super) fn load_active_session(
     poll: &CastingPoll,
     secret: &str,
 ) -> Result<CastSession> {
-    let row = cast_session::by_id(ctx.conn, &token::sha256_hex(secret))?;
-    let row = row.filter(|row| row.poll_id == poll.poll_id() && row.expires_at > ctx.now);
+    let row = cast_session::by_id(ctx.conn, &derive_session_id(secret))?;
+    let row = row.filter(|row| row.poll_id == *poll.poll_id() && row.expires_at > ctx.now);
     let session = row.ok_or(Refusal::CastSessionEnded)?;
     if slip::voided_ids(ctx.conn, &[&session.slip_id])?.is_empty() {
         Ok(session)

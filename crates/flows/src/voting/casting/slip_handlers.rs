@@ -7,6 +7,7 @@
 
 use std::collections::{BTreeSet, HashMap};
 
+use yepiao_store::ids::{AccountId, PollId};
 use yepiao_store::Millis;
 use yepiao_store::voting::slip::{self, Slip};
 use yepiao_store::voting::slip_delivery::{self, Delivery};
@@ -41,12 +42,12 @@ impl Trail {
 
 pub(super) struct SlipHandlers {
     /// Exports are recorded per poll, so they count for all voters.
-    exporters: Vec<String>,
+    exporters: Vec<AccountId>,
     trails: HashMap<i64, Trail>,
 }
 
 impl SlipHandlers {
-    pub(super) fn load(ctx: &mut Context<'_>, poll: &str, voters: &[i64]) -> Result<Self> {
+    pub(super) fn load(ctx: &mut Context<'_>, poll: &PollId, voters: &[i64]) -> Result<Self> {
         let mut trails: HashMap<i64, Trail> = HashMap::new();
         for row in slip::list_by_voters(ctx.conn, poll, voters)? {
             trails.entry(row.number).or_default().slips.push(row);
@@ -61,8 +62,8 @@ impl SlipHandlers {
     }
 
     /// Lists the accounts for one of the loaded voters, or those that count for every voter.
-    pub(super) fn list(&self, voter: Option<i64>) -> BTreeSet<&String> {
-        let mut accounts: BTreeSet<&String> = self.exporters.iter().collect();
+    pub(super) fn list(&self, voter: Option<i64>) -> BTreeSet<&AccountId> {
+        let mut accounts: BTreeSet<&AccountId> = self.exporters.iter().collect();
         if let Some(trail) = voter.and_then(|number| self.trails.get(&number)) {
             let carried = trail.visits.iter().filter(|visit| trail.was_carried_on(visit));
             accounts.extend(carried.map(|visit| &visit.visited_by));

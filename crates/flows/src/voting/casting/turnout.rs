@@ -5,6 +5,7 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use jiff::civil::Date;
+use yepiao_store::ids::PollId;
 use yepiao_election::log::leaf::{Entry, Leaf};
 use yepiao_election::rules::LiveTurnout;
 use yepiao_election::weight::Weight;
@@ -49,7 +50,7 @@ impl Turnout {
 }
 
 /// Credentials of the voters who took part.
-pub(crate) fn voted_credentials(ctx: &mut Context<'_>, poll: &str) -> Result<HashSet<String>> {
+pub(crate) fn voted_credentials(ctx: &mut Context<'_>, poll: &PollId) -> Result<HashSet<String>> {
     Ok(log::voted_credentials(ctx.conn, poll)?.into_iter().collect())
 }
 
@@ -69,7 +70,7 @@ pub fn public_turnout(
 /// Returns the turnout of the whole poll, for staff. It reads two stored totals. The total of all
 /// voters is saved when the list is frozen, and the total of participants is updated by the log
 /// writer.
-pub fn total(ctx: &mut Context<'_>, poll: &str) -> Result<Turnout> {
+pub fn total(ctx: &mut Context<'_>, poll: &PollId) -> Result<Turnout> {
     let weight = |people: i64, area: i64| {
         Ok::<_, Error>(Weight { people: u64::try_from(people)?, area: u64::try_from(area)? })
     };
@@ -85,7 +86,7 @@ pub fn total(ctx: &mut Context<'_>, poll: &str) -> Result<Turnout> {
 pub fn by_stair(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
+    poll: &PollId,
 ) -> Result<BTreeMap<(String, String), StairTurnout>> {
     load_opened_poll(ctx, access, poll)?;
     let voted = voted_credentials(ctx, poll)?;
@@ -117,7 +118,7 @@ pub struct DailyTurnout {
 pub fn daily_turnout(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
+    poll: &PollId,
 ) -> Result<DailyTurnout> {
     load_opened_poll(ctx, access, poll)?;
     let community = communities::get(ctx, access)?;
@@ -169,7 +170,7 @@ fn leaf_time(leaf: &Leaf) -> Result<Millis, Fault> {
 /// leaves of the log.
 fn first_vote_times(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     size: i64,
 ) -> Result<HashMap<String, Millis>> {
     let mut votes = BTreeMap::new();

@@ -24,7 +24,7 @@ pub fn void(
     number: i64,
     reason: &str,
 ) -> Result<u64> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let reason = fields::line("reason", reason, MAX_REASON_LEN)?;
     let row = voter::by_number(ctx.conn, id, number)?.ok_or(Error::NotFound)?;
     let credential = row.point.clone().ok_or(Refusal::NothingToVoid)?;

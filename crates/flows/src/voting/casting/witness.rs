@@ -5,6 +5,7 @@
 //! digits are returned as `Ok(Err(_))`, so that the transaction commits the attempt count.
 
 use subtle::ConstantTimeEq as _;
+use yepiao_store::ids::{PollId, SlipId};
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::rules::Identification;
@@ -27,7 +28,7 @@ use crate::{CommunityAccess, Context, Fault, Refusal, Result};
 pub fn look_up(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
+    poll: &PollId,
     serial: &str,
     pairing: &str,
 ) -> Result<Result<(UnitAddress, ExpectedOwners), Refusal>> {
@@ -49,7 +50,7 @@ pub fn look_up(
 pub fn confirm(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
+    poll: &PollId,
     serial: &str,
     pairing: &str,
 ) -> Result<Result<(), Refusal>> {
@@ -67,7 +68,7 @@ pub fn confirm(
 
 struct Attestation {
     voter: Voter,
-    slip_id: String,
+    slip_id: SlipId,
     witness: Person,
 }
 
@@ -76,7 +77,7 @@ struct Attestation {
 fn find_voter(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
+    poll: &PollId,
     serial: &str,
 ) -> Result<Attestation> {
     let opened_poll = load_opened_poll(ctx, access, poll)?;
@@ -106,7 +107,7 @@ fn find_voter(
 /// Finds the waiting session that shows these digits, and counts the attempt.
 fn find_session(
     ctx: &mut Context<'_>,
-    slip_id: &str,
+    slip_id: &SlipId,
     pairing: &str,
 ) -> Result<Result<CastSession, Refusal>> {
     let sessions = cast_session::list_unconfirmed(ctx.conn, slip_id, ctx.now)?;

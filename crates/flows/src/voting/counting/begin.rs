@@ -1,6 +1,7 @@
 //! Finds the next step of each poll's count. Starts the count once the count sheet of the paper
 //! ballots is in the log.
 
+use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_crypto::hash::Digest;
 use yepiao_store::voting::count::{self, DueCount};
@@ -27,7 +28,7 @@ pub enum Step {
 /// A step that can be done now.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct DueStep {
-    pub poll: String,
+    pub poll: PollId,
     pub step: Step,
 }
 
@@ -48,14 +49,14 @@ pub fn list_due_steps(ctx: &mut Context<'_>) -> Result<Vec<DueStep>> {
 }
 
 /// Loads a poll that is closed but not counted; `None` if it is in another state.
-pub(super) fn load_closed_poll(ctx: &mut Context<'_>, id: &str) -> Result<Option<Poll>> {
+pub(super) fn load_closed_poll(ctx: &mut Context<'_>, id: &PollId) -> Result<Option<Poll>> {
     let poll = polls::load_as_system(ctx, id)?;
     Ok((poll.phase() == Phase::Closed).then_some(poll))
 }
 
 /// Starts the count once the paper count sheet is in the log. If no paper ballots were returned,
 /// this function logs the sheet first. Returns whether the count was started.
-pub fn begin(ctx: &mut Context<'_>, id: &str) -> Result<bool> {
+pub fn begin(ctx: &mut Context<'_>, id: &PollId) -> Result<bool> {
     let poll = polls::lock_as_system(ctx, id)?;
     if poll.phase() != Phase::Closed || count::find(ctx.conn, id)?.is_some() {
         return Ok(false);

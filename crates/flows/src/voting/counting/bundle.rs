@@ -3,6 +3,7 @@
 
 use std::io::{self, BufWriter, Read, Seek, SeekFrom, Write};
 
+use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::archive::{SetupFiles, Writer};
@@ -70,7 +71,7 @@ pub enum RecordStage {
 /// [`crate::Error::NotFound`] if it is not public.
 pub fn current_record_stage(
     ctx: &mut Context<'_>,
-    id: &str,
+    id: &PollId,
     edition: Edition,
 ) -> Result<RecordStage> {
     let (poll, _) = polls::load_public(ctx, id)?;
@@ -121,7 +122,7 @@ pub(super) struct CorrectedFiles {
 /// Writes a poll's record at its current stage. It does not change the database.
 pub fn write_record<F: Read + Write + Seek>(
     ctx: &mut Context<'_>,
-    id: &str,
+    id: &PollId,
     edition: Edition,
     files: OutputFiles<F>,
 ) -> Result<OutputFiles<F>> {
@@ -215,7 +216,7 @@ pub(super) fn build_closing(ctx: &mut Context<'_>, row: &Count) -> Result<Vec<u8
 }
 
 /// The trustees' shares, ordered by trustee number.
-pub(super) fn load_shares(ctx: &mut Context<'_>, id: &str) -> Result<Vec<Contribution>> {
+pub(super) fn load_shares(ctx: &mut Context<'_>, id: &PollId) -> Result<Vec<Contribution>> {
     let rows = count::shares(ctx.conn, id)?.into_iter();
     let parsed =
         rows.map(|row| Contribution::parse(row.text.as_bytes()).or_corrupt("trustee_shares.share"));
@@ -366,7 +367,7 @@ pub(super) fn write<F: Read + Write + Seek>(
 
 fn sign_certificate(
     ctx: &mut Context<'_>,
-    id: &str,
+    id: &PollId,
     sources: Sources<'_>,
     package: &Agenda,
     strikes: &[Strike],

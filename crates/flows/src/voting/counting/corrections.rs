@@ -1,5 +1,6 @@
 //! Supersedes a signed tally. The log, the archives and the decrypted totals stay as they are.
 
+use yepiao_store::ids::PollId;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::package::Agenda;
 use yepiao_election::paper::Sheet;
@@ -29,7 +30,7 @@ pub(super) fn parse_corrections(outcome: &Outcome) -> Result<Vec<Correction>> {
 }
 
 /// Lists the rulings that changed a poll's signed tally, oldest first.
-pub(crate) fn list_corrections(ctx: &mut Context<'_>, poll: &str) -> Result<Vec<Correction>> {
+pub(crate) fn list_corrections(ctx: &mut Context<'_>, poll: &PollId) -> Result<Vec<Correction>> {
     count::outcome(ctx.conn, poll)?.as_ref().map_or(Ok(Vec::new()), parse_corrections)
 }
 
@@ -58,7 +59,7 @@ pub(crate) fn add_correction(
     poll: &Poll,
     correction: Correction,
 ) -> Result<Digest> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     log::check_may_sign(ctx, id)?;
     let outcome = count::outcome(ctx.conn, id)?.ok_or(Refusal::NotCounted)?;
     let mut corrections = parse_corrections(&outcome)?;
@@ -100,7 +101,7 @@ pub(crate) fn add_correction(
 /// been corrected again in the meantime.
 pub fn save_corrected_record(
     ctx: &mut Context<'_>,
-    id: &str,
+    id: &PollId,
     stage: RecordStage,
     record: Digest,
 ) -> Result<bool> {

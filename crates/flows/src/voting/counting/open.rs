@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::io::{self, Read, Seek, Write};
 
+use yepiao_store::ids::PollId;
 use yepiao_assembly::course;
 use yepiao_crypto::hash::{Digest, Hasher};
 use yepiao_election::json::to_canonical;
@@ -36,7 +37,7 @@ pub struct DecryptedResult<F> {
 /// database. It is as slow as a full audit.
 pub fn decrypt_result<F>(
     ctx: &mut Context<'_>,
-    id: &str,
+    id: &PollId,
     files: OutputFiles<F>,
 ) -> Result<Option<DecryptedResult<F>>>
 where
@@ -168,7 +169,7 @@ impl Write for HashWriter {
 /// this call did it.
 pub fn save_result<F>(
     ctx: &mut Context<'_>,
-    id: &str,
+    id: &PollId,
     result: &DecryptedResult<F>,
 ) -> Result<bool> {
     polls::lock_as_system(ctx, id)?;

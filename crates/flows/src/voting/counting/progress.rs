@@ -1,6 +1,7 @@
 //! Public progress and result of a count.
 
 use serde_json::Value;
+use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::jws::{self, Purpose};
@@ -29,7 +30,7 @@ pub struct TrusteeProgress {
 
 #[derive(Debug)]
 pub struct Progress {
-    pub poll: String,
+    pub poll: PollId,
     pub title: String,
     /// The poll's state.
     pub phase: Phase,
@@ -42,7 +43,7 @@ pub struct Progress {
 }
 
 /// Progress of the count of a public poll.
-pub fn progress(ctx: &mut Context<'_>, id: &str) -> Result<Progress> {
+pub fn progress(ctx: &mut Context<'_>, id: &PollId) -> Result<Progress> {
     let (poll, _) = polls::load_public(ctx, id)?;
     load_progress(ctx, &poll)
 }
@@ -102,12 +103,12 @@ pub struct CertifiedResult {
 
 /// Returns the current result of a public poll. Fails with [`Refusal::NotCounted`] if there is no
 /// result yet.
-pub fn certified_result(ctx: &mut Context<'_>, id: &str) -> Result<CertifiedResult> {
+pub fn certified_result(ctx: &mut Context<'_>, id: &PollId) -> Result<CertifiedResult> {
     load_result(ctx, id, Edition::Current)
 }
 
 /// Like [`certified_result`], but can also return the result as it was before any correction.
-pub fn load_result(ctx: &mut Context<'_>, id: &str, edition: Edition) -> Result<CertifiedResult> {
+pub fn load_result(ctx: &mut Context<'_>, id: &PollId, edition: Edition) -> Result<CertifiedResult> {
     let (poll, _) = polls::load_public(ctx, id)?;
     let outcome = count::outcome(ctx.conn, id)?.ok_or(Refusal::NotCounted)?;
     let current_digest = Digest::of(outcome.certificate.as_bytes());

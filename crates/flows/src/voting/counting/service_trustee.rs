@@ -12,7 +12,7 @@ use crate::{Context, Fault, Result, ResultExt as _};
 /// Does the trustee's part if the service holds the key. It runs in the transaction that stores the
 /// sums, so a restart cannot leave the count half signed.
 pub(super) fn sign_and_decrypt(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     if !service_key::is_held(ctx, id)? {
         return Ok(());
     }
@@ -21,7 +21,7 @@ pub(super) fn sign_and_decrypt(ctx: &mut Context<'_>, poll: &Poll) -> Result<()>
     // altered database. An error would make the background job add up the ballots again forever.
     if !ballot::page(ctx.conn, id, -1, 1)?.is_empty() {
         tracing::error!(
-            poll = id,
+            poll = id.as_str(),
             "this paper-only poll contains electronic ballots, so the service will not decrypt it"
         );
         return Ok(());

@@ -1,6 +1,7 @@
 //! Reads the data for a record from the database: the log entries that the record covers, the state
 //! that results from replaying them, and the ballots (one page at a time).
 
+use yepiao_store::ids::PollId;
 use yepiao_election::channels::line::{Line, minute};
 use yepiao_election::credential::CredentialList;
 use yepiao_election::log::replay::{History, Replay};
@@ -73,7 +74,7 @@ impl RecordSource {
         Ok(Self { poll, parsed_opening, credentials, area_credentials: area, leaves, history })
     }
 
-    pub(super) fn id(&self) -> &str {
+    pub(super) const fn id(&self) -> &PollId {
         &self.poll.row.id
     }
 

@@ -3,6 +3,7 @@
 
 use std::io::{self, Write};
 
+use yepiao_store::ids::PollId;
 use yepiao_crypto::elgamal::{Ciphertext, EncodedCiphertext};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::ballot::check::check_all;
@@ -93,7 +94,7 @@ pub(super) fn sum_ballots<W: Write>(
 /// Computes both encrypted sums of a closed poll whose paper count sheet is logged. Returns `None`
 /// if the poll is not at this step. It does not change the database, and takes a few milliseconds
 /// per ballot.
-pub fn tally(ctx: &mut Context<'_>, id: &str) -> Result<Option<Tally>> {
+pub fn tally(ctx: &mut Context<'_>, id: &PollId) -> Result<Option<Tally>> {
     let Some(poll) = load_closed_poll(ctx, id)? else { return Ok(None) };
     let log =
         rows::by_poll(ctx.conn, id)?.ok_or(Fault::Impossible("a closed poll without a log"))?;
@@ -128,7 +129,7 @@ fn tally_to_json(tally: &[Vec<Ciphertext>]) -> Result<String> {
 
 /// Stores the sums, so that the trustees can check and sign them. Returns false if they were not
 /// stored by this call.
-pub fn save_tally(ctx: &mut Context<'_>, id: &str, tally: &Tally) -> Result<bool> {
+pub fn save_tally(ctx: &mut Context<'_>, id: &PollId, tally: &Tally) -> Result<bool> {
     polls::lock_as_system(ctx, id)?;
     let Some(poll) = load_closed_poll(ctx, id)? else { return Ok(false) };
     if !count::save_tally(ctx.conn, id, tally, ctx.now)? {

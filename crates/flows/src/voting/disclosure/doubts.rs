@@ -3,6 +3,7 @@
 
 use std::collections::HashMap;
 
+use yepiao_store::ids::PollId;
 use yepiao_election::disclosure::{Doubt, Facts};
 use yepiao_election::weight::Weight;
 use yepiao_store::Millis;
@@ -34,7 +35,7 @@ struct VoterHistory {
 }
 
 pub(super) fn add_to_facts(ctx: &mut Context<'_>, poll: &Poll, facts: &mut Facts) -> Result<()> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let histories = load_histories(ctx, poll)?;
     if histories.is_empty() {
         return Ok(());
@@ -52,7 +53,7 @@ pub(super) fn add_to_facts(ctx: &mut Context<'_>, poll: &Poll, facts: &mut Facts
 
 /// Loads the history of each voter who could be in doubt, keyed by public credential.
 fn load_histories(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashMap<String, VoterHistory>> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let mut by_number: HashMap<i64, VoterHistory> = HashMap::new();
     for row in paper::all(ctx.conn, id)? {
         if let Some(number) = row.number {
@@ -95,7 +96,7 @@ fn load_histories(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashMap<String, 
 }
 
 impl VoterHistory {
-    fn find_doubt(&self, ctx: &mut Context<'_>, poll: &str) -> Result<Option<Doubt>> {
+    fn find_doubt(&self, ctx: &mut Context<'_>, poll: &PollId) -> Result<Option<Doubt>> {
         let Some(counted) = self.participation.as_ref().filter(|row| row.took_part()) else {
             return Ok(self.explain_missing_vote());
         };

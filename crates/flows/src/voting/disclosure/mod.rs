@@ -11,6 +11,7 @@ mod printed;
 mod short_periods;
 
 pub use printed::{PrintedDisclosure, load_printed};
+use yepiao_store::ids::PollId;
 use yepiao_election::certificate::Decision;
 use yepiao_election::disclosure::{Disclosure, Facts, Line};
 use yepiao_election::log::leaf::{Entry, Leaf, State};
@@ -65,7 +66,7 @@ fn describe_other_objections(ctx: &mut Context<'_>, poll: &Poll) -> Result<Optio
 
 /// Works out what these facts would mean for a poll's current result.
 pub(crate) fn assess(ctx: &mut Context<'_>, poll: &Poll, facts: Facts) -> Result<Disclosure> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let outcome = count::outcome(ctx.conn, id)?.ok_or(Refusal::NotCounted)?;
     let decision = Decision::read(&outcome.certificate).or_corrupt("results.certificate")?;
 
@@ -116,7 +117,7 @@ pub(crate) fn log_if_changed(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
 }
 
 /// Updates the facts after receipts of lost ballots were logged.
-pub(crate) fn log_lost_ballots(ctx: &mut Context<'_>, id: &str) -> Result<()> {
+pub(crate) fn log_lost_ballots(ctx: &mut Context<'_>, id: &PollId) -> Result<()> {
     if logs::by_poll(ctx.conn, id)?.is_none_or(|log| log.sheet_at.is_none()) {
         return Ok(());
     }

@@ -4,6 +4,7 @@
 //! A note stays the same when the owner votes again, so it reveals nothing that the chair does not
 //! already know.
 
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::english::describe_deadline;
 use yepiao_election::language::Text;
@@ -25,7 +26,7 @@ use crate::{Context, Error, Result, ResultExt as _};
 const SHOWN_PHASES: [Phase; 4] = [Phase::Open, Phase::Closed, Phase::Counted, Phase::Published];
 
 pub struct BallotNote {
-    pub poll: String,
+    pub poll: PollId,
     pub title: String,
     pub text: Text<String>,
 }
@@ -33,7 +34,7 @@ pub struct BallotNote {
 /// Lists the notes about an owner's `units` in all running polls.
 pub(crate) fn list_for_owner(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     owner: &Owner,
     units: &[&UnitAddress],
 ) -> Result<Vec<BallotNote>> {

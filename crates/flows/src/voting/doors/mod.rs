@@ -13,6 +13,7 @@ pub mod visits;
 use std::collections::{BTreeSet, HashMap};
 
 use visits::Outcome;
+use yepiao_store::ids::{AccountId, SlipId};
 use yepiao_assembly::course::Phase;
 use yepiao_store::Millis;
 use yepiao_store::accounts::account;
@@ -39,7 +40,7 @@ pub struct Household {
     /// Whether the household has been handed a paper ballot.
     pub has_paper: bool,
     /// The id of the valid printed slip.
-    pub slip: Option<String>,
+    pub slip: Option<SlipId>,
     /// The slip's serial. The serial of a replacement slip is hidden until voting ends, because
     /// somebody who has the lost slip could use it together with the new serial.
     pub serial: Option<String>,
@@ -126,10 +127,10 @@ fn load_households(
     let visits = visit::list_in_range(ctx.conn, id, first.number, last.number)?;
 
     let deliverers =
-        page.iter().filter_map(SlipSummary::delivery).map(|record| record.row.handed_by.as_str());
-    let account_ids: BTreeSet<&str> =
-        visits.iter().map(|row| row.visited_by.as_str()).chain(deliverers).collect();
-    let names: HashMap<String, String> =
+        page.iter().filter_map(SlipSummary::delivery).map(|record| &record.row.handed_by);
+    let account_ids: BTreeSet<&AccountId> =
+        visits.iter().map(|row| &row.visited_by).chain(deliverers).collect();
+    let names: HashMap<AccountId, String> =
         account::names(ctx.conn, &Vec::from_iter(account_ids))?.into_iter().collect();
 
     let numbers: Vec<i64> = page.iter().map(|summary| summary.number).collect();

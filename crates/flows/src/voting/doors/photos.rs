@@ -4,6 +4,7 @@
 //! the phone app enforces it. The service accepts a delivery without a photo, because the delivery
 //! has already happened. The register then shows that the photo is missing.
 
+use yepiao_store::ids::{CommunityId, VisitId};
 use yepiao_store::base::stored_bytes;
 use yepiao_store::voting::visit;
 pub use yepiao_store::voting::visit::PhotoRule;
@@ -44,8 +45,8 @@ pub fn set_rule(
 /// Encrypts a visit's photo and counts it against the community's storage quota.
 pub(super) fn seal(
     ctx: &mut Context<'_>,
-    community: &str,
-    visit: &str,
+    community: &CommunityId,
+    visit: &VisitId,
     photo: &SanitisedFile,
 ) -> Result<String> {
     room::check(ctx, community, photo.content().len(), Allowance::Staff)?;
@@ -63,7 +64,7 @@ pub fn open(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-    id: &str,
+    id: &VisitId,
 ) -> Result<Zeroizing<Vec<u8>>> {
     let row = visit::by_id(ctx.conn, id)?
         .filter(|row| row.poll_id == poll.row.id)
@@ -81,7 +82,7 @@ pub fn open(
 }
 
 /// Like [`open`], but the caller must already have checked the user's rights and logged the access.
-pub fn unseal(ctx: &mut Context<'_>, id: &str) -> Result<Zeroizing<Vec<u8>>> {
+pub fn unseal(ctx: &mut Context<'_>, id: &VisitId) -> Result<Zeroizing<Vec<u8>>> {
     let sealed = visit::photo(ctx.conn, id)?.ok_or(Error::NotFound)?;
     Ok(ctx.vault.open(StorageLocation(PHOTO_COLUMN, id), &sealed)?)
 }

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
+use yepiao_store::ids::AccountId;
 use yepiao_assembly::course::Phase;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::Millis;
@@ -49,7 +50,7 @@ pub struct RegisterRow {
 fn load_paper_handouts(
     ctx: &mut Context<'_>,
     poll: &Poll,
-) -> Result<HashMap<i64, (Millis, String)>> {
+) -> Result<HashMap<i64, (Millis, AccountId)>> {
     let papers = paper::all(ctx.conn, &poll.row.id)?.into_iter();
     Ok(papers.filter_map(|paper| paper.number.zip(paper.handed_at.zip(paper.handed_by))).collect())
 }
@@ -62,7 +63,7 @@ pub(crate) fn count_unreached_voters(
     poll: &Poll,
     buildings: Option<&[String]>,
 ) -> Result<usize> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let notices = DeliveryNotices::read(ctx, poll)?;
     let is_wanted =
         |voter: &VoterSummary| buildings.is_none_or(|names| names.contains(&voter.building));
@@ -173,8 +174,8 @@ pub fn read(
     let papers = load_paper_handouts(ctx, poll)?;
     let citations = hand_out_lists::load_citations(ctx, poll)?;
     let uncertain = list_uncertain_recipients(ctx, poll)?;
-    let accounts: BTreeSet<&str> = papers.values().map(|(_, account)| account.as_str()).collect();
-    let names: HashMap<String, String> =
+    let accounts: BTreeSet<&AccountId> = papers.values().map(|(_, account)| account).collect();
+    let names: HashMap<AccountId, String> =
         account::names(ctx.conn, &Vec::from_iter(accounts))?.into_iter().collect();
 
     audit::record_in_community(

@@ -35,7 +35,7 @@ impl DeliveryNotices {
         loop {
             let page = notices::page(ctx, poll, &after, 100)?;
             let Some(last) = page.last() else { return Ok(Self(flats)) };
-            after.clone_from(&last.row.id);
+            after = last.row.id.to_string();
 
             for notice in
                 page.iter().filter(|notice| notice.row.digest.is_some() && notice.is_delivery())

@@ -8,6 +8,7 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{DeliveryId, PollId, SlipId, VisitId};
 use yepiao_store::Millis;
 pub use yepiao_store::voting::visit::Outcome;
 use yepiao_store::voting::visit::{self as rows, Visit};
@@ -48,7 +49,7 @@ impl Recipient {
         self.signed_stub || self.signature.is_some()
     }
 
-    fn seal(&self, ctx: &mut Context<'_>, visit: &str) -> Result<String> {
+    fn seal(&self, ctx: &mut Context<'_>, visit: &VisitId) -> Result<String> {
         let line = |field, text: &Option<String>| {
             text.as_ref().map(|text| fields::line(field, text, MAX_NAME_LEN)).transpose()
         };
@@ -92,14 +93,14 @@ fn has_stroke(subpath: &str) -> bool {
 /// A visit to be recorded.
 pub struct VisitReport {
     /// The visit's id: 32 hexadecimal digits, generated on the phone.
-    pub id: String,
+    pub id: VisitId,
     /// The voter's number.
     pub number: i64,
     pub outcome: Outcome,
     /// The time of the visit, by the phone's clock.
     pub at: Millis,
     /// For a delivery: the slip's id.
-    pub slip: Option<String>,
+    pub slip: Option<SlipId>,
     /// For a delivery: the person who received the slip.
     pub recipient: Option<Recipient>,
     /// For [`Outcome::ComeBack`]: the time of the next visit.
@@ -215,7 +216,7 @@ fn record_delivery_if_missing(
     poll: &Poll,
     household: &Household,
     visit: &Visit,
-) -> Result<Option<String>> {
+) -> Result<Option<DeliveryId>> {
     let Some(method) = visit.outcome.delivery() else { return Ok(None) };
     // In a paper-only poll, a slip delivery would make the flat appear to have its ballot, even
     // though its ballot only counts once a teller records it.
@@ -244,7 +245,7 @@ pub fn withdraw(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-    visit: &str,
+    visit: &VisitId,
 ) -> Result<Household> {
     let id = &poll.row.id;
     let row =
@@ -253,7 +254,7 @@ pub fn withdraw(
     if row.visited_by != access.caller().account && !access.has_right(Right::Conduct) {
         return Err(Refusal::Forbidden.into());
     }
-    if household.visits.iter().all(|entry| entry.row.id != visit) {
+    if household.visits.iter().all(|entry| entry.row.id != *visit) {
         return Ok(household);
     }
 
@@ -267,12 +268,12 @@ pub fn withdraw(
         access,
         Action::VisitTakenBack,
         id,
-        &[("voter", row.number.into()), ("visit", visit.into())],
+        &[("voter", row.number.into()), ("visit", visit.as_str().into())],
     )?;
 
     let reminder_requests =
         household.visits.iter().filter(|entry| entry.outcome == Outcome::WantsReminder);
-    if reminder_requests.map(|entry| entry.row.id.as_str()).eq([visit]) {
+    if reminder_requests.map(|entry| &entry.row.id).eq([visit]) {
         reminder::cancel(ctx.conn, id, row.number)?;
     }
     if let Some(delivery) = &row.delivery_id {
@@ -288,7 +289,7 @@ pub fn withdraw_delivery(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-    delivery: &str,
+    delivery: &DeliveryId,
     reason: CorrectionReason,
 ) -> Result<()> {
     let number = deliveries::retract(ctx, access, poll, delivery, reason)?;
@@ -307,7 +308,7 @@ pub fn withdraw_delivery(
 pub(crate) fn pending_request_times(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
+    poll: &PollId,
 ) -> Result<Vec<Millis>> {
     let outcomes = [Outcome::WantsPaper, Outcome::WantsHelp, Outcome::RequestFulfilled];
     let latest: BTreeMap<i64, Visit> = rows::list_by_outcomes(ctx.conn, poll, &outcomes)?

@@ -16,6 +16,7 @@ pub use published::{Disclosure, list_disclosures};
 pub(crate) use published::{list_incidents, list_shown_names};
 pub use review::{Verdict, WaitingChange, list_reviews, list_waiting, review_change, review_claim};
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::{LateOwnerId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::spelling::name;
 use yepiao_election::roll::UnitAddress;
@@ -58,7 +59,7 @@ impl ChangeContent {
         names.extend_from_slice(&self.added);
     }
 
-    fn seal(&self, ctx: &mut Context<'_>, id: &str) -> Result<String> {
+    fn seal(&self, ctx: &mut Context<'_>, id: &LateOwnerId) -> Result<String> {
         Ok(ctx.vault.seal_json(ctx.rng, StorageLocation(OWNER_CHANGE_COLUMN, id), self)?)
     }
 }
@@ -91,14 +92,14 @@ impl OwnerChange {
 }
 
 pub(crate) fn find_claim(ctx: &mut Context<'_>, row: &LateOwner) -> Result<Option<Claim>> {
-    let Some(id) = row.claim_id.as_deref() else { return Ok(None) };
+    let Some(id) = row.claim_id.as_ref() else { return Ok(None) };
     Ok(claim::by_ids(ctx.conn, &[id])?.pop())
 }
 
 /// Lists the waiting and approved changes of these units. Each unit's oldest change comes first.
 pub(crate) fn list_for_units(
     ctx: &mut Context<'_>,
-    poll_id: &str,
+    poll_id: &PollId,
     units: &[UnitAddress],
 ) -> Result<Vec<OwnerChange>> {
     let rooms: BTreeSet<String> = units.iter().map(|unit| unit.room.clone()).collect();
@@ -112,7 +113,7 @@ pub(crate) fn list_for_units(
 /// Like [`list_for_units`], with a separate list for each unit.
 pub(crate) fn group_by_unit(
     ctx: &mut Context<'_>,
-    poll_id: &str,
+    poll_id: &PollId,
     units: &[UnitAddress],
 ) -> Result<HashMap<UnitAddress, Vec<OwnerChange>>> {
     let mut groups: HashMap<UnitAddress, Vec<OwnerChange>> = HashMap::new();

@@ -3,6 +3,7 @@
 
 use std::collections::HashMap;
 
+use yepiao_store::ids::{AccountId, CommunityId, LateOwnerId, PollId};
 use yepiao_election::package::extent_covers;
 use yepiao_election::roll::{Counting, UnitAddress};
 use yepiao_store::base::cursor::TimeCursor;
@@ -22,13 +23,13 @@ use crate::{CommunityAccess, Context, Result};
 /// Who made which version of the roll.
 #[derive(Clone, Copy)]
 struct Edit<'e> {
-    account: &'e str,
+    account: &'e AccountId,
     roll_number: i64,
 }
 
 /// Proposes the newest version's changes of names to every poll whose roll is frozen. The community
 /// must be locked.
-pub(crate) fn follow_roll(ctx: &mut Context<'_>, community: &str, account: &str) -> Result<()> {
+pub(crate) fn follow_roll(ctx: &mut Context<'_>, community: &CommunityId, account: &AccountId) -> Result<()> {
     let mut rows = poll::page(ctx.conn, community, true, TimeCursor::START, i64::MAX)?;
     rows.retain(|row| can_still_vote(row.state));
     if rows.is_empty() {
@@ -100,7 +101,7 @@ fn drop_undone_names(
         return Ok(());
     }
 
-    let id = ctx.new_id();
+    let id: LateOwnerId = ctx.new_id();
     let content = Some(change.content.seal(ctx, &id)?);
     let claim_id = change.row.claim_id.clone().filter(|_| change.content.added == original.added);
     Ok(late_owner::add(ctx.conn, &[LateOwner { id, content, claim_id, ..change.row.clone() }])?)
@@ -137,7 +138,7 @@ fn build_row(
     content: &ChangeContent,
     edit: Edit<'_>,
 ) -> Result<LateOwner> {
-    let id = ctx.new_id();
+    let id: LateOwnerId = ctx.new_id();
     let sealed = content.seal(ctx, &id)?;
     Ok(LateOwner {
         id,
@@ -164,7 +165,7 @@ fn build_row(
 pub(crate) fn request_review(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll_id: &str,
+    poll_id: &PollId,
     claim: &Claim,
 ) -> Result<Option<u64>> {
     let poll = polls::load(ctx, access, poll_id)?;

@@ -1,5 +1,6 @@
 //! The second person's review of a change of owners.
 
+use yepiao_store::ids::{ClaimId, LateOwnerId};
 use yepiao_store::owners::claim::{self, Claim};
 use yepiao_store::owners::roll;
 use yepiao_store::voting::late_owner::{self, LateOwnerState};
@@ -71,7 +72,7 @@ pub fn list_reviews(ctx: &mut Context<'_>, claim: &Claim) -> Result<Vec<OwnerCha
 pub fn review_claim(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    claim_id: &str,
+    claim_id: &ClaimId,
     verdict: Verdict,
 ) -> Result<()> {
     rolls::lock_latest_version(ctx, access.community())?;
@@ -95,7 +96,7 @@ pub fn review_change(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-    id: &str,
+    id: &LateOwnerId,
     verdict: Verdict,
 ) -> Result<()> {
     let row = late_owner::by_id(ctx.conn, &poll.row.id, id)?
@@ -103,7 +104,7 @@ pub fn review_change(
         .ok_or(Refusal::ClaimNeedsNoReview)?;
     let unit = list_voting_units(ctx, poll, &[row.address()])?.pop().ok_or(Error::NotFound)?;
 
-    let account = access.caller().account.as_str();
+    let account = &access.caller().account;
     let editor = poll.identify_at(ctx, &row.confirmed_by, row.confirmed_at)?;
     let reviewer = poll.identify(ctx, account)?;
     let people = TwoPeople::new(editor, reviewer, Refusal::ClaimNeedsSecondPerson)?;
@@ -149,7 +150,7 @@ fn approve(
     };
 
     // Lock the log, so that a concurrent ballot is logged entirely before or after the change.
-    let poll_id = poll.row.id.as_str();
+    let poll_id = &poll.row.id;
     log::lock(ctx.conn, poll_id)?;
     voter::set_masked_name(ctx.conn, poll_id, number, &after.shown_name())?;
 
@@ -171,8 +172,8 @@ fn involves_other_flats(
     unit: &Unit,
     change: &OwnerChange,
 ) -> Result<bool> {
-    let community = poll.row.community_id.as_str();
-    let version = poll.row.roll_version_id.as_deref().ok_or(Error::NotFound)?;
+    let community = &poll.row.community_id;
+    let version = poll.row.roll_version_id.as_ref().ok_or(Error::NotFound)?;
     let number = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?.number;
 
     let parties = [change.content.added.as_slice(), change.content.removed.as_slice()].concat();
@@ -188,7 +189,7 @@ fn decline(ctx: &mut Context<'_>, unit: &Unit, change: &mut OwnerChange) -> Resu
     change.row.state = LateOwnerState::Declined;
     change.save(ctx)?;
 
-    let poll_id = change.row.poll_id.as_str();
+    let poll_id = &change.row.poll_id;
     if let Some(claim) = find_claim(ctx, &change.row)? {
         let area = unit.content.area;
         return claims::raise_objection(ctx, poll_id, &claim, area, LateClaim::Declined);

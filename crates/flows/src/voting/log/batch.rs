@@ -3,6 +3,7 @@
 
 use std::collections::HashMap;
 
+use yepiao_store::ids::PollId;
 use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::log::stage::{Lookup, Standing};
@@ -16,7 +17,7 @@ use crate::{Context, Error, Fault, Result};
 /// An in-memory copy of one log's state for some voters and ballots. It is updated as this batch
 /// appends ballots.
 pub(super) struct Batch {
-    poll: String,
+    poll: PollId,
     /// Maps each credential to the voter's participation row and a flag that says whether the row
     /// is already stored.
     voters: HashMap<String, (Participation, bool)>,
@@ -37,7 +38,7 @@ impl Batch {
     /// holds the lock.
     pub(super) fn read_all(
         ctx: &mut Context<'_>,
-        polls: &[(&str, Vec<BallotKey>)],
+        polls: &[(&PollId, Vec<BallotKey>)],
     ) -> Result<Vec<Self>> {
         let voters = polls.iter().flat_map(|(poll, keys)| {
             keys.iter().map(|(credential, _)| (*poll, credential.to_string()))
@@ -46,7 +47,7 @@ impl Batch {
 
         let mut batches = Vec::with_capacity(polls.len());
         for (poll, keys) in polls {
-            let own_rows = rows.extract_if(.., |row| row.poll_id == *poll);
+            let own_rows = rows.extract_if(.., |row| row.poll_id == **poll);
             let voters: HashMap<_, _> =
                 own_rows.map(|row| (row.credential.clone(), (row, true))).collect();
             let known_voters =

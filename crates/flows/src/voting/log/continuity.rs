@@ -5,6 +5,7 @@
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
+use yepiao_store::ids::PollId;
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
@@ -41,7 +42,7 @@ impl Replication {
 /// The head of a log after ballots were committed to it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct WrittenHead {
-    pub poll: String,
+    pub poll: PollId,
     pub checkpoint: Checkpoint,
     pub at: Millis,
 }
@@ -50,10 +51,10 @@ pub struct WrittenHead {
 /// kept outside the database, so lost entries can be detected regardless of the replication
 /// setting.
 #[derive(Debug, Default)]
-pub struct WrittenHeads(Mutex<HashMap<String, (WrittenHead, u64)>>);
+pub struct WrittenHeads(Mutex<HashMap<PollId, (WrittenHead, u64)>>);
 
 impl WrittenHeads {
-    fn lock(&self) -> MutexGuard<'_, HashMap<String, (WrittenHead, u64)>> {
+    fn lock(&self) -> MutexGuard<'_, HashMap<PollId, (WrittenHead, u64)>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
@@ -90,16 +91,16 @@ fn missing_heads<'h>(
     ctx: &mut Context<'_>,
     heads: &'h [WrittenHead],
 ) -> Result<Vec<&'h WrittenHead>> {
-    let polls: Vec<&str> = heads.iter().map(|head| head.poll.as_str()).collect();
+    let polls: Vec<&PollId> = heads.iter().map(|head| &head.poll).collect();
     let rows = log::by_polls(ctx.conn, &polls)?;
-    let rows_by_poll: HashMap<&str, &log::Log> =
-        rows.iter().map(|row| (row.poll_id.as_str(), row)).collect();
+    let rows_by_poll: HashMap<&PollId, &log::Log> =
+        rows.iter().map(|row| (&row.poll_id, row)).collect();
 
     let mut missing = Vec::new();
     for head in heads {
         // A missing log means that the poll was erased, or that it is already paused because its
         // opening time has passed.
-        let Some(row) = rows_by_poll.get(head.poll.as_str()) else { continue };
+        let Some(row) = rows_by_poll.get(&head.poll) else { continue };
         // Most logs have not grown, so comparing heads first avoids a query for each one.
         if parse_checkpoint(row)? == head.checkpoint
             || contains_checkpoint(ctx, &head.poll, &head.checkpoint)?
@@ -144,7 +145,7 @@ pub fn adopt_database(
     }
 
     if is_restored {
-        let id = ctx.new_id();
+        let id = ctx.new_uuid();
         restoration::mark_restored(ctx.conn, &id, ctx.now, "recognised")?;
         board_mark::set_missing_times(ctx.conn, ctx.now)?;
     }

@@ -2,6 +2,7 @@
 //! runs, because the public keys are listed in `opening.json`.
 
 use rand_core::Rng as _;
+use yepiao_store::ids::PollId;
 use yepiao_crypto::ed25519::{SigningKey, VerifyingKey};
 use yepiao_election::log::note::{KeyKind, NoteSigner};
 use yepiao_election::log::opening::Keys;
@@ -14,7 +15,7 @@ use crate::{Context, Error, Result, ResultExt as _, StorageLocation};
 const SEED_COLUMN: &str = "poll_keys.seed";
 
 /// Generates the keys of a poll that is about to open. Can be done only once for each poll.
-pub(crate) fn generate_keys(ctx: &mut Context<'_>, poll: &str) -> Result<Keys> {
+pub(crate) fn generate_keys(ctx: &mut Context<'_>, poll: &PollId) -> Result<Keys> {
     Ok(Keys {
         log: generate_key(ctx, poll, Purpose::Log)?,
         receipt: generate_key(ctx, poll, Purpose::Receipt)?,
@@ -23,7 +24,7 @@ pub(crate) fn generate_keys(ctx: &mut Context<'_>, poll: &str) -> Result<Keys> {
     })
 }
 
-fn generate_key(ctx: &mut Context<'_>, poll: &str, purpose: Purpose) -> Result<VerifyingKey> {
+fn generate_key(ctx: &mut Context<'_>, poll: &PollId, purpose: Purpose) -> Result<VerifyingKey> {
     let mut seed = Zeroizing::new([0; 32]);
     ctx.rng.fill_bytes(seed.as_mut_slice());
     let key = SigningKey::from_seed(&seed).or_fault("a seed that gives no key")?;
@@ -34,18 +35,18 @@ fn generate_key(ctx: &mut Context<'_>, poll: &str, purpose: Purpose) -> Result<V
 
 pub(crate) fn save_secret(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     purpose: Purpose,
     secret: &[u8],
 ) -> Result<()> {
-    let id = ctx.new_id();
+    let id = ctx.new_uuid();
     let seed = ctx.vault.seal(ctx.rng, StorageLocation(SEED_COLUMN, &id), secret)?;
     Ok(poll_key::add(ctx.conn, &PollKey { id, poll_id: poll.to_owned(), purpose, seed })?)
 }
 
 pub(crate) fn load_secret(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     purpose: Purpose,
 ) -> Result<Zeroizing<Vec<u8>>> {
     let row = poll_key::find(ctx.conn, poll, purpose)?.ok_or(Error::NotFound)?;
@@ -53,7 +54,7 @@ pub(crate) fn load_secret(
 }
 
 /// Returns a signing key of a poll. Fails with [`Error::NotFound`] if there is none.
-pub fn signing_key(ctx: &mut Context<'_>, poll: &str, purpose: Purpose) -> Result<SigningKey> {
+pub fn signing_key(ctx: &mut Context<'_>, poll: &PollId, purpose: Purpose) -> Result<SigningKey> {
     let seed = load_secret(ctx, poll, purpose)?;
     let seed = <&[u8; 32]>::try_from(seed.as_slice()).or_fault("a seed of another length")?;
     Ok(SigningKey::from_seed(seed).or_fault("a seed that gives no key")?)
@@ -63,7 +64,7 @@ pub fn signing_key(ctx: &mut Context<'_>, poll: &str, purpose: Purpose) -> Resul
 /// name.
 pub(crate) fn note_signer(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     origin: &str,
     purpose: Purpose,
 ) -> Result<NoteSigner> {

@@ -6,6 +6,7 @@
 //! needed: the service's signature is the proof, and each receipt is logged once. If the log is
 //! paused after a restore, the receipt is logged when the log resumes.
 
+use yepiao_store::ids::PollId;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::log::note::Note;
@@ -44,7 +45,7 @@ pub(super) fn parse_header(note: &Note) -> Option<(&str, &str)> {
 impl SignedReceipt {
     /// Verifies the signature. Each poll has its own key, so a valid signature implies that the
     /// origin and φ are correct.
-    pub(super) fn verify(ctx: &mut Context<'_>, poll: &str, note: &Note) -> Result<Self> {
+    pub(super) fn verify(ctx: &mut Context<'_>, poll: &PollId, note: &Note) -> Result<Self> {
         let (origin, phi) = parse_header(note).ok_or(Refusal::ReceiptFalse)?;
         let signer = match note_signer(ctx, poll, origin, Purpose::Receipt) {
             // The poll has no key yet, or the origin is invalid.
@@ -65,14 +66,14 @@ impl SignedReceipt {
     }
 
     /// Whether the log has the receipt's leaf at the stated index.
-    pub(super) fn is_in_log(&self, ctx: &mut Context<'_>, poll: &str) -> Result<bool> {
+    pub(super) fn is_in_log(&self, ctx: &mut Context<'_>, poll: &PollId) -> Result<bool> {
         Ok(log::leaf(ctx.conn, poll, to_i64(self.index)?)?
             .is_some_and(|leaf| leaf.hash == self.hash.to_string()))
     }
 
     /// Logs the receipt as lost and returns the entry's index. If the log is not writable yet,
     /// stores the receipt as pending.
-    pub(super) fn record_as_lost(&self, ctx: &mut Context<'_>, poll: &str) -> Result<Option<u64>> {
+    pub(super) fn record_as_lost(&self, ctx: &mut Context<'_>, poll: &PollId) -> Result<Option<u64>> {
         let log_exists = log::lock(ctx.conn, poll)?.is_some();
         let digest = Digest::of(self.text.as_bytes()).to_string();
         if let Some(index) = lost_receipt::find_log_index(ctx.conn, poll, &digest)? {
@@ -97,7 +98,7 @@ impl SignedReceipt {
 
 /// Verifies that `text` is a receipt for a ballot that is missing from the log, and records the
 /// loss.
-pub fn submit(ctx: &mut Context<'_>, poll: &str, text: &str) -> Result<AcceptedReceipt> {
+pub fn submit(ctx: &mut Context<'_>, poll: &PollId, text: &str) -> Result<AcceptedReceipt> {
     if log::by_poll(ctx.conn, poll)?.is_none() && !restoration::awaits_checkpoint(ctx.conn, poll)? {
         return Err(Refusal::NotOpenYet.into());
     }
@@ -114,14 +115,14 @@ pub fn submit(ctx: &mut Context<'_>, poll: &str, text: &str) -> Result<AcceptedR
     Ok(AcceptedReceipt { index, has_vote })
 }
 
-fn log_receipt(ctx: &mut Context<'_>, poll: &str, text: &str) -> Result<u64> {
+fn log_receipt(ctx: &mut Context<'_>, poll: &PollId, text: &str) -> Result<u64> {
     let sha256 = Digest::of(text.as_bytes());
     let index = append(ctx, poll, Entry::Notice { sha256 })?.leaf.index;
     lost_receipt::add(ctx.conn, poll, &sha256.to_string(), to_i64(index)?, text)?;
     Ok(index)
 }
 
-pub(super) fn log_pending_receipts(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
+pub(super) fn log_pending_receipts(ctx: &mut Context<'_>, poll: &PollId) -> Result<()> {
     let receipts = lost_receipt::take_pending_receipts(ctx.conn, poll)?;
     if receipts.is_empty() {
         return Ok(());
@@ -134,7 +135,7 @@ pub(super) fn log_pending_receipts(ctx: &mut Context<'_>, poll: &str) -> Result<
 }
 
 /// Returns the public credential on each logged receipt.
-pub(crate) fn list_credentials(ctx: &mut Context<'_>, poll: &str) -> Result<Vec<String>> {
+pub(crate) fn list_credentials(ctx: &mut Context<'_>, poll: &PollId) -> Result<Vec<String>> {
     let mut credentials = Vec::new();
     for text in lost_receipt::list(ctx.conn, poll, i64::MAX)? {
         let note = Note::parse(text.as_bytes()).or_corrupt("lost_receipts.receipt")?;
@@ -144,11 +145,11 @@ pub(crate) fn list_credentials(ctx: &mut Context<'_>, poll: &str) -> Result<Vec<
 }
 
 /// Returns the lost receipts recorded in the first `size` entries of the log.
-pub fn list(ctx: &mut Context<'_>, poll: &str, size: u64) -> Result<Vec<String>> {
+pub fn list(ctx: &mut Context<'_>, poll: &PollId, size: u64) -> Result<Vec<String>> {
     Ok(lost_receipt::list(ctx.conn, poll, to_i64(size)?)?)
 }
 
 /// Returns how many receipts were accepted, including pending ones.
-pub fn count(ctx: &mut Context<'_>, poll: &str) -> Result<u64> {
+pub fn count(ctx: &mut Context<'_>, poll: &PollId) -> Result<u64> {
     to_u64(lost_receipt::count(ctx.conn, poll)?)
 }

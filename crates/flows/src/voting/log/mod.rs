@@ -30,6 +30,7 @@ pub use resume::{
 pub use saved_checkpoints::{list_active_logs, update_checkpoint};
 pub(crate) use writer::{AppendedLeaf, CastResults, CheckedBallot};
 pub use writer::{DryRun, Writer, dry_run};
+use yepiao_store::ids::PollId;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::log::leaf::{Entry, Leaf};
 use yepiao_election::log::rules::Rules;
@@ -39,7 +40,7 @@ use crate::{Context, Error, Fault, ResultExt as _};
 
 /// The data needed to start a log.
 pub struct NewLog<'b> {
-    pub poll: &'b str,
+    pub poll: &'b PollId,
     /// `<host>/<poll>`, the opening's `origin`.
     pub origin: &'b str,
     /// The election's fingerprint (φ).
@@ -84,7 +85,7 @@ pub fn begin(ctx: &mut Context<'_>, new_log: &NewLog<'_>) -> Result<AppendedLeaf
 }
 
 /// Appends one entry. For ballots use [`Writer::cast_all`], which also stores their bytes.
-pub fn append(ctx: &mut Context<'_>, poll: &str, entry: Entry) -> Result<AppendedLeaf, Error> {
+pub fn append(ctx: &mut Context<'_>, poll: &PollId, entry: Entry) -> Result<AppendedLeaf, Error> {
     let mut writer = Writer::lock(ctx, poll)?;
     let appended_leaf = writer.append(ctx, entry)?;
     writer.finish(ctx)?;
@@ -92,7 +93,7 @@ pub fn append(ctx: &mut Context<'_>, poll: &str, entry: Entry) -> Result<Appende
 }
 
 /// Loads the leaf at this index.
-pub fn leaf(ctx: &mut Context<'_>, poll: &str, idx: i64) -> Result<Leaf, Error> {
+pub fn leaf(ctx: &mut Context<'_>, poll: &PollId, idx: i64) -> Result<Leaf, Error> {
     let row = log::leaf(ctx.conn, poll, idx)?.ok_or(Fault::Impossible("a log with a gap"))?;
     Ok(Leaf::parse(row.leaf.as_bytes()).or_corrupt("log_leaves.leaf")?)
 }
@@ -100,7 +101,7 @@ pub fn leaf(ctx: &mut Context<'_>, poll: &str, idx: i64) -> Result<Leaf, Error> 
 /// Returns the leaf index of the voter's currently counted electronic ballot, if any.
 pub(crate) fn counted_ballot_index(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     credential: &str,
 ) -> Result<Option<u64>, Error> {
     let participation = log::participation(ctx.conn, poll, credential)?;

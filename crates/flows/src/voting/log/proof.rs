@@ -3,6 +3,7 @@
 
 use std::ops::Range;
 
+use yepiao_store::ids::PollId;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::leaf::State as LogState;
@@ -18,7 +19,7 @@ use crate::{Context, Error, Fault, Refusal, Result, ResultExt as _};
 /// The current state of a log.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Head {
-    pub poll: String,
+    pub poll: PollId,
     /// The log's origin, size and root hash.
     pub checkpoint: Checkpoint,
     /// The election's fingerprint (φ).
@@ -39,7 +40,7 @@ impl Head {
 }
 
 /// The current head of a poll's log.
-pub fn head(ctx: &mut Context<'_>, poll: &str) -> Result<Head> {
+pub fn head(ctx: &mut Context<'_>, poll: &PollId) -> Result<Head> {
     let row = log::by_poll(ctx.conn, poll)?.ok_or(Error::NotFound)?;
     Ok(Head {
         checkpoint: parse_checkpoint(&row)?,
@@ -54,7 +55,7 @@ pub fn head(ctx: &mut Context<'_>, poll: &str) -> Result<Head> {
 /// the leaf's JSON.
 pub fn leaves(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     range: Range<u64>,
 ) -> Result<Vec<(u64, String, Option<String>)>> {
     let leaves_public = head(ctx, poll)?.leaves_public;
@@ -67,7 +68,7 @@ pub fn leaves(
 /// Proves that a leaf is in the log of `size` leaves. Returns the leaf's hash and its siblings.
 pub fn prove_inclusion(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     index: u64,
     size: u64,
 ) -> Result<(Digest, Vec<Digest>)> {
@@ -82,7 +83,7 @@ pub fn prove_inclusion(
 /// Proves that the log of `old_size` leaves is a prefix of the log of `size` leaves.
 pub fn prove_consistency(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     old_size: u64,
     size: u64,
 ) -> Result<Vec<Digest>> {
@@ -97,7 +98,7 @@ pub fn prove_consistency(
 /// if these hashes do not match the signed head, which means that the database has been modified.
 pub(crate) fn root_from_stored_hashes(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     size: u64,
 ) -> Result<Digest> {
     let head = head(ctx, poll)?.checkpoint;
@@ -109,7 +110,7 @@ pub(crate) fn root_from_stored_hashes(
 
 /// Whether the hashes of all leaves give the stored head. Unlike [`range_root`], this does not rely
 /// on the roots of tiles.
-pub(crate) fn leaves_match_head(conn: &mut Connection, poll: &str) -> Result<bool> {
+pub(crate) fn leaves_match_head(conn: &mut Connection, poll: &PollId) -> Result<bool> {
     let row = log::by_poll(conn, poll)?.ok_or(Error::NotFound)?;
     Ok(root(&parse_hashes(&log::hashes(conn, poll, 0..row.size)?)?) == parse_tree(&row)?.root())
 }
@@ -117,7 +118,7 @@ pub(crate) fn leaves_match_head(conn: &mut Connection, poll: &str) -> Result<boo
 /// Whether the checkpoint matches a prefix of the log.
 pub(super) fn contains_checkpoint(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     checkpoint: &Checkpoint,
 ) -> Result<bool> {
     Ok(checkpoint.size <= size(ctx, poll)?
@@ -125,18 +126,18 @@ pub(super) fn contains_checkpoint(
 }
 
 /// Returns the number of entries, or 0 if the log does not exist yet.
-pub(super) fn size(ctx: &mut Context<'_>, poll: &str) -> Result<u64> {
+pub(super) fn size(ctx: &mut Context<'_>, poll: &PollId) -> Result<u64> {
     log::by_poll(ctx.conn, poll)?.map_or(Ok(0), |row| to_u64(row.size))
 }
 
-fn range_roots(conn: &mut Connection, poll: &str, ranges: Vec<Range<u64>>) -> Result<Vec<Digest>> {
+fn range_roots(conn: &mut Connection, poll: &PollId, ranges: Vec<Range<u64>>) -> Result<Vec<Digest>> {
     ranges.into_iter().map(|range| range_root(conn, poll, range)).collect()
 }
 
 /// Computes the Merkle root of a range that starts at a subtree boundary. It uses the stored root
 /// for each complete tile of 256 leaves, and the leaf hashes for the rest. The result is the same
 /// as hashing all leaves.
-pub(super) fn range_root(conn: &mut Connection, poll: &str, range: Range<u64>) -> Result<Digest> {
+pub(super) fn range_root(conn: &mut Connection, poll: &PollId, range: Range<u64>) -> Result<Digest> {
     let count = range.end.saturating_sub(range.start);
     let mut parts = Vec::new();
     let mut remaining_range = range.clone();

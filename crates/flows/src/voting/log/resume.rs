@@ -11,6 +11,7 @@
 //! A checkpoint cannot prove that it is the latest one. So every restore is published, whichever
 //! checkpoint was provided.
 
+use yepiao_store::ids::PollId;
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::log::loss::Loss;
@@ -25,7 +26,7 @@ use crate::voting::log::{append, parse_hash, to_i64, to_u64};
 use crate::{Context, Error, Fault, Refusal, Result};
 
 /// Fails if the poll's log was restored and is not confirmed yet. Nothing may be signed until then.
-pub fn check_may_sign(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
+pub fn check_may_sign(ctx: &mut Context<'_>, poll: &PollId) -> Result<()> {
     if restoration::awaits_checkpoint(ctx.conn, poll)? {
         Err(Refusal::Restored.into())
     } else {
@@ -64,15 +65,15 @@ impl SignedEvidence {
     fn verify(
         ctx: &mut Context<'_>,
         note: &Note,
-        load_key: impl Fn(&mut Context<'_>, &str) -> Result<NoteKey>,
-    ) -> Result<(String, Self)> {
+        load_key: impl Fn(&mut Context<'_>, &PollId) -> Result<NoteKey>,
+    ) -> Result<(PollId, Self)> {
         let receipt_origin = lost_receipts::parse_header(note).map(|(origin, _)| origin);
         let origin = receipt_origin.or(note.text().lines().next()).unwrap_or_default();
         let poll = match log::by_origin(ctx.conn, origin)? {
             Some(row) => row.poll_id,
             // The log is missing if it was created after the backup was made. The poll's id is then
             // taken from the origin.
-            None => origin.rsplit('/').next().unwrap_or_default().to_owned(),
+            None => PollId::new(origin.rsplit('/').next().unwrap_or_default()),
         };
 
         if receipt_origin.is_some() {
@@ -99,7 +100,7 @@ impl SignedEvidence {
 
     /// Returns whether the log matches this proof. If it does not, the proof is stored as evidence
     /// of a loss.
-    fn check_and_record_loss(&self, ctx: &mut Context<'_>, poll: &str) -> Result<bool> {
+    fn check_and_record_loss(&self, ctx: &mut Context<'_>, poll: &PollId) -> Result<bool> {
         match self {
             Self::Checkpoint(checkpoint) if !contains_checkpoint(ctx, poll, checkpoint)? => {
                 record_lost_checkpoint(ctx, poll, checkpoint)?;
@@ -116,7 +117,7 @@ impl SignedEvidence {
 /// Stores a checkpoint whose entries are missing from a restored log.
 pub(super) fn record_lost_checkpoint(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     checkpoint: &Checkpoint,
 ) -> Result<()> {
     Ok(restoration::record_signed_size(
@@ -133,7 +134,7 @@ pub(super) fn record_lost_checkpoint(
 pub fn record_proven_loss(
     ctx: &mut Context<'_>,
     note: &Note,
-    load_key: impl Fn(&mut Context<'_>, &str) -> Result<NoteKey>,
+    load_key: impl Fn(&mut Context<'_>, &PollId) -> Result<NoteKey>,
 ) -> Result<()> {
     let (poll, proof) = SignedEvidence::verify(ctx, note, load_key)?;
     proof.check_and_record_loss(ctx, &poll).map(drop)
@@ -146,8 +147,8 @@ pub fn confirm_restore(
     ctx: &mut Context<'_>,
     note: &Note,
     accept_loss: bool,
-    load_key: impl Fn(&mut Context<'_>, &str) -> Result<NoteKey>,
-) -> Result<(String, RestoreVerdict)> {
+    load_key: impl Fn(&mut Context<'_>, &PollId) -> Result<NoteKey>,
+) -> Result<(PollId, RestoreVerdict)> {
     let (poll, proof) = SignedEvidence::verify(ctx, note, load_key)?;
     let size = size(ctx, &poll)?;
     if proof.check_and_record_loss(ctx, &poll)? {
@@ -225,7 +226,7 @@ fn handle_late_checkpoint(
 /// resumed.
 pub fn resume_without_checkpoint(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     accept_loss: bool,
 ) -> Result<Option<RestoreVerdict>> {
     if restoration::awaits_checkpoint(ctx.conn, poll)? {
@@ -237,7 +238,7 @@ pub fn resume_without_checkpoint(
 
 /// Returns the polls whose log is still waiting for a checkpoint. If there are none, the restore is
 /// complete.
-pub fn waiting_polls(ctx: &mut Context<'_>) -> Result<Vec<String>> {
+pub fn waiting_polls(ctx: &mut Context<'_>) -> Result<Vec<PollId>> {
     let waiting = restoration::waiting_polls(ctx.conn)?;
     if waiting.is_empty() {
         restoration::mark_all_cleared(ctx.conn, ctx.now)?;
@@ -249,7 +250,7 @@ pub fn waiting_polls(ctx: &mut Context<'_>) -> Result<Vec<String>> {
 /// loss, if any.
 fn resume_log(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     accept_loss: bool,
 ) -> Result<Option<RestoreVerdict>> {
     // Lock first, so that no new pending receipt can be added after the pending receipts have been
@@ -287,7 +288,7 @@ fn resume_log(
 }
 
 /// All restores of a poll's log from a backup, oldest first.
-pub fn list_restores(ctx: &mut Context<'_>, poll: &str) -> Result<Vec<RestoredLog>> {
+pub fn list_restores(ctx: &mut Context<'_>, poll: &PollId) -> Result<Vec<RestoredLog>> {
     let mut rows = restoration::list(ctx.conn, poll)?;
     // The same restore can be recorded twice: first when the service detects it, and again by
     // `yepiao restore`.
@@ -297,7 +298,7 @@ pub fn list_restores(ctx: &mut Context<'_>, poll: &str) -> Result<Vec<RestoredLo
 
 /// Appends an entry for each loss that is not logged yet. If the whole log was lost, these entries
 /// follow the new `open` entry.
-pub(super) fn append_losses(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
+pub(super) fn append_losses(ctx: &mut Context<'_>, poll: &PollId) -> Result<()> {
     for row in restoration::list(ctx.conn, poll)?.into_iter().filter(|row| row.lost_idx.is_none()) {
         let Some(loss) = to_loss(&row, 0)? else { continue };
         let appended = append(ctx, poll, Entry::Notice { sha256: loss.digest() })?;
@@ -316,7 +317,7 @@ fn to_loss(row: &RestoredLog, index: u64) -> Result<Option<Loss>> {
 
 /// The losses recorded in a poll's log, oldest first, each with the time of the last entry before
 /// it.
-pub fn losses(ctx: &mut Context<'_>, poll: &str) -> Result<Vec<(Loss, Option<Millis>)>> {
+pub fn losses(ctx: &mut Context<'_>, poll: &PollId) -> Result<Vec<(Loss, Option<Millis>)>> {
     let mut losses = Vec::new();
     for row in restoration::list(ctx.conn, poll)? {
         let Some(index) = row.lost_idx else { continue };

@@ -1,5 +1,6 @@
 //! Decides whether a checkpoint that is kept outside the database has to be replaced.
 
+use yepiao_store::ids::PollId;
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::note::Note;
 use yepiao_store::voting::log;
@@ -19,7 +20,7 @@ pub struct CheckpointUpdate {
 
 /// Returns the polls whose log can still grow, each with its head. A damaged head is `None`, so
 /// that it does not keep the others from being saved; [`update_checkpoint`] reports it.
-pub fn list_active_logs(ctx: &mut Context<'_>) -> Result<Vec<(String, Option<Checkpoint>)>> {
+pub fn list_active_logs(ctx: &mut Context<'_>) -> Result<Vec<(PollId, Option<Checkpoint>)>> {
     Ok(log::list_active(ctx.conn)?
         .iter()
         .map(|row| (row.poll_id.clone(), parse_checkpoint(row).ok()))
@@ -29,7 +30,7 @@ pub fn list_active_logs(ctx: &mut Context<'_>) -> Result<Vec<(String, Option<Che
 /// Signs the current checkpoint of a poll. Returns `None` if `saved` is that checkpoint already.
 pub fn update_checkpoint(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     saved: Option<&Note>,
 ) -> Result<Option<CheckpointUpdate>> {
     let head = head(ctx, poll)?;

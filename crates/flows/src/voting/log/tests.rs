@@ -3,6 +3,7 @@
 
 use chacha20::ChaCha20Rng;
 use rand_core::SeedableRng as _;
+use yepiao_store::ids::PollId;
 use yepiao_crypto::group::{Encoding, Point, Scalar};
 use yepiao_election::channels::line::Channel;
 use yepiao_election::log::checkpoint::Checkpoint;
@@ -21,7 +22,7 @@ use crate::base::secrets::Secrets;
 use crate::base::vault::Vault;
 use crate::{Context, Error, Refusal};
 
-const POLL: &str = "oX3JHbEwRLoXJh1oX3JHbE";
+
 const ORIGIN: &str = "vote.example.cn/oX3JHbEwRLoXJh1oX3JHbE";
 const RULES: Rules = Rules {
     conflict: ConflictRule::Paper,
@@ -51,7 +52,7 @@ impl Fixture {
             now: 100,
         };
         let new_log = NewLog {
-            poll: POLL,
+            poll: &poll_id(),
             origin: ORIGIN,
             phi: "phi",
             opening: Digest::of(b"opening"),
@@ -66,7 +67,7 @@ impl Fixture {
     }
 
     fn append(&mut self, entry: Entry) -> Result<u64, Error> {
-        append(&mut self.context(), POLL, entry).map(|appended| appended.leaf.index)
+        append(&mut self.context(), &poll_id(), entry).map(|appended| appended.leaf.index)
     }
 
     fn cast(&mut self, voter: u64, ballot: &str) -> Result<u64, Error> {
@@ -88,7 +89,7 @@ impl Fixture {
         let casts: Vec<CheckedBallot<'_>> = ballots.iter().map(cast).collect();
 
         let mut ctx = self.context();
-        let writer = Writer::lock_available(&mut ctx, &[POLL])?.remove(0).ok_or(Error::NotFound)?;
+        let writer = Writer::lock_available(&mut ctx, &[&poll_id()])?.remove(0).ok_or(Error::NotFound)?;
         let results = Writer::cast_all(&mut ctx, &mut [(writer, casts)])?.remove(0);
         Ok(results.into_iter().map(|leaf| leaf.map(|leaf| leaf.index)).collect())
     }
@@ -96,20 +97,24 @@ impl Fixture {
     /// The stored number of voters who took part. Asserts that it equals a recount.
     #[track_caller]
     fn turnout(&mut self) -> usize {
-        let (stored, _) = log::turnout(&mut self.conn, POLL).unwrap().unwrap();
-        let counted = log::voted_credentials(&mut self.conn, POLL).unwrap().len();
+        let (stored, _) = log::turnout(&mut self.conn, &poll_id()).unwrap().unwrap();
+        let counted = log::voted_credentials(&mut self.conn, &poll_id()).unwrap().len();
         assert_eq!(usize::try_from(stored), Ok(counted));
         counted
     }
 
     fn hashes(&mut self) -> Vec<Digest> {
-        let size = head(&mut self.context(), POLL).unwrap().checkpoint.size;
-        leaves(&mut self.context(), POLL, 0..size)
+        let size = head(&mut self.context(), &poll_id()).unwrap().checkpoint.size;
+        leaves(&mut self.context(), &poll_id(), 0..size)
             .unwrap()
             .iter()
             .map(|(_, text, _)| parse_hash(text).unwrap())
             .collect()
     }
+}
+
+fn poll_id() -> PollId {
+    PollId::new("oX3JHbEwRLoXJh1oX3JHbE")
 }
 
 fn credential(voter: u64) -> Encoding {
@@ -161,7 +166,7 @@ fn the_stored_log_replays_without_faults() {
     assert_refused(fixture.append(Entry::Sheet { sha256: Digest::of(b"s") }), Refusal::LogOrder);
     assert_eq!(fixture.cast(2, "f").unwrap(), 8);
     assert!(
-        leaves(&mut fixture.context(), POLL, 0..9)
+        leaves(&mut fixture.context(), &poll_id(), 0..9)
             .unwrap()
             .iter()
             .all(|(_, _, leaf)| leaf.is_none()),
@@ -180,10 +185,10 @@ fn the_stored_log_replays_without_faults() {
         Refusal::LogOrder,
     );
 
-    let head = head(&mut fixture.context(), POLL).unwrap();
+    let head = head(&mut fixture.context(), &poll_id()).unwrap();
     let mut replay = Replay::new(RULES);
     for (index, hash, leaf) in
-        leaves(&mut fixture.context(), POLL, 0..head.checkpoint.size).unwrap()
+        leaves(&mut fixture.context(), &poll_id(), 0..head.checkpoint.size).unwrap()
     {
         replay.read(leaf.unwrap().as_bytes());
         assert_eq!(
@@ -253,13 +258,13 @@ fn ballots_in_a_batch_are_checked_in_order() {
     let batch: Vec<(u64, &str)> = (10..).zip(names.iter().map(String::as_str)).collect();
     assert!(fixture.cast_all(&batch).unwrap().into_iter().eq((7..607).map(Ok)));
     let all = fixture.hashes();
-    let checkpoint = head(&mut fixture.context(), POLL).unwrap().checkpoint;
+    let checkpoint = head(&mut fixture.context(), &poll_id()).unwrap().checkpoint;
     assert_eq!((checkpoint.size, checkpoint.root), (607, yepiao_election::log::tree::root(&all)));
-    let (leaf, proof) = prove_inclusion(&mut fixture.context(), POLL, 300, 607).unwrap();
+    let (leaf, proof) = prove_inclusion(&mut fixture.context(), &poll_id(), 300, 607).unwrap();
     verify_inclusion(leaf, 300, 607, &proof, checkpoint.root).unwrap();
 
     let participation = |fixture: &mut Fixture, voter| {
-        let row = log::participation(&mut fixture.conn, POLL, &credential(voter).to_string())
+        let row = log::participation(&mut fixture.conn, &poll_id(), &credential(voter).to_string())
             .unwrap()
             .unwrap();
         (row.ballots, row.ballot_idx, row.paper_idx)
@@ -270,14 +275,14 @@ fn ballots_in_a_batch_are_checked_in_order() {
 }
 
 fn replay_bytes(fixture: &mut Fixture, index: u64) -> String {
-    log::leaf(&mut fixture.conn, POLL, index as i64).unwrap().unwrap().leaf
+    log::leaf(&mut fixture.conn, &poll_id(), index as i64).unwrap().unwrap().leaf
 }
 
 #[test]
 fn proofs_verify_across_log_sizes_and_tile_boundaries() {
     let mut fixture = Fixture::new();
     let mut ctx = fixture.context();
-    let mut writer = Writer::lock(&mut ctx, POLL).unwrap();
+    let mut writer = Writer::lock(&mut ctx, &poll_id()).unwrap();
     for index in 1..1100_u64 {
         writer
             .append(&mut ctx, Entry::Notice { sha256: Digest::of(&index.to_be_bytes()) })
@@ -287,7 +292,7 @@ fn proofs_verify_across_log_sizes_and_tile_boundaries() {
 
     let hashes = fixture.hashes();
     assert_eq!(
-        head(&mut fixture.context(), POLL).unwrap().checkpoint.root,
+        head(&mut fixture.context(), &poll_id()).unwrap().checkpoint.root,
         yepiao_election::log::tree::root(&hashes)
     );
 
@@ -297,21 +302,21 @@ fn proofs_verify_across_log_sizes_and_tile_boundaries() {
             .into_iter()
             .filter(|index| *index < size)
         {
-            let (leaf, proof) = prove_inclusion(&mut fixture.context(), POLL, index, size).unwrap();
+            let (leaf, proof) = prove_inclusion(&mut fixture.context(), &poll_id(), index, size).unwrap();
             assert_eq!(leaf, hashes[index as usize]);
             verify_inclusion(leaf, index, size, &proof, root).unwrap();
             let old = index + 1;
             let old_root = yepiao_election::log::tree::root(&hashes[..old as usize]);
-            let proof = prove_consistency(&mut fixture.context(), POLL, old, size).unwrap();
+            let proof = prove_consistency(&mut fixture.context(), &poll_id(), old, size).unwrap();
             verify_consistency((old, old_root), (size, root), &proof).unwrap();
         }
     }
 
-    assert_refused(prove_inclusion(&mut fixture.context(), POLL, 0, 1101), Refusal::NotInLog);
-    assert_refused(prove_inclusion(&mut fixture.context(), POLL, 5, 5), Refusal::NotInLog);
-    assert_refused(prove_consistency(&mut fixture.context(), POLL, 0, 5), Refusal::NotInLog);
-    assert_refused(prove_consistency(&mut fixture.context(), POLL, 6, 5), Refusal::NotInLog);
-    assert!(matches!(head(&mut fixture.context(), "another"), Err(Error::NotFound)));
+    assert_refused(prove_inclusion(&mut fixture.context(), &poll_id(), 0, 1101), Refusal::NotInLog);
+    assert_refused(prove_inclusion(&mut fixture.context(), &poll_id(), 5, 5), Refusal::NotInLog);
+    assert_refused(prove_consistency(&mut fixture.context(), &poll_id(), 0, 5), Refusal::NotInLog);
+    assert_refused(prove_consistency(&mut fixture.context(), &poll_id(), 6, 5), Refusal::NotInLog);
+    assert!(matches!(head(&mut fixture.context(), &PollId::new("another")), Err(Error::NotFound)));
 }
 
 /// A restored log and its checkpoint signing key.
@@ -327,19 +332,19 @@ impl Restored {
     /// returns the checkpoint that covers both ballots.
     fn new(kept: usize) -> (Self, Note) {
         let mut original = Fixture::new();
-        let keys = generate_keys(&mut original.context(), POLL).unwrap();
+        let keys = generate_keys(&mut original.context(), &poll_id()).unwrap();
         let other_key = NoteKey::new(ORIGIN, KeyKind::Note, keys.receipt).unwrap();
-        let signer = note_signer(&mut original.context(), POLL, ORIGIN, Purpose::Log).unwrap();
+        let signer = note_signer(&mut original.context(), &poll_id(), ORIGIN, Purpose::Log).unwrap();
         original.cast(0, "a").unwrap();
         original.cast(1, "b").unwrap();
-        let latest = head(&mut original.context(), POLL)
+        let latest = head(&mut original.context(), &poll_id())
             .unwrap()
             .sign(&mut original.context(), &signer)
             .unwrap();
 
         // The same random seed produces the same entries.
         let mut fixture = Fixture::new();
-        generate_keys(&mut fixture.context(), POLL).unwrap();
+        generate_keys(&mut fixture.context(), &poll_id()).unwrap();
         for (voter, ballot) in [(0, "a"), (1, "b")].into_iter().take(kept - 1) {
             fixture.cast(voter, ballot).unwrap();
         }
@@ -351,7 +356,7 @@ impl Restored {
         let key = self.signer.key().clone();
         confirm_restore(&mut self.fixture.context(), note, accept_loss, |_, _| Ok(key.clone())).map(
             |(poll, verdict)| {
-                assert_eq!(poll, POLL);
+                assert_eq!(poll, poll_id());
                 verdict
             },
         )
@@ -363,7 +368,7 @@ fn a_restored_log_signs_nothing_until_it_is_proved_complete() {
     let (mut restored, latest) = Restored::new(3);
     assert_refused(restored.fixture.cast(2, "c"), Refusal::Restored);
     assert_refused(restored.fixture.append(Entry::Close), Refusal::Restored);
-    let early = head(&mut restored.fixture.context(), POLL).unwrap();
+    let early = head(&mut restored.fixture.context(), &poll_id()).unwrap();
     assert_refused(
         early.sign(&mut restored.fixture.context(), &restored.signer),
         Refusal::Restored,
@@ -379,11 +384,11 @@ fn a_restored_log_signs_nothing_until_it_is_proved_complete() {
         Refusal::CheckpointFalse,
     );
 
-    assert_eq!(waiting_polls(&mut restored.fixture.context()).unwrap(), [POLL]);
+    assert_eq!(waiting_polls(&mut restored.fixture.context()).unwrap(), [poll_id()]);
     assert_eq!(restored.present(&latest, false).unwrap(), RestoreVerdict::Complete);
     assert!(waiting_polls(&mut restored.fixture.context()).unwrap().is_empty());
     assert_eq!(restored.fixture.cast(2, "c").unwrap(), 3);
-    assert_eq!(losses(&mut restored.fixture.context(), POLL).unwrap(), []);
+    assert_eq!(losses(&mut restored.fixture.context(), &poll_id()).unwrap(), []);
 }
 
 #[test]
@@ -398,20 +403,20 @@ fn a_log_that_lost_entries_records_the_loss_and_continues() {
 
     // The voter whose ballot was lost votes again.
     assert_eq!(restored.fixture.cast(1, "b").unwrap(), 3);
-    let [(loss, since)] = losses(&mut restored.fixture.context(), POLL).unwrap()[..] else {
+    let [(loss, since)] = losses(&mut restored.fixture.context(), &poll_id()).unwrap()[..] else {
         panic!()
     };
     assert_eq!((loss.index, loss.kept, loss.size, since), (2, 2, 3, Some(100)));
-    let notice = leaf(&mut restored.fixture.context(), POLL, 2).unwrap();
+    let notice = leaf(&mut restored.fixture.context(), &poll_id(), 2).unwrap();
     assert_eq!(notice.entry, Entry::Notice { sha256: loss.digest() });
 }
 
 #[test]
 fn a_log_can_resume_without_a_checkpoint_and_a_late_checkpoint_reveals_the_loss() {
     let (mut restored, latest) = Restored::new(1);
-    resume_without_checkpoint(&mut restored.fixture.context(), POLL, false).unwrap();
+    resume_without_checkpoint(&mut restored.fixture.context(), &poll_id(), false).unwrap();
     assert!(matches!(
-        resume_without_checkpoint(&mut restored.fixture.context(), POLL, false),
+        resume_without_checkpoint(&mut restored.fixture.context(), &poll_id(), false),
         Err(Error::NotFound)
     ));
     restored.fixture.cast(5, "x").unwrap();
@@ -421,7 +426,7 @@ fn a_log_can_resume_without_a_checkpoint_and_a_late_checkpoint_reveals_the_loss(
         |accepted| RestoreVerdict::Lost { entry_count: 2, last_entry_at: Some(100), accepted };
     assert_eq!(restored.present(&latest, false).unwrap(), lost(false));
     assert_eq!(restored.present(&latest, true).unwrap(), lost(true));
-    assert_eq!(losses(&mut restored.fixture.context(), POLL).unwrap().len(), 1);
+    assert_eq!(losses(&mut restored.fixture.context(), &poll_id()).unwrap().len(), 1);
 }
 
 #[test]
@@ -431,8 +436,8 @@ fn a_late_report_does_not_overwrite_a_newer_checkpoint() {
     let [first, second] = [0, 1].map(|voter| {
         fixture.cast(voter, &voter.to_string()).unwrap();
         continuity::WrittenHead {
-            poll: POLL.into(),
-            checkpoint: head(&mut fixture.context(), POLL).unwrap().checkpoint,
+            poll: poll_id(),
+            checkpoint: head(&mut fixture.context(), &poll_id()).unwrap().checkpoint,
             at: 0,
         }
     });

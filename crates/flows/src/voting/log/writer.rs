@@ -1,5 +1,6 @@
 //! Appends entries to a locked log.
 
+use yepiao_store::ids::PollId;
 use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::channels::line::Channel;
@@ -64,7 +65,7 @@ pub struct Writer {
 impl Writer {
     /// Locks a poll's log until this transaction ends. Fails with [`Error::NotFound`] if the poll
     /// was never opened.
-    pub fn lock(ctx: &mut Context<'_>, poll: &str) -> Result<Self> {
+    pub fn lock(ctx: &mut Context<'_>, poll: &PollId) -> Result<Self> {
         let row = log::lock(ctx.conn, poll)?.ok_or(Error::NotFound)?;
         check_writable(ctx, &[poll])?;
         Self::new(row)
@@ -74,7 +75,7 @@ impl Writer {
     /// locked by another transaction.
     pub(crate) fn lock_available(
         ctx: &mut Context<'_>,
-        polls: &[&str],
+        polls: &[&PollId],
     ) -> Result<Vec<Option<Self>>> {
         let mut rows = log::lock_available(ctx.conn, polls)?;
         if !rows.is_empty() {
@@ -83,7 +84,7 @@ impl Writer {
         polls
             .iter()
             .map(|poll| {
-                rows.extract_if(.., |row| row.poll_id == *poll).next().map(Self::new).transpose()
+                rows.extract_if(.., |row| row.poll_id == **poll).next().map(Self::new).transpose()
             })
             .collect()
     }
@@ -132,7 +133,7 @@ impl Writer {
         };
         let polls: Vec<_> = logs
             .iter()
-            .map(|(writer, casts)| (writer.row.poll_id.as_str(), list_keys(casts)))
+            .map(|(writer, casts)| (&writer.row.poll_id, list_keys(casts)))
             .collect();
         let batches = Batch::read_all(ctx, &polls)?;
 
@@ -326,7 +327,7 @@ impl Writer {
     }
 }
 
-fn check_writable(ctx: &mut Context<'_>, polls: &[&str]) -> Result<()> {
+fn check_writable(ctx: &mut Context<'_>, polls: &[&PollId]) -> Result<()> {
     let (awaits_checkpoint, last_seen_at) = log::find_obstacles(ctx.conn, polls)?;
     if awaits_checkpoint {
         return Err(Refusal::Restored.into());
@@ -340,13 +341,13 @@ pub type DryRun = Vec<Result<Option<Leaf>, Refusal>>;
 
 /// Checks whether the ballots of these polls would be accepted now. Nothing is written, so the
 /// result can differ when they are cast.
-pub fn dry_run(ctx: &mut Context<'_>, polls: &[(&str, Vec<BallotKey>)]) -> Result<Vec<DryRun>> {
-    let ids: Vec<&str> = polls.iter().map(|(poll, _)| *poll).collect();
+pub fn dry_run(ctx: &mut Context<'_>, polls: &[(&PollId, Vec<BallotKey>)]) -> Result<Vec<DryRun>> {
+    let ids: Vec<&PollId> = polls.iter().map(|(poll, _)| *poll).collect();
     let rows = log::by_polls(ctx.conn, &ids)?;
 
     let mut results = Vec::with_capacity(polls.len());
     for ((poll, ballot_keys), batch) in polls.iter().zip(Batch::read_all(ctx, polls)?) {
-        let row = rows.iter().find(|row| row.poll_id == *poll).ok_or(Error::NotFound)?;
+        let row = rows.iter().find(|row| row.poll_id == **poll).ok_or(Error::NotFound)?;
         results.push(dry_run_in_log(ctx, row, ballot_keys, batch)?);
     }
     Ok(results)
@@ -358,7 +359,7 @@ fn dry_run_in_log(
     ballot_keys: &[BallotKey],
     mut batch: Batch,
 ) -> Result<DryRun> {
-    let poll = row.poll_id.as_str();
+    let poll = &row.poll_id;
     let stage = parse_stage(row)?;
     let now = to_u64(ctx.now)?;
 
@@ -379,7 +380,7 @@ fn dry_run_in_log(
 }
 
 /// Converts a ballot to a database row.
-fn ballot_row(poll: &str, idx: i64, cast: &CheckedBallot<'_>) -> Result<ballot::Ballot> {
+fn ballot_row(poll: &PollId, idx: i64, cast: &CheckedBallot<'_>) -> Result<ballot::Ballot> {
     Ok(ballot::Ballot {
         poll_id: poll.to_owned(),
         idx,
@@ -463,7 +464,7 @@ fn problem_to_error(problem: LogProblem) -> Error {
 /// Looks up a log's state in the database, for checking a single entry.
 struct DbLookup<'k> {
     conn: &'k mut Connection,
-    poll: &'k str,
+    poll: &'k PollId,
 }
 
 impl Lookup for DbLookup<'_> {

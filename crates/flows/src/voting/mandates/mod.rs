@@ -11,6 +11,7 @@ mod votes;
 pub use record::{NewMandate, record, withdraw};
 use serde::{Deserialize, Serialize};
 pub(crate) use votes::{find_assisted_voters, find_for_envelope, unauthorised_weights};
+use yepiao_store::ids::MandateId;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::base::file::File;
 use yepiao_store::voting::mandate::{self, Mandate as Row};
@@ -136,7 +137,7 @@ pub(crate) fn load(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-    id: &str,
+    id: &MandateId,
 ) -> Result<Mandate> {
     let row = mandate::by_id(ctx.conn, &poll.row.id, id)?.ok_or(Error::NotFound)?;
     let mandate = Mandate::read(ctx, poll, row)?;

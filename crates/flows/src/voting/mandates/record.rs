@@ -2,6 +2,7 @@
 //! property staff cannot be agents.
 
 use jiff::civil::Date;
+use yepiao_store::ids::{CommunityId, MandateId, OwnerId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::name;
@@ -46,7 +47,7 @@ pub fn record(
     check_appointed(ctx, access, poll)?;
     paper::check_can_issue_papers(poll)?;
 
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
     let voter = voter::by_number(ctx.conn, id, new.number)?
         .ok_or(Refusal::Field { field: "number", reason: FieldFault::Unknown })?;
@@ -90,7 +91,7 @@ pub fn record(
         }
     }
 
-    let mandate_id = ctx.new_id();
+    let mandate_id: MandateId = ctx.new_id();
     let row = Row {
         terms: ctx.vault.seal_json(ctx.rng, StorageLocation(TERMS_COLUMN, &mandate_id), &terms)?,
         id: mandate_id,
@@ -178,7 +179,7 @@ fn checked_agent_digest(
 /// if the roll has no ID number.
 fn is_only_holder(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     voter: &voter::Voter,
     name: &str,
     identity: &Identity,
@@ -186,7 +187,7 @@ fn is_only_holder(
     let owners = holders::load_expected_owners(ctx, community, voter)?;
     if !owners.differs_from_roll() && id_digits::has_last_four(ctx, community, voter)? {
         let digest = ctx.vault.digest_id_number(community, &identity.number).digest;
-        return Ok(holders::parse_holder_keys(voter)? == [digest]);
+        return Ok(holders::parse_holder_keys(voter)? == [OwnerId::new(digest)]);
     }
     Ok(owners.names == [typed::name(name)])
 }
@@ -223,7 +224,7 @@ pub fn withdraw(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-    id: &str,
+    id: &MandateId,
 ) -> Result<()> {
     check_appointed(ctx, access, poll)?;
     let stored = load(ctx, access, poll, id)?;

@@ -3,6 +3,7 @@
 
 use std::collections::HashMap;
 
+use yepiao_store::ids::{MandateId, PollId};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::envelope::{Help, Note, Representation};
 use yepiao_election::weight::Weight;
@@ -81,9 +82,9 @@ impl Mandate {
 /// the public record will name the witnesses.
 pub(crate) fn find_assisted_voters(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     credentials: &[String],
-) -> Result<HashMap<String, (String, Vec<String>)>> {
+) -> Result<HashMap<String, (MandateId, Vec<String>)>> {
     let mut assisted = HashMap::new();
     for (credential, row) in mandate::list_help_mandates(ctx.conn, poll, credentials)? {
         if documents::has_files(ctx, poll, &folder_name(&row))? {

@@ -3,6 +3,7 @@
 
 use std::collections::HashMap;
 
+use yepiao_store::ids::PollId;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::voting::voter::{self, VoterAddresses};
 
@@ -28,7 +29,7 @@ impl Cached for VotersByUnit {
 /// went to another flat.
 pub(crate) fn list_voters_of_unit(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
     unit: &UnitAddress,
 ) -> Result<Vec<i64>> {
     let Some(list) = voter::find_voter_list(ctx.conn, poll)? else { return Ok(Vec::new()) };
@@ -40,7 +41,7 @@ pub(crate) fn list_voters_of_unit(
     Ok(voters.0.get(unit).cloned().unwrap_or_default())
 }
 
-fn load_voters_by_unit(ctx: &mut Context<'_>, poll: &str) -> Result<VotersByUnit> {
+fn load_voters_by_unit(ctx: &mut Context<'_>, poll: &PollId) -> Result<VotersByUnit> {
     let mut voters: HashMap<UnitAddress, Vec<i64>> = HashMap::new();
     for VoterAddresses { number, building, stair, room, other_units } in
         voter::list_addresses(ctx.conn, poll)?

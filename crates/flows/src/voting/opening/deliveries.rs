@@ -8,6 +8,7 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
+use yepiao_store::ids::{AccountId, DeliveryId, MessageId, PollId};
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::accounts::membership;
@@ -42,7 +43,7 @@ pub struct DeliveryReport {
     /// The time of delivery; `None` means now.
     pub at: Option<Millis>,
     /// The account of the person who delivered the slip; `None` means the caller.
-    pub delivered_by: Option<String>,
+    pub delivered_by: Option<AccountId>,
 }
 
 /// Records a delivery. Returns the record and the slip's voter.
@@ -55,7 +56,7 @@ pub fn record_delivery(
     poll.check_uses_slips()?;
     check_delivery_phase(poll)?;
 
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let slip = slips::load_by_serial(ctx, id, &report.serial)?;
     let voter = voter::by_number(ctx.conn, id, slip.number)?
         .ok_or(Fault::Impossible("a slip of nobody"))?;
@@ -86,10 +87,10 @@ pub(crate) fn save_delivery(
     access: &CommunityAccess,
     slip: Slip,
     method: DeliveryMethod,
-    handed_by: String,
+    handed_by: AccountId,
     at: Millis,
 ) -> Result<Delivery> {
-    let id = slip.poll_id.as_str();
+    let id = &slip.poll_id;
     let caller_id = &access.caller().account;
     // A delivery made before the slip was voided can still be recorded, because the record shows
     // who has handled the slip.
@@ -132,11 +133,11 @@ pub(crate) fn retract(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-    delivery: &str,
+    delivery: &DeliveryId,
     reason: CorrectionReason,
 ) -> Result<i64> {
     check_delivery_phase(poll)?;
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let row = rows::by_id(ctx.conn, id, delivery)?.ok_or(Error::NotFound)?;
     let voter =
         voter::by_number(ctx.conn, id, row.number)?.ok_or(Fault::Impossible("a slip of nobody"))?;
@@ -167,7 +168,7 @@ pub(crate) fn retract(
 
     let details = [
         ("voter", row.number.into()),
-        ("delivery", delivery.into()),
+        ("delivery", delivery.as_str().into()),
         ("because", reason.as_str().into()),
     ];
     audit::record_in_community(ctx, access, Action::SlipDeliveryTakenBack, id, &details)?;
@@ -184,7 +185,7 @@ pub(crate) fn check_delivery_phase(poll: &Poll) -> Result<()> {
 }
 
 /// Checks that an account belongs to staff of this community with a role that delivers slips.
-fn check_may_deliver(ctx: &mut Context<'_>, access: &CommunityAccess, account: &str) -> Result<()> {
+fn check_may_deliver(ctx: &mut Context<'_>, access: &CommunityAccess, account: &AccountId) -> Result<()> {
     let memberships = membership::list_in_community(ctx.conn, access.community(), account)?;
     let is_allowed = memberships.iter().any(|row| roles::has_right(row.role, Right::DeliverSlips));
     if is_allowed {
@@ -199,23 +200,23 @@ struct SlipBatch {
     /// Valid slips by voter.
     valid_slips: HashMap<i64, ValidSlip>,
     /// Ids of the failed SMS messages that contained a slip's serial ([`super::remote`]).
-    failed_message_ids: HashSet<String>,
+    failed_message_ids: HashSet<MessageId>,
     /// Delivery records by voter, oldest first.
     records: HashMap<i64, Vec<Delivery>>,
     /// The reason for each retracted record, by record id.
-    retraction_reasons: HashMap<String, CorrectionReason>,
+    retraction_reasons: HashMap<DeliveryId, CorrectionReason>,
 }
 
 impl SlipBatch {
     /// Reads the slips of a range of voter numbers.
-    fn load(ctx: &mut Context<'_>, poll: &str, from: i64, to: i64) -> Result<Self> {
+    fn load(ctx: &mut Context<'_>, poll: &PollId, from: i64, to: i64) -> Result<Self> {
         let slips = slip::list_valid_in_range(ctx.conn, poll, from, to)?;
-        let messages: Vec<&str> = slips.iter().filter_map(|slip| slip.message.as_deref()).collect();
+        let messages: Vec<&MessageId> = slips.iter().filter_map(|slip| slip.message.as_ref()).collect();
         let failed_message_ids = message::failed_ids(ctx.conn, &messages)?.into_iter().collect();
         let valid = slips.into_iter().map(|slip| (slip.number, slip)).collect();
 
         let rows = rows::list_in_range(ctx.conn, poll, from, to)?;
-        let ids: Vec<&str> = rows.iter().map(|row| row.id.as_str()).collect();
+        let ids: Vec<&DeliveryId> = rows.iter().map(|row| &row.id).collect();
         let retraction_reasons = rows::retractions(ctx.conn, &ids)?
             .into_iter()
             .map(|row| (row.delivery_id, row.because))
@@ -250,11 +251,11 @@ impl SlipBatch {
 
     /// Builds a voter's summary, with the state of their slip and all delivery records.
     fn summary(&mut self, voter: VoterSummary, state: State) -> SlipSummary {
-        let valid_slip_id = self.valid_slips.get(&voter.number).map(|slip| slip.id.as_str());
+        let valid_slip_id = self.valid_slips.get(&voter.number).map(|slip| &slip.id);
         let records =
             self.records.remove(&voter.number).unwrap_or_default().into_iter().map(|record| {
                 DeliveryRecord {
-                    is_for_valid_slip: valid_slip_id == Some(record.slip_id.as_str()),
+                    is_for_valid_slip: valid_slip_id == Some(&record.slip_id),
                     retraction_reason: self.retraction_reasons.get(&record.id).copied(),
                     row: record,
                 }
@@ -279,7 +280,7 @@ impl SlipBatch {
 pub(crate) fn for_each_voter(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
+    poll: &PollId,
     mut f: impl FnMut(VoterSummary, State) -> Result<()>,
 ) -> Result<()> {
     let mut after = 0;
@@ -323,7 +324,7 @@ pub fn count_slips_by_stairwell(
     access: &CommunityAccess,
     poll: &Poll,
 ) -> Result<BTreeMap<(String, String), StairCounts>> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
 
     let mut stairs: BTreeMap<(String, String), StairCounts> = BTreeMap::new();
@@ -447,7 +448,7 @@ pub(crate) fn find_by_voter(
     poll: &Poll,
     number: i64,
 ) -> Result<Option<SlipSummary>> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
     let voter = voter::summaries(ctx.conn, id, number.saturating_sub(1), 1)?.pop();
     let Some(voter) =
@@ -471,7 +472,7 @@ pub fn list(
     mut after: i64,
     limit: i64,
 ) -> Result<Vec<SlipSummary>> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
 
     let address = UnitAddress {

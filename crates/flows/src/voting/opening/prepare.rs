@@ -1,6 +1,7 @@
 //! Prepares the opening, a statement that commits to everything decided before voting (protocol.md
 //! Part I section 4).
 
+use yepiao_store::ids::PollId;
 use yepiao_assembly::course::{CourseRefusal, OpeningSummary, Phase};
 use yepiao_crypto::ed25519::VerifyingKey;
 use yepiao_crypto::group::Encoding;
@@ -62,18 +63,18 @@ pub(crate) struct ParsedOpening {
 }
 
 /// The opening of a poll, if it has been prepared.
-pub fn find_opening_row(ctx: &mut Context<'_>, poll: &str) -> Result<Option<Row>> {
+pub fn find_opening_row(ctx: &mut Context<'_>, poll: &PollId) -> Result<Option<Row>> {
     Ok(opening::find(ctx.conn, poll)?)
 }
 
 /// Returns a file of the opening, or `None` if the opening is not prepared. `name` is the file's
 /// name in the record.
-pub fn file(ctx: &mut Context<'_>, poll: &str, name: &str) -> Result<Option<String>> {
+pub fn file(ctx: &mut Context<'_>, poll: &PollId, name: &str) -> Result<Option<String>> {
     Ok(opening::file(ctx.conn, poll, name)?)
 }
 
 /// Loads a poll's `opening.json`, if it has been prepared.
-pub fn find_opening(ctx: &mut Context<'_>, poll: &str) -> Result<Option<Opening>> {
+pub fn find_opening(ctx: &mut Context<'_>, poll: &PollId) -> Result<Option<Opening>> {
     let text = opening::file(ctx.conn, poll, "opening.json")?;
     let parse = |text: String| Opening::parse(text.as_bytes()).or_corrupt("openings.opening");
     Ok(text.map(parse).transpose()?)
@@ -111,7 +112,7 @@ pub(crate) fn load_opened_or_cancelled(
 /// one curve point per voter.
 pub(crate) fn load_credentials(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
 ) -> Result<(CredentialFiles, CredentialList)> {
     let mut load = |name| file(ctx, poll, name)?.ok_or(Error::NotFound);
     let files = CredentialFiles { people: load("people.json")?, area: load("area.json")? };
@@ -130,7 +131,7 @@ pub fn summary(opening: &Opening) -> Result<OpeningSummary> {
 }
 
 /// Loads the public key that verifies a poll's checkpoints. The key is stored in the opening.
-pub fn load_log_key(ctx: &mut Context<'_>, poll: &str) -> Result<NoteKey> {
+pub fn load_log_key(ctx: &mut Context<'_>, poll: &PollId) -> Result<NoteKey> {
     let opening = find_opening(ctx, poll)?.ok_or(Error::NotFound)?;
     Ok(opening.log_key().or_corrupt("openings.opening")?)
 }
@@ -146,7 +147,7 @@ fn parse_credential_list(list: &str, column: &'static str) -> Result<CredentialL
 
 /// Builds the two credential lists: one weighted by people and one by area. They are sorted by
 /// credential, because the order of the roll would reveal which credential belongs to which voter.
-fn build_credential_lists(ctx: &mut Context<'_>, poll: &str) -> Result<[Vec<u8>; 2]> {
+fn build_credential_lists(ctx: &mut Context<'_>, poll: &PollId) -> Result<[Vec<u8>; 2]> {
     let mut entries: Vec<(String, Encoding, u64)> = Vec::new();
     for (point, area) in voter::credentials_and_areas(ctx.conn, poll)? {
         let text = point.ok_or(Refusal::PointsMissing)?;
@@ -195,7 +196,7 @@ pub fn prepare(
     poll: &Poll,
     plan: &OpeningOptions,
 ) -> Result<Row> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let announcement = match (poll.phase(), poll.course.announced()) {
         (Phase::Announced, Some(announced)) => announced,
         (phase, _) => return Err(Refusal::Course(CourseRefusal::WrongPhase(phase)).into()),
@@ -220,7 +221,7 @@ pub fn prepare(
     let [people, area] = build_credential_lists(ctx, id)?;
 
     let opening = Opening {
-        uuid: id.to_owned(),
+        uuid: id.to_string(),
         origin: format!("{}/{id}", plan.host),
         credentials: Credentials {
             people: Digest::of(&people),
@@ -268,7 +269,7 @@ pub fn prepare(
 
 /// Builds the election parameters, which refer to the opening.
 fn build_election(
-    id: &str,
+    id: &PollId,
     package: &Agenda,
     trustees: &str,
     opening: &Opening,
@@ -286,7 +287,7 @@ fn build_election(
         group: "Ed25519".into(),
         public_key: key.encode(),
         questions: package.questions(),
-        uuid: id.to_owned(),
+        uuid: id.to_string(),
         administrator: None,
         credential_authority: Some(opening.authority().or_corrupt("openings.opening")?),
         language: None,

@@ -34,7 +34,7 @@ pub fn send(
     poll: &Poll,
     number: i64,
 ) -> Result<Message> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     poll.check_uses_slips()?;
     slips::check_can_issue_slips(poll)?;
     ctx.sms.check_sends_notices()?;
@@ -92,7 +92,7 @@ pub(super) fn notify_slip_voided(
         return Ok(());
     }
 
-    let poll = slip.poll_id.as_str();
+    let poll = &slip.poll_id;
     let number = slip.number;
     let mut last = None;
     for sent_slip in

@@ -3,6 +3,7 @@
 //! Each step runs exactly once, even with several instances or after a downtime: claiming the timer
 //! (one `UPDATE … RETURNING`) and running the step happen in the same transaction.
 
+use yepiao_store::ids::PollId;
 use yepiao_assembly::course::{Action, Phase};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::disclosure::{Incident, IncidentKind};
@@ -28,7 +29,7 @@ pub const BATCH_SIZE: usize = 32;
 /// Delay before a refused step is tried again, in milliseconds.
 const RETRY_DELAY_MS: Millis = 60_000;
 
-pub fn list_timers(ctx: &mut Context<'_>, poll: &str) -> Result<Vec<Timer>> {
+pub fn list_timers(ctx: &mut Context<'_>, poll: &PollId) -> Result<Vec<Timer>> {
     Ok(timer::list(ctx.conn, poll)?)
 }
 
@@ -121,7 +122,7 @@ fn find_unattended_start(
 
 /// Reports if the log's `open` entry was written well after the time that it carries.
 pub(crate) fn list_incidents(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Incident>> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let began_at = log::leaf(ctx, id, 0)?.time.cast_signed();
     let timers = timer::list(ctx.conn, id)?;
     let opening_timer = timers.iter().find(|timer| timer.action == TimerAction::Open);

@@ -6,6 +6,7 @@
 //! The key is made only while the opening is prepared. The poll has been announced by then, so its
 //! voting method can no longer change, and later polls never inherit a key.
 
+use yepiao_store::ids::PollId;
 use yepiao_election::disclosure::{Incident, IncidentKind};
 use yepiao_election::json;
 use yepiao_election::participants::custody::Custody;
@@ -53,11 +54,11 @@ pub(super) fn create(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Pol
 }
 
 /// Whether the service is this poll's trustee.
-pub fn is_held(ctx: &mut Context<'_>, poll: &str) -> Result<bool> {
+pub fn is_held(ctx: &mut Context<'_>, poll: &PollId) -> Result<bool> {
     Ok(poll_key::find(ctx.conn, poll, Purpose::Trustee)?.is_some())
 }
 
-pub(crate) fn load(ctx: &mut Context<'_>, poll: &str) -> Result<Custody> {
+pub(crate) fn load(ctx: &mut Context<'_>, poll: &PollId) -> Result<Custody> {
     let secret = log::load_secret(ctx, poll, Purpose::Trustee)?;
     Ok(Custody::parse(&secret).or_corrupt("poll_keys.seed")?)
 }

@@ -6,6 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use yepiao_store::ids::PollId;
 use yepiao_election::log::opening::Opening;
 use yepiao_store::Connection;
 use yepiao_store::voting::{opening, slip_origin};
@@ -13,7 +14,7 @@ use yepiao_store::voting::{opening, slip_origin};
 use crate::{Context, Result, ResultExt as _};
 
 /// Records that slips with this address are being handed out.
-pub fn record(ctx: &mut Context<'_>, poll: &str, origin: &str) -> Result<()> {
+pub fn record(ctx: &mut Context<'_>, poll: &PollId, origin: &str) -> Result<()> {
     let recorded = slip_origin::list(ctx.conn, poll)?;
     if !recorded.iter().any(|known| known == origin) {
         slip_origin::add(ctx.conn, poll, origin)?;
@@ -22,7 +23,7 @@ pub fn record(ctx: &mut Context<'_>, poll: &str, origin: &str) -> Result<()> {
 }
 
 /// Lists the addresses on a poll's slips.
-pub(crate) fn list(conn: &mut Connection, poll: &str) -> Result<Vec<String>> {
+pub(crate) fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<String>> {
     let mut origins = Vec::new();
     for stored in slip_origin::list(conn, poll)? {
         origins.extend(resolve(conn, poll, stored)?);
@@ -35,8 +36,8 @@ pub(crate) fn list(conn: &mut Connection, poll: &str) -> Result<Vec<String>> {
 pub fn find_outdated_origins(
     conn: &mut Connection,
     public_url: &str,
-) -> Result<BTreeMap<String, BTreeSet<String>>> {
-    let mut former: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+) -> Result<BTreeMap<String, BTreeSet<PollId>>> {
+    let mut former: BTreeMap<String, BTreeSet<PollId>> = BTreeMap::new();
     for (poll, stored) in slip_origin::list_in_use(conn)? {
         if let Some(origin) = resolve(conn, &poll, stored)?
             && !host_of(&origin).eq_ignore_ascii_case(host_of(public_url))
@@ -48,7 +49,7 @@ pub fn find_outdated_origins(
 }
 
 /// For slips from before addresses were recorded, falls back to the host in the poll's opening.
-fn resolve(conn: &mut Connection, poll: &str, stored: String) -> Result<Option<String>> {
+fn resolve(conn: &mut Connection, poll: &PollId, stored: String) -> Result<Option<String>> {
     if stored != slip_origin::NOT_RECORDED {
         return Ok(Some(stored));
     }

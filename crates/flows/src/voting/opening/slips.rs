@@ -9,6 +9,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use yepiao_store::ids::{PollId, SlipId};
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;
@@ -39,7 +40,7 @@ pub enum SlipLookup {
     Valid {
         /// The voter's number.
         number: i64,
-        slip: String,
+        slip: SlipId,
     },
     /// A voided slip.
     Void {
@@ -58,7 +59,7 @@ pub(super) enum SlipChannel {
 }
 
 /// The digest used to look up a serial within its poll.
-fn digest(ctx: &Context<'_>, poll: &str, serial: &str) -> String {
+fn digest(ctx: &Context<'_>, poll: &PollId, serial: &str) -> String {
     ctx.vault.keyed_digest("slip", &[poll, serial])
 }
 
@@ -72,7 +73,7 @@ fn sms_lookup_digest(ctx: &Context<'_>, serial: &str) -> String {
 pub(super) fn issue(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
+    poll: &PollId,
     number: i64,
     channel: SlipChannel,
 ) -> Result<Serial> {
@@ -100,12 +101,12 @@ pub(super) fn issue(
 fn build_row(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
+    poll: &PollId,
     number: i64,
     serial: &Serial,
     sms_digest: Option<String>,
 ) -> Result<Slip> {
-    let id = ctx.new_id();
+    let id: SlipId = ctx.new_id();
     let text = serial.to_string();
     Ok(Slip {
         digest: digest(ctx, poll, &text),
@@ -129,7 +130,7 @@ fn build_row(
 pub(super) fn issue_initial_slips(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
+    poll: &PollId,
     numbers: impl Iterator<Item = i64>,
 ) -> Result<()> {
     let mut used = BTreeSet::new();
@@ -156,7 +157,7 @@ pub(crate) fn decrypt_serial(ctx: &Context<'_>, slip: &Slip) -> Result<Serial> {
 }
 
 /// The serials of all valid printed slips, by voter.
-pub(super) fn serials_by_voter(ctx: &mut Context<'_>, poll: &str) -> Result<BTreeMap<i64, Serial>> {
+pub(super) fn serials_by_voter(ctx: &mut Context<'_>, poll: &PollId) -> Result<BTreeMap<i64, Serial>> {
     let slips = slip::list_valid(ctx.conn, poll)?;
     slips
         .iter()
@@ -173,18 +174,18 @@ pub(crate) fn find_by_sms_serial(ctx: &mut Context<'_>, serial: &Serial) -> Resu
 }
 
 /// Returns the slip with this serial, whether it is valid or void. Fails if the serial is unknown.
-pub(super) fn load_by_serial(ctx: &mut Context<'_>, poll: &str, serial: &str) -> Result<Slip> {
+pub(super) fn load_by_serial(ctx: &mut Context<'_>, poll: &PollId, serial: &str) -> Result<Slip> {
     let serial = Serial::parse(serial).map_err(|_| Refusal::SlipUnknown)?;
     Ok(find_by_serial(ctx, poll, &serial)?.ok_or(Refusal::SlipUnknown)?)
 }
 
-fn find_by_serial(ctx: &mut Context<'_>, poll: &str, serial: &Serial) -> Result<Option<Slip>> {
+fn find_by_serial(ctx: &mut Context<'_>, poll: &PollId, serial: &Serial) -> Result<Option<Slip>> {
     let digest = digest(ctx, poll, &serial.to_string());
     Ok(slip::by_digest(ctx.conn, poll, &digest)?)
 }
 
 /// Looks up a serial in a poll.
-pub fn find(ctx: &mut Context<'_>, poll: &str, serial: &Serial) -> Result<Option<SlipLookup>> {
+pub fn find(ctx: &mut Context<'_>, poll: &PollId, serial: &Serial) -> Result<Option<SlipLookup>> {
     let Some(slip) = find_by_serial(ctx, poll, serial)? else { return Ok(None) };
     let number = slip.number;
     Ok(Some(if slip.void_at.is_none() {
@@ -202,7 +203,7 @@ pub fn reissue_slip(
     number: i64,
     reason: VoidReason,
 ) -> Result<Voter> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     poll.check_uses_slips()?;
     check_can_issue_slips(poll)?;
 
@@ -230,7 +231,7 @@ pub(crate) fn check_can_issue_slips(poll: &Poll) -> Result<(), Refusal> {
 pub(super) fn replace_slip(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    poll: &str,
+    poll: &PollId,
     number: i64,
     reason: VoidReason,
     channel: SlipChannel,
@@ -262,7 +263,7 @@ pub fn void(
     number: i64,
     reason: VoidReason,
 ) -> Result<()> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     if poll.phase() != Phase::Open {
         return Err(Refusal::Course(CourseRefusal::WrongPhase(poll.phase())).into());
     }
@@ -307,7 +308,7 @@ pub fn load_for_printing(
 ) -> Result<Vec<PrintedSlip>> {
     poll.check_uses_slips()?;
     check_can_issue_slips(poll)?;
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
 
     let serials = serials_by_voter(ctx, id)?;

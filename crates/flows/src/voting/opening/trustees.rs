@@ -8,6 +8,7 @@
 //! trustees need not trust this service. A stored message cannot be changed or replaced. To restart
 //! the ceremony, the chair appoints the trustees again.
 
+use yepiao_store::ids::PollId;
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::json;
@@ -110,7 +111,7 @@ impl CeremonyState {
 }
 
 /// The state of a poll's key ceremony; `None` if no trustees are appointed.
-pub fn load_ceremony_state(ctx: &mut Context<'_>, poll: &str) -> Result<Option<CeremonyState>> {
+pub fn load_ceremony_state(ctx: &mut Context<'_>, poll: &PollId) -> Result<Option<CeremonyState>> {
     match trustee::find_ceremony(ctx.conn, poll)? {
         Some(ceremony) => Ok(Some(CeremonyState::load(ctx, ceremony)?)),
         None => Ok(None),

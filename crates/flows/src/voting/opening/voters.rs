@@ -10,6 +10,7 @@
 use std::collections::BTreeMap;
 
 use rayon::prelude::*;
+use yepiao_store::ids::{OwnerId, PollId, VoterId};
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_assembly::message::phone::takes_sms;
 use yepiao_crypto::group::Point;
@@ -97,7 +98,7 @@ pub struct FrozenVoters {
     pub no_credential_count: i64,
 }
 
-pub fn find_frozen_list(ctx: &mut Context<'_>, poll: &str) -> Result<Option<FrozenVoters>> {
+pub fn find_frozen_list(ctx: &mut Context<'_>, poll: &PollId) -> Result<Option<FrozenVoters>> {
     let Some(list) = voter::find_voter_list(ctx.conn, poll)? else { return Ok(None) };
     let (voters, waiting) = voter::count(ctx.conn, poll)?;
     Ok(Some(FrozenVoters { list, voters, no_credential_count: waiting }))
@@ -105,7 +106,7 @@ pub fn find_frozen_list(ctx: &mut Context<'_>, poll: &str) -> Result<Option<Froz
 
 /// Counts the voters whose phone number staff added or changed shortly before the list was frozen.
 /// The count is public, because whoever holds such a number receives the voter's codes.
-pub fn count_changed_phones(ctx: &mut Context<'_>, poll: &str) -> Result<i64> {
+pub fn count_changed_phones(ctx: &mut Context<'_>, poll: &PollId) -> Result<i64> {
     Ok(voter::find_voter_list(ctx.conn, poll)?.map_or(0, |list| list.changed_phones))
 }
 
@@ -141,7 +142,7 @@ pub fn prepare_list(
     source: CredentialSource,
 ) -> Result<PreparedVoterList> {
     check_announced(poll)?;
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     if voter::find_voter_list(ctx.conn, id)?.is_some() {
         return Err(Refusal::VotersFrozen.into());
     }
@@ -238,7 +239,7 @@ pub fn freeze(
     poll: &Poll,
     prepared: &PreparedVoterList,
 ) -> Result<FrozenVoters> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     if prepared.batch_count() == 0 {
         begin(ctx, poll, prepared)?;
         write(ctx, access, poll, &prepared.voters)?;
@@ -259,13 +260,13 @@ pub fn freeze(
 }
 
 /// Finds a poll whose list was left unfinished because the program was stopped.
-pub fn find_abandoned_list(ctx: &mut Context<'_>) -> Result<Option<String>> {
+pub fn find_abandoned_list(ctx: &mut Context<'_>) -> Result<Option<PollId>> {
     Ok(voter::find_abandoned_list(ctx.conn, ctx.now.saturating_sub(ABANDON_AFTER_MS))?)
 }
 
 /// Deletes one batch of voters from an abandoned list. Deletes the list itself when no voters are
 /// left.
-pub fn roll_back_batch(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
+pub fn roll_back_batch(ctx: &mut Context<'_>, poll: &PollId) -> Result<()> {
     Ok(voter::delete_abandoned_batch(
         ctx.conn,
         poll,
@@ -281,13 +282,13 @@ fn build_voter_rows(
     stored: &rolls::StoredRoll,
 ) -> Result<(Vec<Voter>, i64)> {
     let mut rows = Vec::with_capacity(stored.roll.voters().len());
-    let all_holders: Vec<String> = stored
+    let all_holders: Vec<OwnerId> = stored
         .roll
         .voters()
         .iter()
         .flat_map(|voter| &voter.holders)
         .filter_map(|index| stored.holder_key(*index))
-        .map(str::to_owned)
+        .cloned()
         .collect();
 
     let mut phones = BTreeMap::new();
@@ -305,9 +306,9 @@ fn build_voter_rows(
     for (voter, masked) in stored.roll.voters().iter().zip(&stored.masked.voters) {
         let address =
             delivery_address(masked).ok_or(Fault::Impossible("a voter without a unit"))?;
-        let holders: Vec<&str> =
+        let holders: Vec<&OwnerId> =
             voter.holders.iter().filter_map(|index| stored.holder_key(*index)).collect();
-        let id = ctx.new_id();
+        let id: VoterId = ctx.new_id();
         let phone = match holders.iter().find_map(|holder| phones.get(*holder)) {
             Some(phone) => Some(ctx.vault.seal(
                 ctx.rng,
@@ -376,7 +377,7 @@ fn delivery_address(voter: &MaskedVoter) -> Option<&UnitAddress> {
     Some(&first.address)
 }
 
-fn generate_credentials(ctx: &mut Context<'_>, poll: &str, voters: &mut [Voter]) -> Result<()> {
+fn generate_credentials(ctx: &mut Context<'_>, poll: &PollId, voters: &mut [Voter]) -> Result<()> {
     let secrets: Vec<PrivateCredential> =
         voters.iter().map(|_| PrivateCredential::random(ctx.rng)).collect();
     let point = |secret: &PrivateCredential| {
@@ -427,12 +428,12 @@ pub fn export_voter_list(
             name: row.masked_name.clone(),
             room: to_address(&row).to_string(),
             serial,
-            voter: row.id,
+            voter: row.id.into(),
             weight: Weight { people: 1, area },
         });
     }
 
-    let document = Voters::new(poll.row.id.clone(), weborigin.to_owned(), voters)
+    let document = Voters::new(poll.row.id.to_string(), weborigin.to_owned(), voters)
         .map_err(|_| Refusal::NoWebOrigin)?;
     let bytes = document.to_bytes().or_corrupt("voters.json")?;
 
@@ -461,7 +462,7 @@ pub fn import(
 ) -> Result<FrozenVoters> {
     check_announced(poll)?;
     check_has_registrar(ctx, poll)?;
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     if opening::is_prepared(ctx.conn, id)? {
         return Err(Refusal::OpeningPrepared.into());
     }
@@ -471,7 +472,7 @@ pub fn import(
 
     voter::clear_credentials(ctx.conn, id)?;
     for entry in &points.points {
-        voter::set_credential(ctx.conn, id, &entry.voter, &entry.point.to_string())?;
+        voter::set_credential(ctx.conn, id, &VoterId::new(&entry.voter), &entry.point.to_string())?;
     }
 
     audit::record_in_community(

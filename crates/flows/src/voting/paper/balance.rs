@@ -109,7 +109,7 @@ fn are_envelopes_forgotten(
     poll: &Poll,
     boxes: &[BoxBalance],
 ) -> Result<bool> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let returned = paper::all(ctx.conn, id)?.iter().filter(|row| row.returned_at.is_some()).count();
     if boxes.is_empty() {
         return Ok(returned == 0

@@ -3,6 +3,7 @@
 //! numbers. Superseded totals are erased, because their difference can reveal a single ballot.
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::PollId;
 use yepiao_election::exposure::find_impossible;
 use yepiao_election::package::{AgendaItem, CommitteeVote};
 use yepiao_election::paper::check::{PaperFault, counted};
@@ -34,7 +35,7 @@ pub struct Tally {
 }
 
 /// A new count, in its first round.
-pub(super) fn new_paper_count(poll: &str) -> Count {
+pub(super) fn new_paper_count(poll: &PollId) -> Count {
     Count {
         poll_id: poll.to_owned(),
         round: 1,
@@ -76,7 +77,7 @@ pub fn restart_count(
     let caller = recount::check_counter(ctx, access, poll)?;
     let reason = fields::line("reason", reason, MAX_REASON_LEN)?;
 
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let mut count = paper::find_count(ctx.conn, id)?
         .filter(|count| count.agreed)
         .ok_or(Refusal::PapersNotAgreed)?;
@@ -119,7 +120,7 @@ pub fn submit_tally(
         return Err(Refusal::BoxesNotOpened.into());
     }
 
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let recorded = count_papers_by_state(ctx, id)?;
     if recorded.returned == 0 {
         return Err(Refusal::NoPapers.into());
@@ -208,7 +209,7 @@ pub fn find_own_step(
     }
 
     let tallies = paper::tallies(ctx.conn, &poll.row.id, count.round)?;
-    Ok(tallies.iter().any(|tally| &tally.account_id == account).then_some(CountStep::Entered))
+    Ok(tallies.iter().any(|tally| tally.account_id == *account).then_some(CountStep::Entered))
 }
 
 /// The areas of the valid papers, sorted so that their order reveals nothing.

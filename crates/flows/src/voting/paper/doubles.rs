@@ -7,6 +7,7 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::AccountId;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::Millis;
 use yepiao_store::voting::memo::MemoKind;
@@ -88,8 +89,8 @@ impl Double {
     }
 }
 
-fn read_issue(row: &Paper) -> Result<(&str, Millis)> {
-    Ok(row.issued_by.as_deref().zip(row.issued_at).ok_or(Fault::Impossible("a paper of nobody"))?)
+fn read_issue(row: &Paper) -> Result<(&AccountId, Millis)> {
+    Ok(row.issued_by.as_ref().zip(row.issued_at).ok_or(Fault::Impossible("a paper of nobody"))?)
 }
 
 fn is_second_envelope(row: &Paper) -> bool {
@@ -97,7 +98,7 @@ fn is_second_envelope(row: &Paper) -> bool {
 }
 
 pub(super) fn load_all(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Double>> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let uncounted = paper::list_uncounted(ctx.conn, id)?.into_iter();
     let numbers: BTreeSet<i64> =
         uncounted.filter(is_second_envelope).filter_map(|row| row.number).collect();

@@ -6,6 +6,7 @@
 
 use rand_core::Rng as _;
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::AccountId;
 use yepiao_store::voting::memo::{self, MemoKind};
 use yepiao_store::voting::paper;
 use zeroize::Zeroizing;
@@ -18,7 +19,7 @@ use crate::{CommunityAccess, Context, Refusal, Result};
 
 #[derive(Serialize, Deserialize)]
 struct DraftKey {
-    account: String,
+    account: AccountId,
     key: Zeroizing<String>,
 }
 
@@ -40,7 +41,7 @@ pub fn load_or_create_key(
     }
 
     let stored = memos::list::<DraftKey>(ctx, poll)?;
-    if let Some(own) = stored.into_iter().find(|memo| memo.content.account == counter.account()) {
+    if let Some(own) = stored.into_iter().find(|memo| memo.content.account == *counter.account()) {
         return Ok(own.content.key);
     }
 

@@ -23,7 +23,7 @@ pub fn list_printable_papers(
     check_teller(ctx, access, poll)?;
     check_can_issue_papers(poll)?;
 
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let mut papers = paper::all(ctx.conn, id)?;
     papers.sort_by(|a, b| (a.number, a.issued_at, &a.id).cmp(&(b.number, b.issued_at, &b.id)));
 

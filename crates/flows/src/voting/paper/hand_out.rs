@@ -1,6 +1,7 @@
 //! Issues paper ballots: prints a stock of them, assigns them to voters, and records that a voter
 //! has received one.
 
+use yepiao_store::ids::{CommunityId, PaperId, PollId};
 use yepiao_election::language::Text;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;
@@ -37,7 +38,7 @@ pub fn create_stock(
     check_teller(ctx, access, poll)?;
     check_can_issue_papers(poll)?;
 
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let count_too_large = Refusal::Field { field: "count", reason: FieldFault::Large };
     if count == 0 {
         return Err(Refusal::Field { field: "count", reason: FieldFault::Empty }.into());
@@ -51,7 +52,7 @@ pub fn create_stock(
     let mut serials = Vec::new();
     for _ in 0..count {
         let (serial, digest) = generate_unused_serial(ctx, id)?;
-        let paper_id = ctx.new_id();
+        let paper_id: PaperId = ctx.new_id();
         let row = Paper {
             serial: ctx.vault.seal(
                 ctx.rng,
@@ -89,7 +90,7 @@ pub fn create_stock(
 }
 
 /// Generates a serial that is not yet used in this poll, and returns it with its digest.
-fn generate_unused_serial(ctx: &mut Context<'_>, poll: &str) -> Result<(Serial, String)> {
+fn generate_unused_serial(ctx: &mut Context<'_>, poll: &PollId) -> Result<(Serial, String)> {
     loop {
         let serial = Serial::random(ctx.rng);
         let digest = digest(ctx, poll, &serial);
@@ -160,14 +161,14 @@ pub fn issue(
 ) -> Result<Vec<IssuedPaper>> {
     let caller = check_teller(ctx, access, poll)?;
     check_can_issue_papers(poll)?;
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
 
     let selected_voters = select_voters(ctx, access.community(), id, recipients)?;
     let from_stock_count = selected_voters.iter().filter(|(_, chosen)| chosen.is_none()).count();
     let limit =
         i64::try_from(from_stock_count.saturating_add(selected_voters.len())).unwrap_or(i64::MAX);
-    let chosen_ids: Vec<String> = selected_voters
+    let chosen_ids: Vec<PaperId> = selected_voters
         .iter()
         .filter_map(|(_, chosen)| Some(chosen.as_ref()?.id.clone()))
         .collect();
@@ -207,8 +208,8 @@ pub fn issue(
 /// The selected voters, each with the paper that the teller chose, if any.
 fn select_voters(
     ctx: &mut Context<'_>,
-    community: &str,
-    poll: &str,
+    community: &CommunityId,
+    poll: &PollId,
     recipients: Recipients,
 ) -> Result<Vec<(Voter, Option<Paper>)>> {
     match recipients {
@@ -224,8 +225,8 @@ fn select_voters(
 
 fn select_building_voters(
     ctx: &mut Context<'_>,
-    community: &str,
-    poll: &str,
+    community: &CommunityId,
+    poll: &PollId,
     filter: &VoterFilter,
 ) -> Result<Vec<(Voter, Option<Paper>)>> {
     let voters: Vec<Voter> =
@@ -250,8 +251,8 @@ fn select_building_voters(
 
 fn select_listed_voters(
     ctx: &mut Context<'_>,
-    community: &str,
-    poll: &str,
+    community: &CommunityId,
+    poll: &PollId,
     list: &[PaperRequest],
     reissue: bool,
 ) -> Result<Vec<(Voter, Option<Paper>)>> {
@@ -309,7 +310,7 @@ pub fn record_handover(
 
     let (paper, serial) = find(ctx, poll, serial_text)?;
     let number = paper.number.ok_or(Refusal::PaperNotIssued)?;
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let voter =
         voter::by_number(ctx.conn, id, number)?.ok_or(Fault::Impossible("a paper of nobody"))?;
     if !access.may_work_in(&voter.building) {

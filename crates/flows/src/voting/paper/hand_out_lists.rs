@@ -83,7 +83,7 @@ pub struct Citation {
 
 /// Maps the number of each voter on a list to that list.
 pub(crate) fn load_citations(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashMap<i64, Citation>> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let lists = list(ctx, poll)?;
     let folders: Vec<String> = lists.iter().map(HandOutList::folder).collect();
     let filled = documents::list_folders_with_files(
@@ -148,7 +148,7 @@ pub fn record(
         return Err(Refusal::OtherBuilding.into());
     }
 
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let residents = voter::list_by_stairwell(ctx.conn, id, building, stair)?;
     let numbers: Vec<i64> = residents.iter().map(|voter| voter.number).collect();
     if except.iter().any(|number| !numbers.contains(number)) {
@@ -196,7 +196,7 @@ fn was_received_by(
     row: &Paper,
     person: &Person,
 ) -> Result<bool> {
-    match row.returned_by.as_deref().zip(row.returned_at) {
+    match row.returned_by.as_ref().zip(row.returned_at) {
         Some((account, at)) => Ok(poll.identify_at(ctx, account, at)?.may_be_same_as(person)),
         None => Ok(false),
     }

@@ -47,6 +47,7 @@ pub(crate) use sheet::{load_logged_sheet, load_totals_in_force};
 pub use state::{
     PaperProgress, PaperState, PaperSummary, count_printed, list, list_by_voter, state,
 };
+use yepiao_store::ids::PollId;
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::channels::line::{Channel, Line, minute};
@@ -122,7 +123,7 @@ pub(crate) fn check_can_issue_papers(poll: &Poll) -> Result<()> {
 
 /// The digest used to look up a paper's serial. It differs from a slip's digest, so the two cannot
 /// be confused.
-fn digest(ctx: &Context<'_>, poll: &str, serial: &Serial) -> String {
+fn digest(ctx: &Context<'_>, poll: &PollId, serial: &Serial) -> String {
     ctx.vault.keyed_digest("paper", &[poll, &serial.to_string()])
 }
 
@@ -146,7 +147,7 @@ fn decrypt_serial(ctx: &Context<'_>, paper: &Paper) -> Result<Serial> {
 
 /// The lines of `ballots.jsonl` for logged papers, in log order. Each line identifies the teller
 /// who identified the voter.
-pub(crate) fn load_ballot_lines(ctx: &mut Context<'_>, poll: &str) -> Result<Vec<Line>> {
+pub(crate) fn load_ballot_lines(ctx: &mut Context<'_>, poll: &PollId) -> Result<Vec<Line>> {
     let mut lines = Vec::new();
     for row in paper::all(ctx.conn, poll)? {
         let (Some(idx), Some(serial_digest), Some(name)) =

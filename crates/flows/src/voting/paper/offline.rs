@@ -125,7 +125,7 @@ pub fn enter_form_line(
     received_at: Millis,
 ) -> Result<EntryOutcome> {
     let caller = check_teller(ctx, access, poll)?;
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     check_accepts_envelopes(ctx, poll)?;
     if documents::list(ctx, poll, documents::OFFLINE_FORMS_FOLDER)?.is_empty() {
         return Err(Refusal::OfflineFormMissing.into());
@@ -147,7 +147,7 @@ pub fn enter_form_line(
 
     let mut other_entries = envelope::entries(ctx.conn, id)?;
     other_entries
-        .retain(|other| other.paper_id == paper.row.id && other.account_id != caller.account());
+        .retain(|other| other.paper_id == paper.row.id && other.account_id != *caller.account());
     audit::record_in_community(
         ctx,
         access,

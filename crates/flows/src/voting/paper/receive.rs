@@ -1,6 +1,7 @@
 //! Receives returned envelopes and decides immediately whether each paper counts. A voter's first
 //! valid envelope counts, whichever of their papers it holds.
 
+use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::message::kind::Kind;
 use yepiao_crypto::hash::Digest;
@@ -73,8 +74,8 @@ impl Envelope {
         poll: &Poll,
         receiver: Person,
     ) -> Result<TwoPeople> {
-        let hand_out = self.row.handed_by.as_deref().zip(self.row.handed_at);
-        let issue = self.row.issued_by.as_deref().zip(self.row.issued_at);
+        let hand_out = self.row.handed_by.as_ref().zip(self.row.handed_at);
+        let issue = self.row.issued_by.as_ref().zip(self.row.issued_at);
         let (account, at) = hand_out.or(issue).ok_or(Refusal::PaperNotIssued)?;
 
         let giver = poll.identify_at(ctx, account, at)?;
@@ -208,7 +209,7 @@ pub(super) fn record_return(
     envelope: EnvelopeVerdict,
     delayed_record: Option<DelayedRecord>,
 ) -> Result<ReceivedPaper> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let row = &returned.row;
     let number = returned.number;
     let voter = load_voter(ctx, poll, number)?;
@@ -307,7 +308,7 @@ pub(super) fn record_return(
 
 /// Stores a note that will be included in the poll's record. Returns the note's digest, which is
 /// added to the log.
-fn save_note(ctx: &mut Context<'_>, poll: &str, note: &Note) -> Result<Digest> {
+fn save_note(ctx: &mut Context<'_>, poll: &PollId, note: &Note) -> Result<Digest> {
     let text = column::to_jcs("envelope_notes.document", note)?;
     envelopes::add_note(ctx.conn, poll, note.index.cast_signed(), &text)?;
     Ok(Digest::of(text.as_bytes()))

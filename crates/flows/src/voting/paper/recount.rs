@@ -3,6 +3,7 @@
 //! A recount is a further round of the poll's paper count. The first sheet stays in the log and in
 //! the record, and its scan is kept.
 
+use yepiao_store::ids::{AccountId, CommunityId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_election::exposure::count_exposed_by_recount;
 use yepiao_election::paper::QuestionTotals;
@@ -22,8 +23,8 @@ use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result, Right};
 pub fn authorize_counting(
     ctx: &mut Context<'_>,
     caller: &Caller,
-    community: &str,
-    poll: &str,
+    community: &CommunityId,
+    poll: &PollId,
 ) -> Result<CommunityAccess> {
     let is_recount = match poll::by_id(ctx.conn, poll)? {
         Some(row) => rulings::find_count_under_review(ctx, &Poll::from_row(row)?)?.is_some(),
@@ -80,11 +81,11 @@ pub(super) fn pair_counters(
 }
 
 /// Whether an account can count together with whoever has entered totals in this round.
-pub(crate) fn can_join(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<bool> {
+pub(crate) fn can_join(ctx: &mut Context<'_>, poll: &Poll, account: &AccountId) -> Result<bool> {
     let round = paper::find_count(ctx.conn, &poll.row.id)?.map_or(1, |count| count.round);
     let tallies = paper::tallies(ctx.conn, &poll.row.id, round)?;
     let other = match tallies.as_slice() {
-        [other] if other.account_id != account => other,
+        [other] if other.account_id != *account => other,
         _ => return Ok(true),
     };
 
@@ -98,13 +99,13 @@ pub(crate) fn can_join(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Res
 
 /// Whether tellers have counted any paper ballots and sealed their sheet.
 pub(crate) fn has_counted_papers(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     Ok(paper::find_last_round(ctx.conn, id)?.is_some() && count::find(ctx.conn, id)?.is_some())
 }
 
 /// Starts a recount and returns the count that it replaces.
 pub(crate) fn begin(ctx: &mut Context<'_>, poll: &Poll) -> Result<Count> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let first_count = paper::find_count(ctx.conn, id)?.ok_or(Refusal::NoPapers)?;
     // An abandoned recount may have used later rounds than the first count.
     let last_round = paper::find_last_round(ctx.conn, id)?.unwrap_or(first_count.round);

@@ -1,6 +1,7 @@
 //! Lets a second person review rejected envelopes, and accept them until the log closes.
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::AccountId;
 use yepiao_election::envelope::LaterEntry;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::Millis;
@@ -45,7 +46,7 @@ pub struct Rejection {
     pub unit: UnitAddress,
     pub reason: InvalidReason,
     /// The account that rejected the envelope.
-    pub account: String,
+    pub account: AccountId,
     /// The name of that account's holder.
     pub name: String,
     /// False if the envelope is late, or if its voter disowned and replaced it.

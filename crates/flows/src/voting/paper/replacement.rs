@@ -8,6 +8,7 @@
 //! therefore not remove a vote just by upholding an objection.
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::PollId;
 use yepiao_store::Millis;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::objection::ObjectionTopic;
@@ -36,7 +37,7 @@ impl MemoContent for Replacement {
     const ACTION: Action = Action::EnvelopeReplaced;
 }
 
-pub(crate) fn list_replacements(ctx: &mut Context<'_>, poll: &str) -> Result<Vec<Replacement>> {
+pub(crate) fn list_replacements(ctx: &mut Context<'_>, poll: &PollId) -> Result<Vec<Replacement>> {
     let memos = memos::read_for_polls(ctx, &[poll])?;
     Ok(memos.into_iter().map(|(_, _, replacement)| replacement).collect())
 }
@@ -49,7 +50,7 @@ pub(super) fn set_aside_disowned(
     poll: &Poll,
     voter: i64,
 ) -> Result<Option<i64>> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     if list_replacements(ctx, id)?.iter().any(|earlier| earlier.voter == voter) {
         return Ok(None);
     }

@@ -4,6 +4,7 @@
 //! scan exactly that many envelopes. The log's `close` entry waits for this ([`super::boxes`]).
 
 use serde::{Deserialize, Serialize};
+use yepiao_store::ids::AccountId;
 use yepiao_assembly::pasted::clean_line;
 use yepiao_election::channels::line::{MAX_NAME, minute};
 use yepiao_election::envelope::LaterEntry;
@@ -59,7 +60,7 @@ impl BoxSeal {
 
 #[derive(Serialize, Deserialize)]
 struct SealMemo {
-    account: String,
+    account: AccountId,
     teller: String,
     seal: BoxSeal,
 }
@@ -75,7 +76,7 @@ pub struct Statement {
     pub seal: BoxSeal,
     pub tellers: Vec<String>,
     /// The account that stated the details first.
-    pub account: String,
+    pub account: AccountId,
     stated_at: Millis,
 }
 
@@ -89,8 +90,8 @@ impl Statement {
         }
     }
 
-    fn is_seconded_by(&self, account: &str, seal: &BoxSeal) -> bool {
-        self.seal == *seal && self.account != account
+    fn is_seconded_by(&self, account: &AccountId, seal: &BoxSeal) -> bool {
+        self.seal == *seal && self.account != *account
     }
 }
 

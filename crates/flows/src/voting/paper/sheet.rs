@@ -1,6 +1,7 @@
 //! The count sheet of the paper ballots (纸质选票计票单). Both tellers sign it by hand; it is then
 //! sealed and logged.
 
+use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::log::leaf::Entry;
@@ -42,7 +43,7 @@ fn check_counted_by_caller(
     if count.sheet.is_some() {
         return Err(Refusal::PapersCounted.into());
     }
-    if !tallies.iter().any(|tally| tally.account_id == caller.account()) {
+    if !tallies.iter().any(|tally| tally.account_id == *caller.account()) {
         return Err(Refusal::CountedByOthers.into());
     }
     Ok((caller, count))
@@ -198,7 +199,7 @@ fn seal_reviewed_sheet(
     let details = [
         ("sheet", digest.to_string().into()),
         ("scan", scan.into()),
-        ("uploaded_by", people.first().account().into()),
+        ("uploaded_by", people.first().account().as_str().into()),
     ];
     audit::record_in_community(ctx, access, Action::PaperSheetSealed, &poll.row.id, &details)?;
     Ok(digest)
@@ -211,7 +212,7 @@ fn log_sheet(
     count: &mut Count,
     sheet: &Sheet,
 ) -> Result<Digest> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let digest = Digest::of(store_sheet(ctx, poll, count, sheet)?.as_bytes());
     disclosure::log_before_sheet(ctx, poll)?;
     log::append(ctx, id, Entry::Sheet { sha256: digest })?;
@@ -225,7 +226,7 @@ fn store_sheet(
     count: &mut Count,
     sheet: &Sheet,
 ) -> Result<String> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let key = log::signing_key(ctx, id, log::Purpose::Paper)?;
     let bytes = sheet.sign(&key).or_corrupt("paper_counts.sheet")?;
     let text = String::from_utf8(bytes).or_corrupt("paper_counts.sheet")?;
@@ -246,7 +247,7 @@ pub fn is_ready(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
 }
 
 /// Loads `paper.json` exactly as it was logged.
-pub(crate) fn load_logged_sheet(ctx: &mut Context<'_>, id: &str) -> Result<String> {
+pub(crate) fn load_logged_sheet(ctx: &mut Context<'_>, id: &PollId) -> Result<String> {
     let sheet = paper::find_count(ctx.conn, id)?.and_then(|count| count.sheet);
     Ok(sheet.ok_or(Fault::Impossible("a sheet in the log that nobody has"))?)
 }
@@ -256,7 +257,7 @@ pub(crate) fn load_logged_sheet(ctx: &mut Context<'_>, id: &str) -> Result<Strin
 /// the sheet. Otherwise this fails with [`Refusal::PapersNotAgreed`] until the tellers seal it. The
 /// caller must have locked the poll ([`crate::voting::polls::lock`]).
 pub fn sheet(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<u8>> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let stored = paper::find_count(ctx.conn, id)?;
     if let Some(sheet) = stored.as_ref().and_then(|count| count.sheet.clone()) {
         return Ok(sheet.into_bytes());

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use yepiao_store::ids::{PaperId, PollId};
 use yepiao_election::exposure::is_small;
 use yepiao_election::paper::{Serials, Teller};
 use yepiao_election::roll::UnitAddress;
@@ -48,7 +49,7 @@ pub struct PaperProgress {
     pub may_reveal_choices: bool,
 }
 
-pub(super) fn count_papers_by_state(ctx: &mut Context<'_>, poll: &str) -> Result<Serials> {
+pub(super) fn count_papers_by_state(ctx: &mut Context<'_>, poll: &PollId) -> Result<Serials> {
     Ok(count_by_state(&paper::all(ctx.conn, poll)?).0)
 }
 
@@ -87,7 +88,7 @@ pub(super) fn to_teller(tally: &Tally) -> Result<Teller> {
 }
 
 pub fn state(ctx: &mut Context<'_>, poll: &Poll) -> Result<PaperProgress> {
-    let id = poll.row.id.as_str();
+    let id = &poll.row.id;
     let (serials, reasons) = count_by_state(&paper::all(ctx.conn, id)?);
     let count = paper::find_count(ctx.conn, id)?;
     let round = count.as_ref().map_or(1, |count| count.round);
@@ -114,7 +115,7 @@ pub fn state(ctx: &mut Context<'_>, poll: &Poll) -> Result<PaperProgress> {
 /// A paper in the list.
 pub struct PaperSummary {
     /// The paper's id, used as the pagination cursor.
-    pub id: String,
+    pub id: PaperId,
     /// The serial: `ABCD-EFGH`.
     pub serial: String,
     /// The voter's number and address, once the paper is issued.

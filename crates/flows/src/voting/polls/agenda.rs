@@ -1,6 +1,7 @@
 //! Loads and stores a poll's scope and attachments, and the link between a first round and its
 //! run-off.
 
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::poll;
 use yepiao_store::voting::poll_agenda::{self, PollAgenda};
 
@@ -11,7 +12,7 @@ use crate::voting::polls::{Context, Phase, Poll};
 /// The run-off that follows a poll.
 #[derive(Debug)]
 pub struct RunOff {
-    pub id: String,
+    pub id: PollId,
     pub is_public: bool,
 }
 
@@ -28,7 +29,7 @@ pub(super) fn load_agenda(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> 
 }
 
 /// Finds the run-off that is not cancelled. There is at most one.
-fn find_run_off(ctx: &mut Context<'_>, first_round: &str) -> Result<Option<RunOff>> {
+fn find_run_off(ctx: &mut Context<'_>, first_round: &PollId) -> Result<Option<RunOff>> {
     for id in poll_agenda::list_run_offs(ctx.conn, first_round)? {
         if let Some(row) = poll::by_id(ctx.conn, &id)?.filter(|row| row.state != Phase::Cancelled) {
             return Ok(Some(RunOff { id, is_public: row.public_since.is_some() }));
@@ -46,8 +47,8 @@ pub(super) fn save_agenda(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
 pub(crate) fn copy_agenda(
     ctx: &mut Context<'_>,
     source: &Poll,
-    target: &str,
-    follows: Option<String>,
+    target: &PollId,
+    follows: Option<PollId>,
 ) -> Result<()> {
     let agenda = PollAgenda {
         poll_id: target.to_owned(),

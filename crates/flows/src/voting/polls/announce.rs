@@ -1,6 +1,7 @@
 //! Announces the meeting (会议公告): freezes the roll, questions and rules, and sets the voting
 //! dates.
 
+use yepiao_store::ids::RollId;
 use yepiao_assembly::course::{CheckedPackage, CourseRefusal};
 use yepiao_election::package::{Agenda, AgendaFault, AgendaProblem, PackageProblem};
 use yepiao_store::voting::objection::ObjectionTopic;
@@ -33,7 +34,7 @@ pub fn announce(
     access: &CommunityAccess,
     poll: &mut Poll,
     meeting: Meeting,
-    keep_version: Option<&str>,
+    keep_version: Option<&RollId>,
     reasons: WaiverReasons,
 ) -> Result<()> {
     nominations::check_candidates(ctx, poll)?;

@@ -1,5 +1,6 @@
 //! Creates polls and changes their questions until the announcement.
 
+use yepiao_store::ids::{CommunityId, NamedListId, PollId};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::{Course, CourseRefusal, Phase};
 use yepiao_assembly::meaning::PollMeaning;
@@ -39,7 +40,7 @@ pub struct PollContent {
     pub extent: Vec<Part>,
     pub annexes: Vec<Annex>,
     /// The id of the petition that the poll responds to, or `None` to leave it unchanged.
-    pub petition: Option<String>,
+    pub petition: Option<NamedListId>,
 }
 
 /// One question.
@@ -111,11 +112,12 @@ fn clean_attachments(annexes: Vec<Annex>) -> Vec<Annex> {
 }
 
 /// Builds the row for a new poll that has these rules and no questions yet.
-fn new_poll_row(ctx: &mut Context<'_>, community_id: String, rules: String) -> Result<Row> {
+fn new_poll_row(ctx: &mut Context<'_>, community_id: CommunityId, rules: String) -> Result<Row> {
+    // The id consists of 22 random Base58 characters.
+    let id: String = (0..22).map(|_| char::from(base58_character(ctx.rng))).collect();
     let course = Course::draft(ctx.now);
     Ok(Row {
-        // The id consists of 22 random Base58 characters.
-        id: (0..22).map(|_| char::from(base58_character(ctx.rng))).collect(),
+        id: PollId::new(id),
         community_id,
         version: 1,
         title: String::new(),

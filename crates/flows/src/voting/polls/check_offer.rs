@@ -1,5 +1,6 @@
 //! Decides which polls accept advance identity checks, and tells owners how to get one.
 
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice::{Kind, Notice, Part};
 use yepiao_election::rules::Identification;
@@ -63,7 +64,7 @@ pub fn count_checks(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<i64>> {
 }
 
 /// Lists the public polls whose voting has not ended, with the one closest to voting last.
-fn list_running_polls(ctx: &mut Context<'_>, community: &str) -> Result<Vec<Poll>> {
+fn list_running_polls(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<Poll>> {
     let mut running = polls::public_page(ctx, community, TimeCursor::START, i64::MAX)?;
     running.retain(|poll| staff_may_check(poll) && poll.phase() <= Phase::Open);
     running.sort_by_key(Poll::phase);
@@ -75,7 +76,7 @@ fn list_running_polls(ctx: &mut Context<'_>, community: &str) -> Result<Vec<Poll
 pub fn find_governing_poll(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-) -> Result<Option<String>> {
+) -> Result<Option<PollId>> {
     let mut governing = None;
     for poll in list_running_polls(ctx, access.community())? {
         if accepts_checks(ctx, &poll)?
@@ -89,7 +90,7 @@ pub fn find_governing_poll(
 }
 
 /// Describes the poll that is closest to voting, or else the community's own witnesses.
-pub fn find(ctx: &mut Context<'_>, community: &str) -> Result<Option<CheckOffer>> {
+pub fn find(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<CheckOffer>> {
     let Some(poll) = list_running_polls(ctx, community)?.pop() else {
         return find_between_polls(ctx, community);
     };
@@ -101,7 +102,7 @@ pub fn find(ctx: &mut Context<'_>, community: &str) -> Result<Option<CheckOffer>
     }))
 }
 
-fn find_between_polls(ctx: &mut Context<'_>, community: &str) -> Result<Option<CheckOffer>> {
+fn find_between_polls(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<CheckOffer>> {
     let mut staff = membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)?;
     staff.retain(|row| roles::has_right(row.membership.role, Right::CheckOwners));
     let has_witness = !staff.is_empty() || offices::has_supervising_staff(ctx, community)?;

@@ -5,6 +5,7 @@
 //! without a credential. With them, the service can tell somebody who still has the SMS that voting
 //! has ended, instead of reporting an unknown slip. They also identify a slip's owner in a dispute.
 
+use yepiao_store::ids::{MessageId, PollId, SlipId};
 use yepiao_store::owners::message;
 use yepiao_store::voting::{cast_session, release, slip, voter, voter_request};
 
@@ -14,15 +15,15 @@ use crate::{Context, Result};
 
 /// Deletes a poll's credentials, their one-time secrets, phone numbers and voting sessions. Cancels
 /// queued slip messages.
-pub(super) fn delete_voting_secrets(ctx: &mut Context<'_>, poll: &str) -> Result<()> {
+pub(super) fn delete_voting_secrets(ctx: &mut Context<'_>, poll: &PollId) -> Result<()> {
     voter::erase_secrets(ctx.conn, poll)?;
     voter_request::erase_callbacks(ctx.conn, poll)?;
     cast_session::delete_by_poll(ctx.conn, poll)?;
 
     let sent = slip::list_sent_by_sms(ctx.conn, poll)?;
-    let slips: Vec<&str> = sent.iter().map(|(slip, _)| slip.as_str()).collect();
+    let slips: Vec<&SlipId> = sent.iter().map(|(slip, _)| slip).collect();
     release::delete_by_slips(ctx.conn, &slips)?;
-    let messages: Vec<&str> = sent.iter().filter_map(|(_, message)| message.as_deref()).collect();
+    let messages: Vec<&MessageId> = sent.iter().filter_map(|(_, message)| message.as_ref()).collect();
     message::cancel(ctx.conn, &messages, ctx.now)?;
 
     // Also delete the expired codes and stored replies of all polls. Otherwise they would stay

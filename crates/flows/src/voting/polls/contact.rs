@@ -5,6 +5,7 @@
 //! is moved. They are printed on every slip and shown on the owners' page, so they are not
 //! encrypted. They can be changed until the result is final.
 
+use yepiao_store::ids::PollId;
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_assembly::roll_import::typed;
 use yepiao_store::voting::poll_contact::{self, PollContact};
@@ -78,7 +79,7 @@ pub fn validate_box_places(boxes: &[String]) -> Result<Vec<String>, Refusal> {
 }
 
 /// Returns the contact details that are shown to owners, if they have been set.
-pub(super) fn find(ctx: &mut Context<'_>, poll: &str) -> Result<Option<Contact>> {
+pub(super) fn find(ctx: &mut Context<'_>, poll: &PollId) -> Result<Option<Contact>> {
     let Some(row) = poll_contact::find(ctx.conn, poll)? else { return Ok(None) };
     let boxes = column::from_json(BOXES_COLUMN, &row.boxes)?;
     Ok(Some(Contact {
@@ -91,7 +92,7 @@ pub(super) fn find(ctx: &mut Context<'_>, poll: &str) -> Result<Option<Contact>>
 }
 
 /// Copies the contact of one poll, if it was set, to another.
-pub(crate) fn copy_contact(ctx: &mut Context<'_>, source: &str, target: &str) -> Result<()> {
+pub(crate) fn copy_contact(ctx: &mut Context<'_>, source: &PollId, target: &PollId) -> Result<()> {
     match poll_contact::find(ctx.conn, source)? {
         Some(row) => {
             Ok(poll_contact::set(ctx.conn, &PollContact { poll_id: target.to_owned(), ..row })?)

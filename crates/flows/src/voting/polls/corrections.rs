@@ -4,6 +4,7 @@
 
 use std::sync::Arc;
 
+use yepiao_store::ids::{PollId, RollId};
 use yepiao_assembly::course::Phase;
 use yepiao_election::package::Part;
 use yepiao_election::roll::{Change, Facet};
@@ -97,7 +98,7 @@ fn public_part(mut change: Change) -> Option<Change> {
 }
 
 /// The id of the poll's current roll version, including any corrections.
-pub(crate) fn current_version_id(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<String>> {
+pub(crate) fn current_version_id(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<RollId>> {
     Ok(Corrections::find(ctx, poll)?
         .map(|corrections| corrections.corrected.id)
         .or_else(|| poll.row.roll_version_id.clone()))
@@ -115,7 +116,7 @@ pub fn has_public_corrections(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool
 
 /// Returns the corrected list of a public poll, or `None` if there are no corrections. Fails after
 /// voting has ended.
-pub fn load_public_corrections(ctx: &mut Context<'_>, id: &str) -> Result<Option<Arc<MaskedList>>> {
+pub fn load_public_corrections(ctx: &mut Context<'_>, id: &PollId) -> Result<Option<Arc<MaskedList>>> {
     let (poll, _) = load_public(ctx, id)?;
     if poll.phase() > Phase::Open {
         return Err(Refusal::RollTakenDown.into());

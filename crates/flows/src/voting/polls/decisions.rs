@@ -1,6 +1,7 @@
 //! Reads the decisions of a counted poll. Its phase alone does not show them, because a poll that
 //! misses the quorum also becomes final.
 
+use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::AgendaItem;
@@ -72,7 +73,7 @@ impl Poll {
 /// Loads the decisions of all counted polls in a single query.
 pub(crate) fn load_decisions(ctx: &mut Context<'_>, polls: &mut [Poll]) -> Result<()> {
     let is_counted = |poll: &&Poll| (Phase::Counted..=Phase::Filed).contains(&poll.phase());
-    let ids: Vec<&str> = polls.iter().filter(is_counted).map(|poll| poll.row.id.as_str()).collect();
+    let ids: Vec<&PollId> = polls.iter().filter(is_counted).map(|poll| &poll.row.id).collect();
     if ids.is_empty() {
         return Ok(());
     }

@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use yepiao_store::ids::RollId;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::english::english_part;
 use yepiao_assembly::extent::{FEW_VOTERS, add_to_title};
@@ -90,7 +91,7 @@ impl Cached for HasEmptyPart {
 }
 
 /// Whether [`check_parts_on_roll`] would refuse this version.
-pub(crate) fn has_empty_part(ctx: &mut Context<'_>, poll: &Poll, version: &str) -> Result<bool> {
+pub(crate) fn has_empty_part(ctx: &mut Context<'_>, poll: &Poll, version: &RollId) -> Result<bool> {
     if poll.extent.is_empty() {
         return Ok(false);
     }
@@ -108,7 +109,7 @@ pub(crate) fn has_empty_part(ctx: &mut Context<'_>, poll: &Poll, version: &str) 
 
 /// Returns the roll version that applies to a poll. This is the published version with its
 /// corrections, or the newest version if the poll is a draft.
-pub(crate) fn find_effective_version(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<String>> {
+pub(crate) fn find_effective_version(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<RollId>> {
     match current_version_id(ctx, poll)? {
         Some(version) => Ok(Some(version)),
         None => Ok(rolls::latest(ctx, &poll.row.community_id)?.map(|version| version.id)),
@@ -119,7 +120,7 @@ pub(crate) fn find_effective_version(ctx: &mut Context<'_>, poll: &Poll) -> Resu
 pub(crate) fn load_voter_list(
     ctx: &mut Context<'_>,
     poll: &Poll,
-    version: &str,
+    version: &RollId,
 ) -> Result<Arc<MaskedList>> {
     rolls::version::load_masked_part(ctx, &poll.row.community_id, version, &poll.extent)
 }

@@ -7,6 +7,7 @@
 //! move the poll back to draft or, if the meeting is already announced, continue by giving a public
 //! reason.
 
+use yepiao_store::ids::PollId;
 use yepiao_assembly::course::{PeriodDates, Phase};
 use yepiao_election::rules::{CalendarFault, HolidayTable, RuleSet};
 use yepiao_election::time::DAY_MS;
@@ -44,7 +45,7 @@ pub(crate) fn add_missing_holidays(ctx: &mut Context<'_>, rules: &str) -> Result
 
 /// A running poll whose dates could fall in a year for which its rule set has no holidays.
 pub struct MissingHolidays {
-    pub poll: String,
+    pub poll: PollId,
     pub year: i16,
     /// Whether the poll can still return to the draft state and get the missing holidays.
     pub is_fixable: bool,
@@ -56,7 +57,7 @@ pub fn find_missing_holidays(
     conn: &mut Connection,
     now: Millis,
     table: Option<&HolidayTable>,
-    among: Option<Vec<String>>,
+    among: Option<Vec<PollId>>,
 ) -> Result<(Vec<MissingHolidays>, Option<i16>)> {
     let ids = match among {
         Some(ids) => ids,

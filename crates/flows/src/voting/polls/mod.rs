@@ -95,6 +95,7 @@ pub(crate) use strikes::{
 };
 pub use strikes::{RemovedCandidate, remove_candidate_by_chair};
 pub(crate) use titles::find_free_title;
+use yepiao_store::ids::{AccountId, CommunityId, PollId};
 use yepiao_assembly::course::{
     Act, Action, Actor, Course, LegalPeriod, NoticeRecord, NoticeRecords, PeriodDates,
     PeriodEvidence, Phase,
@@ -132,7 +133,7 @@ pub struct Poll {
     pub course: Course,
     pub rules: RuleSet,
     /// For a re-vote: the id of the poll that ended in a tie.
-    pub revote_of: Option<String>,
+    pub revote_of: Option<PollId>,
     /// The questions. The committee election includes the published candidates and the voting
     /// method from the rule set.
     pub items: Vec<AgendaItem>,
@@ -143,7 +144,7 @@ pub struct Poll {
     /// The poll's general attachments. Items and options have their own.
     pub annexes: Vec<Annex>,
     /// For a run-off: the id of the first round.
-    pub follows: Option<String>,
+    pub follows: Option<PollId>,
     /// The run-off that follows this poll.
     pub run_off: Option<agenda::RunOff>,
     /// The contact details that are shown to owners, if they have been set.
@@ -348,7 +349,7 @@ impl Poll {
             roll: self.course.roll().map_or_else(|| Digest::of(b""), |roll| roll.digest),
             extent: self.extent.clone(),
             annexes: self.annexes.clone(),
-            follows: self.follows.clone(),
+            follows: self.follows.clone().map(String::from),
         };
         // Released verifiers only read version 1, so use it unless the package needs a newer
         // feature.
@@ -361,8 +362,8 @@ impl Poll {
 ///
 /// Fails if the operation needs personal data that has been erased. A member who faces recall in
 /// the poll can only view it, and a candidate cannot run it.
-pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<Poll> {
-    let row = poll::by_id(ctx.conn, id)?.filter(|row| row.community_id == access.community());
+pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess, id: &PollId) -> Result<Poll> {
+    let row = poll::by_id(ctx.conn, id)?.filter(|row| row.community_id == *access.community());
     let poll = Poll::read(ctx, row.ok_or(Error::NotFound)?)?;
     if poll.has_ended() && !access.right().applies_after_erasure() {
         expiry::check_not_erased(ctx, id)?;
@@ -373,7 +374,7 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result
 
 /// Like [`load`], but locks the poll, so nobody else can change it or submit an objection until the
 /// transaction ends.
-pub fn lock(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result<Poll> {
+pub fn lock(ctx: &mut Context<'_>, access: &CommunityAccess, id: &PollId) -> Result<Poll> {
     poll::lock(ctx.conn, id)?;
     retry_refused_steps(ctx, id)?;
     load(ctx, access, id)
@@ -381,18 +382,18 @@ pub fn lock(ctx: &mut Context<'_>, access: &CommunityAccess, id: &str) -> Result
 
 /// Makes the scheduler retry the poll's refused steps, because any staff action may have unblocked
 /// them.
-pub(crate) fn retry_refused_steps(ctx: &mut Context<'_>, id: &str) -> Result<()> {
+pub(crate) fn retry_refused_steps(ctx: &mut Context<'_>, id: &PollId) -> Result<()> {
     Ok(timer::retry_refused(ctx.conn, id, ctx.now)?)
 }
 
 /// Loads a poll without an access check, for background jobs.
-pub fn load_as_system(ctx: &mut Context<'_>, id: &str) -> Result<Poll> {
+pub fn load_as_system(ctx: &mut Context<'_>, id: &PollId) -> Result<Poll> {
     let row = poll::by_id(ctx.conn, id)?.ok_or(Error::NotFound)?;
     Poll::read(ctx, row)
 }
 
 /// Like [`load_as_system`], but locks the poll.
-pub(crate) fn lock_as_system(ctx: &mut Context<'_>, id: &str) -> Result<Poll> {
+pub(crate) fn lock_as_system(ctx: &mut Context<'_>, id: &PollId) -> Result<Poll> {
     poll::lock(ctx.conn, id)?;
     load_as_system(ctx, id)
 }
@@ -401,7 +402,7 @@ pub(crate) fn lock_as_system(ctx: &mut Context<'_>, id: &str) -> Result<Poll> {
 pub fn lock_at_version(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    id: &str,
+    id: &PollId,
     version: i64,
 ) -> Result<Poll> {
     let poll = lock(ctx, access, id)?;
@@ -410,7 +411,7 @@ pub fn lock_at_version(
 
 /// Loads a public poll with its community. Fails with [`Error::NotFound`] if the poll is not
 /// public.
-pub fn load_public(ctx: &mut Context<'_>, id: &str) -> Result<(Poll, Community)> {
+pub fn load_public(ctx: &mut Context<'_>, id: &PollId) -> Result<(Poll, Community)> {
     let row = poll::by_id(ctx.conn, id)?
         .filter(|row| row.public_since.is_some())
         .ok_or(Error::NotFound)?;
@@ -421,7 +422,7 @@ pub fn load_public(ctx: &mut Context<'_>, id: &str) -> Result<(Poll, Community)>
 
 /// Returns only the community's name and the title of a public poll. `None` if there is no such
 /// public poll.
-pub fn find_public_titles(ctx: &mut Context<'_>, id: &str) -> Result<Option<(String, String)>> {
+pub fn find_public_titles(ctx: &mut Context<'_>, id: &PollId) -> Result<Option<(String, String)>> {
     let Some(row) = poll::by_id(ctx.conn, id)?.filter(|row| row.public_since.is_some()) else {
         return Ok(None);
     };
@@ -450,7 +451,7 @@ pub fn page(
 /// does not exist.
 pub fn public_page(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     after: TimeCursor<'_>,
     limit: i64,
 ) -> Result<Vec<Poll>> {
@@ -609,7 +610,7 @@ fn override_reason(previous: &Course, next: &Course) -> Option<String> {
 
 fn transition(
     ctx: &mut Context<'_>,
-    account: Option<&str>,
+    account: Option<&AccountId>,
     poll: &mut Poll,
     action: Action,
     override_reason: Option<String>,
@@ -657,7 +658,7 @@ fn transition(
 /// Saves the poll, and records the step in the poll's public list of steps and in the audit log.
 fn record_step(
     ctx: &mut Context<'_>,
-    account: Option<&str>,
+    account: Option<&AccountId>,
     poll: &mut Poll,
     action: StepAction,
     reason: Option<String>,
@@ -669,7 +670,7 @@ fn record_step(
         poll_id: poll.row.id.clone(),
         seq: poll.row.next_step,
         at: ctx.now,
-        account_id: account.map(str::to_owned),
+        account_id: account.cloned(),
         action,
         state: phase,
         round,

@@ -6,6 +6,7 @@
 //!
 //! Someone who controls the server's clock could still influence the seed.
 
+use yepiao_store::ids::PollId;
 use yepiao_assembly::nomination::order::draw::draw;
 
 use crate::base::column;
@@ -23,7 +24,7 @@ impl Poll {
     }
 }
 
-fn format_seed(poll: &str, announced_at: Millis) -> String {
+fn format_seed(poll: &PollId, announced_at: Millis) -> String {
     format!("{poll}-{announced_at}")
 }
 

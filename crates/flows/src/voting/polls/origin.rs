@@ -1,5 +1,6 @@
 //! Tracks a poll's convener (召集人) and the earlier polls that it was copied from.
 
+use yepiao_store::ids::PollId;
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::relay::Enterer;
@@ -55,7 +56,7 @@ pub(super) fn record_mark(
 pub(crate) fn record_origin(
     ctx: &mut Context<'_>,
     source: &Poll,
-    target: &str,
+    target: &PollId,
     convener: Convener,
 ) -> Result<()> {
     let previous_poll_id = Some(source.row.id.clone());
@@ -73,7 +74,7 @@ pub(crate) fn record_origin(
 pub(crate) fn find_in_lineage<T>(
     ctx: &mut Context<'_>,
     poll: &Poll,
-    mut find: impl FnMut(&mut Context<'_>, &str) -> Result<Option<T>>,
+    mut find: impl FnMut(&mut Context<'_>, &PollId) -> Result<Option<T>>,
 ) -> Result<Option<T>> {
     // The loop terminates because a poll's predecessor is always older.
     let mut next = Some(poll.row.id.clone());

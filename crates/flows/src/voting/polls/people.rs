@@ -1,5 +1,6 @@
 //! Identifies the people behind the accounts that act in a poll.
 
+use yepiao_store::ids::AccountId;
 use yepiao_store::Millis;
 use yepiao_store::voting::team;
 
@@ -15,7 +16,7 @@ impl Poll {
     }
 
     /// Loads the person behind an account that is acting now.
-    pub(crate) fn identify(&self, ctx: &mut Context<'_>, account: &str) -> Result<Person> {
+    pub(crate) fn identify(&self, ctx: &mut Context<'_>, account: &AccountId) -> Result<Person> {
         let now = ctx.now;
         self.identify_at(ctx, account, now)
     }
@@ -24,7 +25,7 @@ impl Poll {
     pub(crate) fn identify_at(
         &self,
         ctx: &mut Context<'_>,
-        account: &str,
+        account: &AccountId,
         at: Millis,
     ) -> Result<Person> {
         self.identify_during(ctx, account, Span::instant(at))
@@ -34,7 +35,7 @@ impl Poll {
     pub(crate) fn identify_during(
         &self,
         ctx: &mut Context<'_>,
-        account: &str,
+        account: &AccountId,
         span: Span,
     ) -> Result<Person> {
         let history = History::load(ctx, account)?;

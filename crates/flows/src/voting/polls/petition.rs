@@ -1,6 +1,7 @@
 //! Links a poll to the petition (联名) that requested it.
 
 use jiff::civil::Date;
+use yepiao_store::ids::NamedListId;
 use yepiao_assembly::petition::PetitionRules;
 use yepiao_store::governance::petition;
 use yepiao_store::voting::poll_origin;
@@ -13,7 +14,7 @@ use crate::{FieldFault, Refusal, Result};
 pub(crate) fn link_petition(
     ctx: &mut Context<'_>,
     poll: &mut Poll,
-    id: Option<String>,
+    id: Option<NamedListId>,
 ) -> Result<()> {
     let Some(id) = id else { return Ok(()) };
     // The staff must not learn of a petition that is still collecting signatures.

@@ -26,7 +26,7 @@ pub(crate) fn local_day(poll: &Poll, at: Millis) -> Result<Date> {
 }
 
 fn group_formation_date(community: &Community) -> Option<Date> {
-    community.group_formed_on.as_deref()?.parse().ok()
+    community.group_formed_on.map(Date::from)
 }
 
 /// Loads the dates from which a poll's plan is computed. `None` for polls without a calendar:

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use yepiao_store::ids::{PollId, RollId};
 use yepiao_assembly::course::{LegalPeriod, Phase};
 use yepiao_assembly::english::english_flat;
 use yepiao_election::parameters::Question;
@@ -29,7 +30,7 @@ pub fn publish_roll(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &mut Poll,
-    version: &str,
+    version: &RollId,
 ) -> Result<()> {
     let stored = match rolls::open_part(ctx, access.community(), version, &poll.extent) {
         Err(Error::NotFound) => {
@@ -128,7 +129,7 @@ pub(super) fn apply_corrections(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &mut Poll,
-    keep_version: Option<&str>,
+    keep_version: Option<&RollId>,
 ) -> Result<()> {
     let Some(published) = poll.row.roll_version_id.clone() else { return Ok(()) };
     let Some(latest) = rolls::lock_latest_version(ctx, access.community())?
@@ -136,7 +137,7 @@ pub(super) fn apply_corrections(
     else {
         return Ok(());
     };
-    if keep_version == Some(published.as_str()) {
+    if keep_version == Some(&published) {
         return Ok(());
     }
 
@@ -166,7 +167,7 @@ pub(super) fn apply_corrections(
 
 const MAX_LISTED_UNITS: usize = 100;
 
-fn newer_roll_error(new: &StoredRoll, old: &StoredRoll, published: &str) -> Error {
+fn newer_roll_error(new: &StoredRoll, old: &StoredRoll, published: &RollId) -> Error {
     let changes = new.roll.changes_since(&old.roll);
     let count = changes.len();
     let to_field_error = |change: &Change| {
@@ -236,7 +237,7 @@ pub struct PublicRoll {
 
 /// Loads a poll's published roll with its corrections. Fails in the same cases as
 /// [`load_original_roll`].
-pub fn load_public_roll(ctx: &mut Context<'_>, id: &str) -> Result<(Poll, Community, PublicRoll)> {
+pub fn load_public_roll(ctx: &mut Context<'_>, id: &PollId) -> Result<(Poll, Community, PublicRoll)> {
     let (poll, community, mut roll) = load_original_roll(ctx, id)?;
     if let Some(corrections) = Corrections::find(ctx, &poll)? {
         roll.list = corrections.list(ctx, &poll.extent)?;
@@ -251,7 +252,7 @@ pub fn load_public_roll(ctx: &mut Context<'_>, id: &str) -> Result<(Poll, Commun
 /// [`Error::NotFound`] if there is none.
 pub(crate) fn load_original_roll(
     ctx: &mut Context<'_>,
-    id: &str,
+    id: &PollId,
 ) -> Result<(Poll, Community, PublicRoll)> {
     let (poll, community) = load_public(ctx, id)?;
     let digest = poll.row.masked_digest.clone().ok_or(Error::NotFound)?;
@@ -277,7 +278,7 @@ pub(crate) fn load_original_roll(
         let masked: MaskedRoll = column::from_json("published_rolls.masked", &masked)?;
 
         // A masked name does not show whether it is a placeholder.
-        let version = poll.row.roll_version_id.as_deref().ok_or(refusal)?;
+        let version = poll.row.roll_version_id.as_ref().ok_or(refusal)?;
         let roll = rolls::load_part(ctx, &community.id, version, &poll.extent)?;
         Ok(rolls::unknown::label_voters(&roll, masked))
     })?;

@@ -1,6 +1,7 @@
 //! Tellers (监票人、计票人) and canvassers (三长) of one poll. The chair appoints them from the
 //! community's staff, and they must have no interest in the outcome.
 
+use yepiao_store::ids::AccountId;
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_store::TextEnum;
 use yepiao_store::accounts::membership;
@@ -38,7 +39,7 @@ pub fn appoint(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-    account: &str,
+    account: &AccountId,
     role: &str,
 ) -> Result<()> {
     let role = parse_poll_role(role)?;
@@ -59,9 +60,9 @@ pub fn appoint(
 pub(crate) fn add_appointment(
     ctx: &mut Context<'_>,
     poll: &Poll,
-    account: &str,
+    account: &AccountId,
     role: Role,
-    chair: &str,
+    chair: &AccountId,
 ) -> Result<()> {
     // The caller has locked the poll, so a concurrent nomination is stored entirely before or
     // entirely after this check.
@@ -82,7 +83,7 @@ pub(crate) fn add_appointment(
     }
 
     poll_staff::add(ctx.conn, &appointment)?;
-    let details = [("account", account.into()), ("role", role.as_str().into())];
+    let details = [("account", account.as_str().into()), ("role", role.as_str().into())];
     let community = &poll.row.community_id;
     history::record_role(ctx, community, Some(&poll.row.id), account, role)?;
     audit::record(ctx, community, Some(chair), Entry::PollStaffNamed, &poll.row.id, &details)
@@ -90,7 +91,7 @@ pub(crate) fn add_appointment(
 
 /// Refuses an account that somebody with a conflict of interest could be using. A conflict can arise
 /// at any time, so this is checked whenever the account handles a vote.
-pub(crate) fn check_no_conflict(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<()> {
+pub(crate) fn check_no_conflict(ctx: &mut Context<'_>, poll: &Poll, account: &AccountId) -> Result<()> {
     let person = poll.identify(ctx, account)?;
     check_person_has_no_conflict(ctx, poll, &person)
 }
@@ -102,7 +103,7 @@ pub(crate) fn check_person_has_no_conflict(
     person: &Person,
 ) -> Result<()> {
     let nominees = NomineeNames::load(ctx, poll)?;
-    let mut check = |account: &str| {
+    let mut check = |account: &AccountId| {
         check_no_interest(ctx, poll, account)?;
         nominees.check(ctx, poll, account)
     };
@@ -116,7 +117,7 @@ pub(crate) fn check_person_has_no_conflict(
 
 /// Refuses a candidate, a member who faces recall in this poll, or an employee of the property
 /// company. This is enough for an appointment, because a colleague can settle mere doubts later.
-pub(crate) fn check_no_interest(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<()> {
+pub(crate) fn check_no_interest(ctx: &mut Context<'_>, poll: &Poll, account: &AccountId) -> Result<()> {
     let memberships = membership::list_in_community(ctx.conn, &poll.row.community_id, account)?;
     let property_staff = memberships.iter().any(|membership| membership.property_staff);
     term_guards::check_not_recalled(ctx, poll, account)?;
@@ -132,7 +133,7 @@ pub fn dismiss(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-    account: &str,
+    account: &AccountId,
     role: &str,
 ) -> Result<()> {
     let role = parse_poll_role(role)?;
@@ -149,7 +150,7 @@ pub fn dismiss(
         return Err(Error::NotFound);
     }
 
-    let details = [("account", account.into()), ("role", role.as_str().into())];
+    let details = [("account", account.as_str().into()), ("role", role.as_str().into())];
     audit::record_in_community(ctx, access, Entry::PollStaffDismissed, &poll.row.id, &details)
 }
 
@@ -158,11 +159,11 @@ pub fn dismiss(
 pub(crate) fn dismiss_from_all_polls(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    account: &str,
+    account: &AccountId,
     role: Role,
 ) -> Result<()> {
     for id in poll_staff::polls_by_account(ctx.conn, account, role)? {
-        if poll::by_id(ctx.conn, &id)?.is_none_or(|row| row.community_id != access.community()) {
+        if poll::by_id(ctx.conn, &id)?.is_none_or(|row| row.community_id != *access.community()) {
             continue;
         }
         let poll = super::lock(ctx, access, &id)?;

@@ -3,6 +3,7 @@
 //!
 //! Before the announcement, the list of candidates is simply published again.
 
+use yepiao_store::ids::{AccountId, PollId};
 use yepiao_assembly::course::CourseRefusal;
 use yepiao_election::strike::{MAX_REASON, Strike, StrikeCause};
 use yepiao_store::Millis;
@@ -37,13 +38,13 @@ pub(crate) struct NewRemoval<'s> {
     pub(crate) reason: Option<&'s str>,
     /// Account and title of the staff member who records the removal; `None` if the candidate did
     /// it.
-    pub(crate) recorded_by: Option<(&'s str, String)>,
+    pub(crate) recorded_by: Option<(&'s AccountId, String)>,
 }
 
 /// The removed candidates of a poll, in the published order.
 pub(super) fn list_removed_candidates(
     ctx: &mut Context<'_>,
-    poll: &str,
+    poll: &PollId,
 ) -> Result<Vec<RemovedCandidate>> {
     let parse_row = |row: Row| {
         let strike =
@@ -62,7 +63,7 @@ pub fn remove_candidate_by_chair(
     cause: StrikeCause,
     reason: Option<&str>,
 ) -> Result<()> {
-    let account = access.caller().account.as_str();
+    let account = &access.caller().account;
     let name = poll.identify(ctx, account)?.name().to_owned();
     remove_candidate(
         ctx,
@@ -118,7 +119,7 @@ pub(crate) fn remove_candidate(
         candidate,
         document: String::from_utf8(document).or_corrupt("candidate_strikes.document")?,
         struck_at: ctx.now,
-        struck_by: account.map(str::to_owned),
+        struck_by: account.cloned(),
         log_idx: None,
     };
     candidate_strike::add(ctx.conn, &row)?;
@@ -149,7 +150,7 @@ pub(crate) fn mark_removed_candidates(package: &mut Agenda, struck: &[RemovedCan
 }
 
 /// Appends the digest of a candidate's removal to the poll's log.
-fn log_candidate_removal(ctx: &mut Context<'_>, poll: &str, strike: &Strike) -> Result<()> {
+fn log_candidate_removal(ctx: &mut Context<'_>, poll: &PollId, strike: &Strike) -> Result<()> {
     let sha256 = strike.digest().or_corrupt("candidate_strikes.document")?;
     let appended = log::append(ctx, poll, LogEntry::Notice { sha256 })?;
 

@@ -1,6 +1,7 @@
 //! Checks a poll against the committee's current term. The checks cover recalls, conflicts of
 //! interest, the convener and the ban on major proposals during a renewal.
 
+use yepiao_store::ids::AccountId;
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::nomination::conflict::Conflict;
 use yepiao_election::outcome::Subject;
@@ -56,7 +57,7 @@ pub(super) fn link_recalls(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()>
 }
 
 /// Refuses an account if this poll proposes to recall its owner.
-pub(super) fn check_not_recalled(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<()> {
+pub(super) fn check_not_recalled(ctx: &mut Context<'_>, poll: &Poll, account: &AccountId) -> Result<()> {
     let recalls = list_recalls(&poll.items, &poll.meaning);
     if recalls.is_empty() {
         return Ok(());
@@ -64,7 +65,7 @@ pub(super) fn check_not_recalled(ctx: &mut Context<'_>, poll: &Poll, account: &s
 
     let Some(stored_term) = find_current(ctx, &poll.row.community_id)? else { return Ok(()) };
     let linked =
-        stored_term.term.members.iter().filter(|member| member.account.as_deref() == Some(account));
+        stored_term.term.members.iter().filter(|member| member.account.as_deref() == Some(account.as_str()));
     let mut own_seats =
         linked.chain(committee::guards::list_own_seats(ctx, &stored_term, account)?);
     let faces_recall = own_seats
@@ -73,7 +74,7 @@ pub(super) fn check_not_recalled(ctx: &mut Context<'_>, poll: &Poll, account: &s
 }
 
 /// Whether the poll is a draft recall whose restrictions on this account's member have expired.
-fn has_lapsed_for(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<bool> {
+fn has_lapsed_for(ctx: &mut Context<'_>, poll: &Poll, account: &AccountId) -> Result<bool> {
     if poll.row.public_since.is_some() || list_recalls(&poll.items, &poll.meaning).is_empty() {
         return Ok(false);
     }
@@ -98,7 +99,7 @@ pub(super) fn check_impartial(
     access: &CommunityAccess,
     poll: &Poll,
 ) -> Result<()> {
-    let account = access.caller().account.as_str();
+    let account = &access.caller().account;
     if access.right() != Right::See && !has_lapsed_for(ctx, poll, account)? {
         check_not_recalled(ctx, poll, account)?;
     }

@@ -1,6 +1,7 @@
 //! Makes suggested poll titles unique, because slips, ballots and lists identify a poll only by its
 //! title.
 
+use yepiao_store::ids::CommunityId;
 use yepiao_assembly::course::Phase;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::voting::poll;
@@ -12,7 +13,7 @@ use crate::{Context, Result};
 /// number. `own_number` is the number already in `title`, if known.
 pub(crate) fn find_free_title(
     ctx: &mut Context<'_>,
-    community: &str,
+    community: &CommunityId,
     title: &str,
     own_number: Option<u32>,
 ) -> Result<(String, Option<u32>)> {

@@ -1,5 +1,6 @@
 //! Carries out confirmed rulings.
 
+use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_election::package::AgendaItem;
 use yepiao_election::ruling::{Remedy, Ruling as Correction};
@@ -167,7 +168,7 @@ fn cancel_outdated_repeats(
 
 fn cancel_unless_counted(
     ctx: &mut Context<'_>,
-    id: &str,
+    id: &PollId,
     people: &TwoPeople,
     reason: &str,
 ) -> Result<()> {

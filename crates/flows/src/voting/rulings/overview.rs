@@ -49,7 +49,7 @@ pub fn load_overview(
     access: &CommunityAccess,
     poll: &Poll,
 ) -> Result<Overview> {
-    let caller = access.caller().account.as_str();
+    let caller = &access.caller().account;
     let dispute = Dispute::load(ctx, poll)?;
     let panel = Panel::load(ctx, poll)?;
     let mut options = list_options(ctx, poll, &dispute)?;

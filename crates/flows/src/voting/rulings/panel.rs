@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
+use yepiao_store::ids::AccountId;
 use yepiao_store::accounts::{account, audit as audit_rows, membership};
 use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::voting::objection::ObjectionDecision;
@@ -101,7 +102,7 @@ impl Panel {
     /// Returns the person behind an account, if they may take part in such a ruling.
     pub(super) fn admit(
         &self,
-        account: &str,
+        account: &AccountId,
         requirement: Requirement,
     ) -> Result<&Person, Refusal> {
         let member = self.members.iter().find(|member| member.person.account() == account);
@@ -114,7 +115,7 @@ impl Panel {
     pub(super) fn pair(
         &self,
         proposer: &Person,
-        account: &str,
+        account: &AccountId,
         requirement: Requirement,
     ) -> Result<TwoPeople, Refusal> {
         let people =
@@ -143,7 +144,7 @@ impl Panel {
     }
 
     /// Lists the accounts of which one has to take part in the ruling.
-    pub(super) fn list_overseers(&self, requirement: Requirement) -> Vec<&str> {
+    pub(super) fn list_overseers(&self, requirement: Requirement) -> Vec<&AccountId> {
         let eligible = || self.members.iter().filter(|member| member.check(requirement).is_ok());
         // A chair must not gain a veto through a supervisor's account that she could be using.
         let may_be_chair = |member: &Member| {
@@ -161,14 +162,14 @@ impl Panel {
     }
 }
 
-fn list_capacities(ctx: &mut Context<'_>, poll: &Poll) -> Result<BTreeMap<String, Vec<Capacity>>> {
-    let community = poll.row.community_id.as_str();
+fn list_capacities(ctx: &mut Context<'_>, poll: &Poll) -> Result<BTreeMap<AccountId, Vec<Capacity>>> {
+    let community = &poll.row.community_id;
     let appointments = poll_staff::page(ctx.conn, &poll.row.id, StaffCursor::START, i64::MAX)?;
-    let is_appointed_teller = |account: &str| {
-        appointments.iter().any(|(held, _)| held.role == Role::Teller && held.account_id == account)
+    let is_appointed_teller = |account: &AccountId| {
+        appointments.iter().any(|(held, _)| held.role == Role::Teller && held.account_id == *account)
     };
 
-    let mut accounts: BTreeMap<String, Vec<Capacity>> = BTreeMap::new();
+    let mut accounts: BTreeMap<AccountId, Vec<Capacity>> = BTreeMap::new();
     for row in membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)? {
         let capacity = match row.membership.role {
             Role::Chair => Capacity::Chair,
@@ -231,7 +232,7 @@ fn list_doubters(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<Person>> {
 pub(crate) fn check_may_recount(
     ctx: &mut Context<'_>,
     poll: &Poll,
-    account: &str,
+    account: &AccountId,
 ) -> Result<Person> {
     Ok(Panel::load(ctx, poll)?.admit(account, Requirement::Staff)?.clone())
 }
@@ -248,6 +249,6 @@ pub(crate) fn list_impartial(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<P
     Ok(people)
 }
 
-pub(crate) fn is_on_panel(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<bool> {
+pub(crate) fn is_on_panel(ctx: &mut Context<'_>, poll: &Poll, account: &AccountId) -> Result<bool> {
     Ok(list_capacities(ctx, poll)?.contains_key(account))
 }

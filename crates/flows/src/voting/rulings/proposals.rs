@@ -3,6 +3,7 @@
 //! Each person can have one open proposal. Nobody has to reject it before proposing something else,
 //! so no single colleague can block the others.
 
+use yepiao_store::ids::AccountId;
 use yepiao_crypto::hash::Digest;
 use yepiao_store::base::file::StoredMediaType;
 use yepiao_store::voting::{objection, ruling as rows};
@@ -33,7 +34,7 @@ pub fn propose(
     poll: &Poll,
     proposal: Proposal,
 ) -> Result<()> {
-    let caller = access.caller().account.as_str();
+    let caller = &access.caller().account;
     let proposal = validate(proposal)?;
     let dispute = Dispute::load(ctx, poll)?;
     let requirement = check_possible(ctx, poll, &dispute, &proposal)?;
@@ -109,7 +110,7 @@ fn check_possible(
 pub(super) fn check_confirmer(
     panel: &Panel,
     ruling: &Ruling,
-    account: &str,
+    account: &AccountId,
     requirement: Requirement,
 ) -> Result<TwoPeople, Refusal> {
     let people = panel.pair(&ruling.proposed_by, account, requirement)?;
@@ -148,7 +149,7 @@ pub fn confirm(
 
 /// Whether an account may withdraw a proposal. An unconfirmed order is shown in public, so those
 /// who vouch for orders can dismiss a false one.
-pub(super) fn may_withdraw(panel: &Panel, ruling: &Ruling, account: &str) -> bool {
+pub(super) fn may_withdraw(panel: &Panel, ruling: &Ruling, account: &AccountId) -> bool {
     ruling.proposed_by.account() == account
         || panel.list_overseers(Requirement::Authority).contains(&account)
             && ruling.proposal.kind == RulingKind::Order
@@ -216,7 +217,7 @@ pub fn save_scan(
     scan: &SanitisedFile,
 ) -> Result<()> {
     let mut ruling = find_proposal(ctx, poll, number)?;
-    if ruling.proposed_by.account() != access.caller().account {
+    if *ruling.proposed_by.account() != access.caller().account {
         return Err(Refusal::NotOwnProposal.into());
     }
     if !ruling.needs_scan() {

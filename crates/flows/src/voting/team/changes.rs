@@ -22,7 +22,7 @@ pub(crate) fn list_incidents(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<I
     let mut added = BTreeSet::new();
     let mut announced = BTreeSet::new();
     for event in event::list_in_community(ctx.conn, &poll.row.community_id)? {
-        let is_for_poll = event.subject.as_ref().is_none_or(|id| *id == poll.row.id);
+        let is_for_poll = event.subject.as_deref().is_none_or(|id| id == poll.row.id.as_str());
         if event.kind == EventKind::Added && is_for_poll && notice_at < event.at {
             added.insert(event.account_id);
         } else if event.kind == EventKind::ResetAnnounced {
@@ -62,8 +62,8 @@ fn list_used_links(
     poll: &Poll,
     history: &History,
 ) -> Result<Vec<LinkCause>> {
-    let community = poll.row.community_id.as_str();
-    let account = history.account.id.as_str();
+    let community = &poll.row.community_id;
+    let account = &history.account.id;
 
     // An identity check can open a ballot years after it was made.
     let has_checked = identity_check::has_witnessed(ctx.conn, community, account)?;

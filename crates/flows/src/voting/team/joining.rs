@@ -1,5 +1,6 @@
 //! Invites the chair's colleagues and gives them their roles.
 
+use yepiao_store::ids::AccountId;
 use yepiao_assembly::course::Phase;
 use yepiao_store::accounts::company_staff;
 use yepiao_store::accounts::invitation::Invitation;
@@ -64,7 +65,7 @@ pub(super) fn withdraw_invitation(
 pub(crate) fn admit_invited(
     ctx: &mut Context<'_>,
     invitation: &Invitation,
-    account: &str,
+    account: &AccountId,
 ) -> Result<()> {
     let Some(chair) = &invitation.invited_by else { return Ok(()) };
     let Some(invited) = rows::by_invitation(ctx.conn, &invitation.id)? else { return Ok(()) };
@@ -74,7 +75,7 @@ pub(crate) fn admit_invited(
     }
 
     let members = rows::list(ctx.conn, &poll.row.id)?;
-    if members.iter().any(|member| member.account_id.as_deref() == Some(account)) {
+    if members.iter().any(|member| member.account_id.as_ref() == Some(account)) {
         return Err(Refusal::TeamMemberTwice.into());
     }
     // The team may have changed while this request waited for the lock.
@@ -93,8 +94,8 @@ pub(crate) fn admit_invited(
 pub(super) fn assign_duties(
     ctx: &mut Context<'_>,
     poll: &Poll,
-    account: &str,
-    chair: &str,
+    account: &AccountId,
+    chair: &AccountId,
 ) -> Result<()> {
     let community = &poll.row.community_id;
     if company_staff::contains(ctx.conn, community, account)? {

@@ -1,5 +1,6 @@
 //! Stops a chair from locking out the colleagues who could overrule her.
 
+use yepiao_store::ids::AccountId;
 use yepiao_assembly::course::Phase;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
@@ -21,8 +22,8 @@ const CONSENT_TTL_MS: Millis = DAY_MS;
 /// her, unless another colleague has agreed.
 pub(crate) fn check_may_lock_out(
     ctx: &mut Context<'_>,
-    actor: &str,
-    account: &str,
+    actor: &AccountId,
+    account: &AccountId,
     lock_out: LockOut,
 ) -> Result<()> {
     let memberships = membership::list_by_account(ctx.conn, actor)?;
@@ -49,7 +50,7 @@ fn find_consent(
     ctx: &mut Context<'_>,
     poll: &Poll,
     chair: &Person,
-    account: &str,
+    account: &AccountId,
     lock_out: LockOut,
 ) -> Result<Option<TwoPeople>> {
     let kind = match lock_out {

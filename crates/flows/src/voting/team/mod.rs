@@ -17,6 +17,7 @@ pub(crate) use lock_outs::check_may_lock_out;
 pub(crate) use naming::copy;
 pub use naming::{Colleague, KeyHolders, Person, TeamInput, appoint};
 pub use questions::{StaffQuestion, StaffQuestionKind, confirm_question, list_questions};
+use yepiao_store::ids::AccountId;
 use yepiao_store::accounts::membership;
 use yepiao_store::text_enum;
 use yepiao_store::voting::poll_staff;
@@ -65,12 +66,12 @@ fn load_state(ctx: &mut Context<'_>, poll: &Poll, member: &TeamMember) -> Result
     Ok(if is_serving { MemberState::Joined } else { MemberState::Left })
 }
 
-fn has_role(ctx: &mut Context<'_>, poll: &Poll, account: &str, role: Role) -> Result<bool> {
+fn has_role(ctx: &mut Context<'_>, poll: &Poll, account: &AccountId, role: Role) -> Result<bool> {
     let memberships = membership::list_in_community(ctx.conn, &poll.row.community_id, account)?;
     Ok(memberships.iter().any(|membership| membership.role == role))
 }
 
-fn is_teller(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<bool> {
+fn is_teller(ctx: &mut Context<'_>, poll: &Poll, account: &AccountId) -> Result<bool> {
     let appointments = poll_staff::list(ctx.conn, &poll.row.id, account)?;
     Ok(appointments.iter().any(|appointment| appointment.role == Role::Teller))
 }
@@ -79,10 +80,10 @@ fn is_teller(ctx: &mut Context<'_>, poll: &Poll, account: &str) -> Result<bool> 
 pub(crate) fn find_trustee_position(
     ctx: &mut Context<'_>,
     poll: &Poll,
-    account: &str,
+    account: &AccountId,
 ) -> Result<Option<i64>> {
     let members = rows::list(ctx.conn, &poll.row.id)?;
-    let own = members.iter().find(|member| member.account_id.as_deref() == Some(account));
+    let own = members.iter().find(|member| member.account_id.as_ref() == Some(account));
     Ok(own.filter(|member| member.is_trustee).map(|member| member.place))
 }
 

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use yepiao_store::ids::AccountId;
 use yepiao_assembly::course::Phase;
 use yepiao_store::accounts::{account, membership};
 use yepiao_store::base::cursor::StaffCursor;
@@ -38,7 +39,7 @@ text_enum! {
 #[derive(Debug)]
 pub enum Person {
     /// The account of somebody who is already on the community's staff.
-    Account(String),
+    Account(AccountId),
     /// The name of somebody who needs an invitation.
     Newcomer(String),
 }
@@ -196,7 +197,7 @@ fn load_staff_name(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     poll: &Poll,
-    id: &str,
+    id: &AccountId,
 ) -> Result<String> {
     let memberships = membership::list_in_community(ctx.conn, access.community(), id)?;
     let oversees = |role: Role| matches!(role, Role::Supervisor | Role::Auditor);
@@ -204,8 +205,8 @@ fn load_staff_name(
     let is_staff = memberships.iter().any(|row| !oversees(row.role));
 
     let team = rows::list(ctx.conn, &poll.row.id)?;
-    let has_agreed = access.caller().account == id
-        || team.iter().any(|member| member.account_id.as_deref() == Some(id));
+    let has_agreed = access.caller().account == *id
+        || team.iter().any(|member| member.account_id.as_ref() == Some(id));
     if !is_staff || (is_overseer && !has_agreed) {
         return Err(Error::NotFound);
     }

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use yepiao_store::ids::AccountId;
 use yepiao_assembly::course::Phase;
 use yepiao_store::accounts::event::{self, Event, EventKind};
 use yepiao_store::accounts::{membership, program_token};
@@ -67,7 +68,7 @@ impl StaffQuestion {
         format!("{}.{}.{subject}", self.kind.as_str(), self.about.account())
     }
 
-    pub fn find_confirmer(&self, account: &str) -> Option<&Person> {
+    pub fn find_confirmer(&self, account: &AccountId) -> Option<&Person> {
         self.confirmers.iter().find(|person| person.account() == account)
     }
 }
@@ -104,13 +105,13 @@ fn list_accounts(
     ctx: &mut Context<'_>,
     poll: &Poll,
     is_wanted: fn(Role) -> bool,
-) -> Result<BTreeSet<String>> {
+) -> Result<BTreeSet<AccountId>> {
     let rows = membership::page(ctx.conn, &poll.row.community_id, StaffCursor::START, i64::MAX)?;
     let wanted = rows.into_iter().filter(|row| is_wanted(row.membership.role));
     Ok(wanted.map(|row| row.membership.account_id).collect())
 }
 
-fn list_staff_accounts(ctx: &mut Context<'_>, poll: &Poll) -> Result<BTreeSet<String>> {
+fn list_staff_accounts(ctx: &mut Context<'_>, poll: &Poll) -> Result<BTreeSet<AccountId>> {
     let mut accounts = list_accounts(ctx, poll, |role| role != Role::Auditor)?;
     accounts.extend(offices::list_supervising_staff(ctx, &poll.row.community_id)?);
     Ok(accounts)
@@ -120,7 +121,7 @@ fn list_staff_accounts(ctx: &mut Context<'_>, poll: &Poll) -> Result<BTreeSet<St
 fn find_link_question(
     ctx: &mut Context<'_>,
     poll: &Poll,
-    account: &str,
+    account: &AccountId,
 ) -> Result<Option<StaffQuestion>> {
     let mut links = poll.meeting().list_links(&History::load(ctx, account)?);
     links.retain(|link| link.until.is_none());
@@ -145,7 +146,7 @@ fn find_namesake_question(
     ctx: &mut Context<'_>,
     poll: &Poll,
     nominees: &NomineeNames,
-    account: &str,
+    account: &AccountId,
 ) -> Result<Option<StaffQuestion>> {
     let Some(nominee) = nominees.find_unconfirmed(ctx, poll, account)? else { return Ok(None) };
     // There is nothing to ask if a phone number or a seat shows that this is the nominee.
@@ -154,7 +155,7 @@ fn find_namesake_question(
     }
 
     Ok(Some(StaffQuestion {
-        subject: Some(nominee.nomination.clone()),
+        subject: Some(nominee.nomination.to_string()),
         is_blocking: !poll.has_ended(),
         ..StaffQuestion::new(StaffQuestionKind::Namesake, poll.identify(ctx, account)?)
     }))
@@ -217,6 +218,6 @@ pub fn confirm_question(
     };
     event::add(ctx.conn, &event)?;
 
-    let details = [("account", account.into()), ("kind", question.kind.as_str().into())];
+    let details = [("account", account.as_str().into()), ("kind", question.kind.as_str().into())];
     audit::record_in_community(ctx, access, Action::ColleagueConfirmed, &poll.row.id, &details)
 }
