@@ -365,16 +365,16 @@ impl Demo {
                 communities["items"][at]["id"].as_str().unwrap()
             )
         });
-        let find_list = |estate: &str, purpose: &str| {
-            let lists = self.json(&format!("{estate}/lists"));
+        let find_list = |community: &str, purpose: &str| {
+            let lists = self.json(&format!("{community}/lists"));
             items(&lists["items"]).iter().find(|list| list["purpose"] == purpose).cloned().unwrap()
         };
         assert_eq!(find_list(&next_door, "signed_vote")["state"], "published");
         assert_eq!(find_list(&next_door, "comments")["state"], "open");
-        for estate in [&own, &next_door] {
-            assert_eq!(self.json(estate)["last_accounts"]["accounts"]["closing"], 1_620_000);
-            assert_eq!(find_list(estate, "opinion")["state"], "open");
-            assert_eq!(self.json(&format!("{estate}/issues"))["items"][0]["state"], "closed");
+        for community in [&own, &next_door] {
+            assert_eq!(self.json(community)["last_accounts"]["accounts"]["closing"], 1_620_000);
+            assert_eq!(find_list(community, "opinion")["state"], "open");
+            assert_eq!(self.json(&format!("{community}/issues"))["items"][0]["state"], "closed");
         }
         assert_eq!(
             items(&self.json(&format!("{next_door}/terms/current"))["term"]["members"]).len(),

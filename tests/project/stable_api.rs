@@ -94,7 +94,7 @@ fn list_words(item: &[TokenTree]) -> Vec<String> {
     while let Some(token) = tokens.next() {
         match token {
             TokenTree::Ident(ident) if depth == 0 && ident != "pub" => {
-                words.push(ident.to_string())
+                words.push(ident.to_string());
             }
             TokenTree::Punct(punct) => match (punct.as_char(), punct.spacing()) {
                 ('<', _) => depth += 1,

@@ -18,7 +18,7 @@
 mod cluster;
 mod content;
 mod erasure;
-mod estate;
+mod community;
 mod exports;
 mod interface;
 mod old_client;
@@ -40,7 +40,7 @@ use std::io::{Cursor, Read as _};
 
 use serde_json::{Value, json};
 
-use estate::governance_work_continues_after_an_upgrade;
+use community::governance_work_continues_after_an_upgrade;
 use exports::spreadsheets_keep_their_headings;
 use output::vote_json_output_matches_the_release;
 use paper_only::a_running_paper_only_poll_can_be_completed;

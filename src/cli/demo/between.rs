@@ -250,8 +250,8 @@ fn create_subdistrict_office(stage: &Stage<'_>, communities: [&str; 2]) -> Resul
         &operator.post("api/v1/offices", &json!({ "kind": "street", "name": "湖滨示范街道" }))?,
         "id",
     );
-    for estate in communities {
-        operator.send("PUT", &format!("{estate}/office"), "", &json!({ "office": office }))?;
+    for community in communities {
+        operator.send("PUT", &format!("{community}/office"), "", &json!({ "office": office }))?;
     }
 
     let invitation = operator.post(&format!("api/v1/offices/{office}/invitations"), &json!({}))?;

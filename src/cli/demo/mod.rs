@@ -11,7 +11,7 @@ mod count;
 mod days;
 mod deliveries;
 mod empty;
-mod estate;
+mod voting_period;
 mod folder;
 mod neighbour;
 mod objections;
@@ -321,7 +321,7 @@ impl Demo {
         // Create the neighbour now, so that its roll's display period passes during the next steps.
         self.state.neighbour = neighbour::set_up_community(&stage, &self.state.password)?;
         let (slips, trustees) =
-            estate::hold_voting(&stage, &self.address.origin, &days, &mut random(lang)?)?;
+            voting_period::hold_voting(&stage, &self.address.origin, &days, &mut random(lang)?)?;
         between::fill_page(&stage)?;
 
         let next_door = neighbour::staff(&stage, &self.state.neighbour);
@@ -329,7 +329,7 @@ impl Demo {
         between::fill_neighbour_page(&stage, &next_door)?;
 
         self.folder.save_slips(&slips)?;
-        self.state.slip = estate::with_phones(slips).next().unwrap_or_default();
+        self.state.slip = voting_period::with_phones(slips).next().unwrap_or_default();
         self.state.community = stage.community;
         self.state.poll = stage.poll;
         self.state.trustees = trustees;
@@ -348,7 +348,7 @@ impl Demo {
                 room: slip.room,
             })
         };
-        let slips = estate::with_phones(self.folder.slips())
+        let slips = voting_period::with_phones(self.folder.slips())
             .filter(|slip| slip.serial != self.state.slip.serial)
             .filter_map(spare)
             .collect();

@@ -4,7 +4,7 @@ use clap::{Arg, ArgMatches, Command};
 use yepiao_store::ids::CommunityId;
 use yepiao_api::Service;
 use yepiao_election::language::{Language, Text};
-use yepiao_flows::upkeep::retention::estate::EraseOutcome;
+use yepiao_flows::upkeep::retention::community::EraseOutcome;
 
 use super::{describe_start_fault, options};
 use crate::cli::terminal::{print, printable};

@@ -21,7 +21,7 @@ use yepiao_election::rules::RuleSet;
 use yepiao_election::{json, record};
 
 use super::Plan;
-use super::estate::{self, NAME};
+use super::community::{self, NAME};
 use super::failure::Failure;
 use super::progress::Progress;
 use super::schedule::{VoteEvent, acts, on_paper};
@@ -94,9 +94,9 @@ pub(super) fn hold(
 
 /// Checks that the plan fits into a record, since running it can take hours.
 pub(super) fn check_record_size(plan: &Plan) -> Result<(), Failure> {
-    let rules = RuleSet::parse(estate::rules(plan).as_bytes())
+    let rules = RuleSet::parse(community::rules(plan).as_bytes())
         .map_err(|faults| Failure::own(format!("{faults:?}")))?;
-    let questions = estate::package(plan, &rules, Digest([0; 32])).questions();
+    let questions = community::package(plan, &rules, Digest([0; 32])).questions();
     let votes = [plan.voters, plan.voids, plan.revotes].map(u64::from);
     let ballots = votes.into_iter().fold(0, u64::saturating_add);
     Ok(record::has_room(&questions, u64::from(plan.voters), ballots)?)

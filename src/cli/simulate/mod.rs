@@ -5,7 +5,7 @@
 //! vote. The votes are also counted in plaintext and compared with the decrypted totals.
 
 mod election;
-mod estate;
+mod community;
 mod failure;
 mod progress;
 mod schedule;

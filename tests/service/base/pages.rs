@@ -101,11 +101,11 @@ fn a_public_page_has_a_link_preview_of_its_poll(server: &Server) {
         |etag: &str| server.request("GET", &address).header("If-None-Match", etag).send().status;
     assert_eq!((again(&page.etag()), again(&unknown.etag())), (304, 200));
 
-    let estate = server.get(&format!("/e/{}", election.community));
-    assert_security_headers(&estate);
+    let community = server.get(&format!("/e/{}", election.community));
+    assert_security_headers(&community);
     assert!(
-        estate.text.contains("<meta property=\"og:title\" content=\"湖光小区\">")
-            && estate.text.contains("og:image")
+        community.text.contains("<meta property=\"og:title\" content=\"湖光小区\">")
+            && community.text.contains("og:image")
     );
 
     let (_, image) = page.text.split_once("og:image\" content=\"https://vote.example.cn").unwrap();

@@ -207,9 +207,9 @@ fn assert_no_owner_data_leaks(server: Server) {
             .send(),
     );
 
-    let estate = crate::governance::named_lists::Estate::new(&server);
-    let (pass, answered) = estate.sign_survey(name, note);
-    drop(estate);
+    let community = crate::governance::named_lists::Community::new(&server);
+    let (pass, answered) = community.sign_survey(name, note);
+    drop(community);
 
     let path = election.path();
     let listed = [

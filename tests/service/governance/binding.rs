@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::second_party::Working;
-use super::terms::{Estate, SEVEN, file, step};
+use super::terms::{Community, SEVEN, file, step};
 use crate::stories;
 use crate::support::election::{Election, Nominee, form, next_code, roll, unit};
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
@@ -14,22 +14,22 @@ fn post_empty(person: &Person<'_>, path: &str) -> Answer {
 
 /// Drafts the director's recall, and returns the poll's path.
 fn draft_recall(working: &Working<'_>, by: &Person<'_>) -> String {
-    let recall = json!({ "member": working.estate.id("张三"), "grounds": "一年内缺席会议过半。" });
+    let recall = json!({ "member": working.community.member_id("张三"), "grounds": "一年内缺席会议过半。" });
     let draft =
-        working.estate.begin(by, &json!({ "purpose": "recall", "recalls": [recall] })).ok(201);
-    format!("{}/polls/{}", working.estate.path, draft["id"].as_str().unwrap())
+        working.community.begin(by, &json!({ "purpose": "recall", "recalls": [recall] })).ok(201);
+    format!("{}/polls/{}", working.community.path, draft["id"].as_str().unwrap())
 }
 
 fn invite_teller(working: &Working<'_>) -> Answer {
     working
         .director
-        .post(&format!("{}/invitations", working.estate.path), &json!({ "role": "teller" }))
+        .post(&format!("{}/invitations", working.community.path), &json!({ "role": "teller" }))
 }
 
 fn a_chair_facing_recall_cannot_change_the_roll_or_the_property_company(server: &Server) {
     let mut working = Working::new(server, 900);
-    let path = working.estate.path.clone();
-    let community = working.estate.community.clone();
+    let path = working.community.path.clone();
+    let community = working.community.id.clone();
     crate::owners::claims::submit(
         server,
         &community,
@@ -85,7 +85,7 @@ fn a_chair_facing_recall_cannot_change_the_roll_or_the_property_company(server: 
     ] {
         answer.problem(403, "own_recall");
     }
-    working.estate.correct_owner(&working.member, "107", &json!({ "name": "甲一" }));
+    working.community.correct_owner(&working.member, "107", &json!({ "name": "甲一" }));
 
     // Once the recall is published, the restrictions last until it ends.
     working.wait(40);
@@ -118,26 +118,26 @@ fn a_published_recall_suspends_the_members_earlier_invitations(server: &Server) 
 
 fn a_recall_restricts_a_staff_account_with_the_members_name_even_if_unlinked(server: &Server) {
     let working = Working::new(server, 900);
-    let link = working.director.invite(&working.estate.community, "member");
+    let link = working.director.invite(&working.community.id, "member");
     let unlinked = server.accept_invitation_as(&link, "王小明");
 
     let recall =
-        json!({ "member": working.estate.id("王小明"), "grounds": "一年内缺席会议过半。" });
+        json!({ "member": working.community.member_id("王小明"), "grounds": "一年内缺席会议过半。" });
     let draft = working
-        .estate
+        .community
         .begin(&working.member, &json!({ "purpose": "recall", "recalls": [recall] }))
         .ok(201);
-    let poll = format!("{}/polls/{}", working.estate.path, draft["id"].as_str().unwrap());
+    let poll = format!("{}/polls/{}", working.community.path, draft["id"].as_str().unwrap());
     step(&working.director, &poll, "publish-roll", &json!({ "roll_version": working.roll }))
         .ok(200);
 
     let notice = json!({ "kind": "notice", "title": "罢免的理由", "text": "缺席会议。" });
     let entry =
-        working.member.post(&format!("{}/board", working.estate.path), &notice).ok(201)["id"]
+        working.member.post(&format!("{}/board", working.community.path), &notice).ok(201)["id"]
             .take();
     let take_down = |by: &Person<'_>| {
         by.post(
-            &format!("{}/take-downs", working.estate.path),
+            &format!("{}/take-downs", working.community.path),
             &json!({ "subject": "entry", "id": entry }),
         )
     };
@@ -149,7 +149,7 @@ fn a_recall_restricts_a_staff_account_with_the_members_name_even_if_unlinked(ser
     }
 
     // The restriction ends once another account is linked to the seat.
-    server.accept_invitation(&working.estate.invite(&working.director, "王小明"));
+    server.accept_invitation(&working.community.invite(&working.director, "王小明"));
     take_down(&unlinked).ok(200);
 }
 
@@ -160,17 +160,17 @@ fn rename(person: &Person<'_>, name: &str) {
 
 fn renaming_the_chair_does_not_avoid_the_thirty_day_recall_restrictions(server: &Server) {
     let mut working = Working::new(server, 900);
-    let link = working.operator.invite(&working.estate.community, "chair");
+    let link = working.operator.invite(&working.community.id, "chair");
     let unlinked = server.accept_invitation_as(&link, "王小明");
     rename(&unlinked, "老王");
 
     let recall =
-        json!({ "member": working.estate.id("王小明"), "grounds": "一年内缺席会议过半。" });
+        json!({ "member": working.community.member_id("王小明"), "grounds": "一年内缺席会议过半。" });
     let draft = working
-        .estate
+        .community
         .begin(&working.member, &json!({ "purpose": "recall", "recalls": [recall] }))
         .ok(201);
-    let poll = format!("{}/polls/{}", working.estate.path, draft["id"].as_str().unwrap());
+    let poll = format!("{}/polls/{}", working.community.path, draft["id"].as_str().unwrap());
 
     let cancel = |by: &Person<'_>| step(by, &poll, "cancel", &json!({ "reason": "草稿无人办理" }));
     cancel(&unlinked).problem(403, "own_recall");
@@ -180,7 +180,7 @@ fn renaming_the_chair_does_not_avoid_the_thirty_day_recall_restrictions(server: 
 
 fn a_recall_draft_restricts_the_member_for_thirty_days_at_most_once_a_year(server: &Server) {
     let mut working = Working::new(server, 900);
-    let colleague = server.accept_invitation(&working.estate.invite(&working.director, "王小明"));
+    let colleague = server.accept_invitation(&working.community.invite(&working.director, "王小明"));
     let poll = draft_recall(&working, &working.member);
 
     working.wait(29);
@@ -210,22 +210,22 @@ fn a_recall_draft_restricts_the_member_for_thirty_days_at_most_once_a_year(serve
 fn an_expired_committee_cannot_put_matters_to_a_vote_under_any_convener_name(server: &Server) {
     let mut working = Working::new(server, 1);
     working.wait(2);
-    let Working { estate, director, member, .. } = &working;
+    let Working { community, director, member, .. } = &working;
     let publish_list = |by: &Person<'_>, convener: &str, extent: Value| {
         let vote = json!({ "purpose": "signed_vote", "title": "更换物业", "text": "解聘绿园物业。", "subject": "property_company",
             "convener": convener, "extent": extent, "days": 15 });
-        let id = by.post(&format!("{}/lists", estate.path), &vote).ok(201)["id"].take();
-        post_empty(by, &format!("{}/lists/{}/publish", estate.path, id.as_str().unwrap()))
+        let id = by.post(&format!("{}/lists", community.path), &vote).ok(201)["id"].take();
+        post_empty(by, &format!("{}/lists/{}/publish", community.path, id.as_str().unwrap()))
     };
 
     let publish_poll = |by: &Person<'_>, convener: &str| {
         let item =
             json!({ "type": "matter", "subject": "property_company", "title": "是否续聘绿园物业" });
         let draft = by.post(
-            &format!("{}/polls", estate.path),
+            &format!("{}/polls", community.path),
             &json!({ "title": "续聘", "convener": convener, "items": [item] }),
         );
-        let poll = format!("{}/polls/{}", estate.path, draft.ok(201)["id"].as_str().unwrap());
+        let poll = format!("{}/polls/{}", community.path, draft.ok(201)["id"].as_str().unwrap());
         step(by, &poll, "publish-roll", &json!({ "roll_version": working.roll }))
     };
 
@@ -236,7 +236,7 @@ fn an_expired_committee_cannot_put_matters_to_a_vote_under_any_convener_name(ser
     }
     // The director cannot bypass the restriction by inviting another account.
     publish_list(
-        &director.add_staff(&estate.community, "member"),
+        &director.add_staff(&community.id, "member"),
         "residents_committee",
         json!([]),
     )
@@ -252,23 +252,23 @@ fn an_expired_committee_cannot_put_matters_to_a_vote_under_any_convener_name(ser
     },
         { "type": "matter", "subject": "property_company", "title": "是否续聘绿园物业" }]);
     let mixed = director.post(
-        &format!("{}/polls", estate.path),
+        &format!("{}/polls", community.path),
         &json!({ "title": "换届", "convener": "renewal_group", "items": items }),
     );
-    let mixed = format!("{}/polls/{}", estate.path, mixed.ok(201)["id"].as_str().unwrap());
+    let mixed = format!("{}/polls/{}", community.path, mixed.ok(201)["id"].as_str().unwrap());
     step(director, &mixed, "publish-roll", &json!({ "roll_version": working.roll }))
         .problem(409, "term_ended");
     step(director, &mixed, "cancel", &json!({ "reason": "分开表决" })).ok(200);
 
-    let renewal = estate.begin(director, &json!({ "purpose": "renewal" })).ok(201);
-    let renewal = format!("{}/polls/{}", estate.path, renewal["id"].as_str().unwrap());
+    let renewal = community.begin(director, &json!({ "purpose": "renewal" })).ok(201);
+    let renewal = format!("{}/polls/{}", community.path, renewal["id"].as_str().unwrap());
     step(director, &renewal, "publish-roll", &json!({ "roll_version": working.roll })).ok(200);
 
     let caretaker = working.bring_caretaker();
     publish_poll(&caretaker, "owners_committee").problem(409, "term_ended");
     publish_poll(&caretaker, "residents_committee").ok(200);
     publish_list(
-        &caretaker.add_staff(&estate.community, "member"),
+        &caretaker.add_staff(&community.id, "member"),
         "residents_committee",
         json!([]),
     )
@@ -281,33 +281,33 @@ fn open_nominations<'s>(
     server: &'s Server,
     purpose: &str,
     departures: &[(&str, &str)],
-) -> (Estate<'s>, Election<'s>) {
+) -> (Community<'s>, Election<'s>) {
     let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
-    let members = [chair.add_staff(&community, "member"), chair.add_staff(&community, "member")];
-    let version = chair.import_roll(&community, roll().as_bytes())["id"].clone();
+    let community_id = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community_id, "chair");
+    let members = [chair.add_staff(&community_id, "member"), chair.add_staff(&community_id, "member")];
+    let version = chair.import_roll(&community_id, roll().as_bytes())["id"].clone();
 
-    let estate = Estate::new(
+    let community = Community::new(
         server,
         &chair,
-        &community,
+        &community_id,
         &[SEVEN[0], SEVEN[1], SEVEN[2], "欧阳春", "丁一"],
         &[],
         300,
     );
     for (kind, name) in departures {
-        estate.record(&chair, kind, name).ok(201);
+        community.record(&chair, kind, name).ok(201);
     }
 
-    let poll = estate.begin(&chair, &json!({ "purpose": purpose })).ok(201)["id"]
+    let poll = community.begin(&chair, &json!({ "purpose": purpose })).ok(201)["id"]
         .as_str()
         .unwrap()
         .to_owned();
-    let election = Election { server, community, chair, members, poll };
+    let election = Election { server, community: community_id, chair, members, poll };
     election.step("publish-roll", &json!({ "roll_version": version })).ok(200);
     election.step("open-nomination", &json!({ "override_reason": "街道同意" })).ok(200);
-    (estate, election)
+    (community, election)
 }
 
 fn read_nomination(election: &Election<'_>, nominee: &Nominee) -> Value {
@@ -335,8 +335,8 @@ fn a_sitting_member_cannot_win_a_vacant_seat(server: &Server) {
 }
 
 fn a_staff_member_is_recognised_as_a_candidate_despite_a_different_phone_number(server: &Server) {
-    let (estate, election) = open_nominations(server, "renewal", &[]);
-    let director = server.accept_invitation(&estate.invite(&election.chair, "张三"));
+    let (community, election) = open_nominations(server, "renewal", &[]);
+    let director = server.accept_invitation(&community.invite(&election.chair, "张三"));
     let sent = election.request_code("101", "张三").ok(202);
     let code = next_code(server, "13900000001", 0);
     let stand = || election.try_nominate("101", "张三", &sent["challenge"], &code, &form());
@@ -353,7 +353,7 @@ fn a_staff_member_is_recognised_as_a_candidate_despite_a_different_phone_number(
         .post(&format!("{}/nominations", election.path()), &entry)
         .problem(409, "candidate_in_group");
 
-    let role = format!("{}/staff/{}/roles/chair", estate.path, director.id);
+    let role = format!("{}/staff/{}/roles/chair", community.path, director.id);
     director.request("DELETE", &role).header("If-Match", "\"1\"").send().ok(204);
     let own = Nominee::of(&stand().ok(201));
     let rival = election.nominate("102", &form());
@@ -361,7 +361,7 @@ fn a_staff_member_is_recognised_as_a_candidate_despite_a_different_phone_number(
     // The director rejoins the staff after being nominated.
     let link = election
         .chair
-        .post(&format!("{}/invitations", estate.term), &json!({ "member": estate.id("张三") }))
+        .post(&format!("{}/invitations", community.term), &json!({ "member": community.member_id("张三") }))
         .ok(201);
     let joined = director.post(
         "/api/v1/invitations/join",

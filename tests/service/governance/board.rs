@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use crate::governance::named_lists::Estate;
+use crate::governance::named_lists::Community;
 use crate::stories;
 use crate::support::server::{Answer, Server};
 use crate::support::wait::wait_for;
@@ -35,8 +35,8 @@ fn assert_refused(answer: &Answer, pointer: &str, advice: &str) {
 fn the_community_page_lists_polls_and_notices_newest_first(server: &Server) {
     let stage = Stage::new(server, &[matter("是否续聘")]);
     let public = to_public(&stage.community);
-    let estate = server.get(&public).ok(200);
-    assert_eq!((&estate["polls"], estate.get("owners")), (&json!([]), None));
+    let community = server.get(&public).ok(200);
+    assert_eq!((&community["polls"], community.get("owners")), (&json!([]), None));
 
     let first = post(
         &stage,
@@ -81,9 +81,9 @@ fn the_community_page_lists_polls_and_notices_newest_first(server: &Server) {
         json!([lines[1]])
     );
 
-    let estate = server.get(&public).ok(200);
-    assert_eq!(estate["polls"][0]["state"], "roll_published");
-    assert!(estate["owners"].as_u64().unwrap() > 0);
+    let community = server.get(&public).ok(200);
+    assert_eq!(community["polls"][0]["state"], "roll_published");
+    assert!(community["owners"].as_u64().unwrap() > 0);
 
     let entry = format!("{public}/board/{}", text(&first["id"]));
     let shown = server.get(&entry).ok(200);
@@ -102,7 +102,7 @@ fn the_community_page_lists_polls_and_notices_newest_first(server: &Server) {
         assert!(printed.contains(words), "{words}");
     }
     let poster = stage.chair.get(&format!("{}/board/poster", stage.community)).text;
-    assert!(poster.contains(&format!("/e/{}", text(&estate["id"]))) && poster.contains("<svg"));
+    assert!(poster.contains(&format!("/e/{}", text(&community["id"]))) && poster.contains("<svg"));
 
     let rehearsal = stage.chair.post(&format!("{}/rehearsal", stage.community), &json!({})).ok(201);
     for path in ["", "/board"] {
@@ -113,7 +113,7 @@ fn the_community_page_lists_polls_and_notices_newest_first(server: &Server) {
     let listed = server.get("/api/v1/public/communities").ok(200);
     assert_eq!(
         listed["items"],
-        json!([{ "id": estate["id"], "name": estate["name"], "address": estate["address"] }])
+        json!([{ "id": community["id"], "name": community["name"], "address": community["address"] }])
     );
 
     for _ in 3..50 {
@@ -268,9 +268,9 @@ fn taking_down_an_entry_leaves_other_attachments_available(server: &Server) {
 }
 
 fn form_defaults_include_the_accounting_period_that_is_due(server: &Server) {
-    let estate = Estate::new(server);
+    let community = Community::new(server);
     let read_due =
-        || estate.chair.get(&estate.path("board/defaults")).ok(200)["due_accounts"].take();
+        || community.chair.get(&community.path("board/defaults")).ok(200)["due_accounts"].take();
     assert_eq!(read_due(), Value::Null);
 
     let members = ["赵一", "钱二", "孙三", "李四", "周五"].map(|name| json!({ "name": name }));
@@ -280,7 +280,7 @@ fn form_defaults_include_the_accounting_period_that_is_due(server: &Server) {
         "seats": 5,
         "members": members
     });
-    estate.chair.post(&estate.path("terms"), &term).ok(201);
+    community.chair.post(&community.path("terms"), &term).ok(201);
     let due = read_due();
     assert!(text(&due["from"]).starts_with("2025-") && due["until"] == "2025-12-31", "{due}");
 }

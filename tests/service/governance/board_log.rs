@@ -175,14 +175,14 @@ fn posters_and_notices_show_the_community_fingerprint(server: &Server) {
 fn minutes_are_referenced_by_digest_and_included_only_in_the_full_evidence(server: &Server) {
     let working = Working::new(server, 900);
     let director = &working.director;
-    let meetings = format!("{}/meetings", working.estate.path);
+    let meetings = format!("{}/meetings", working.community.path);
     let id = director.post(&meetings, &plan(&json!(day(server, 0)))).ok(201)["id"].take();
     let meeting = format!("{meetings}/{}", id.as_str().unwrap());
     record(director, &meeting, 4, &[3]).ok(200);
     scan(director, &meeting).ok(201);
     let entry = step(director, &meeting, "notice").ok(200)["notice_entry"].take();
 
-    let entry = format!("{}/board/{}", to_public(&working.estate.path), entry.as_str().unwrap());
+    let entry = format!("{}/board/{}", to_public(&working.community.path), entry.as_str().unwrap());
     let names = server.get(&entry).ok(200)["content"]["names"].take();
     assert_eq!(names.as_array().unwrap().len(), 2);
     let public = server.get(&format!("{entry}/evidence")).bytes;
@@ -202,7 +202,7 @@ fn minutes_are_referenced_by_digest_and_included_only_in_the_full_evidence(serve
     assert!(
         working
             .supervisor
-            .get(&format!("{}/audit?limit=200", working.estate.path))
+            .get(&format!("{}/audit?limit=200", working.community.path))
             .text
             .contains("looked.minutes")
     );

@@ -4,15 +4,15 @@
 use serde_json::{Value, json};
 
 use crate::accounts::offices::{read_first_row, supervise};
-use crate::governance::terms::{Estate, SEVEN, day, member};
+use crate::governance::terms::{Community, SEVEN, day, member};
 use crate::stories;
 use crate::support::server::{Person, Server, secret};
 use crate::upkeep::tasks::{find_task, read_list};
 
 /// Returns whether this person sees committee titles (主任, 委员), and which post they hold.
 fn read_titles(person: &Person<'_>) -> Value {
-    let estate = &person.get("/api/v1/work").ok(200)["communities"][0];
-    json!([estate["has_committee"] == true, estate["seat"]])
+    let community = &person.get("/api/v1/work").ok(200)["communities"][0];
+    json!([community["has_committee"] == true, community["seat"]])
 }
 
 fn read_own_hand_overs(person: &Person<'_>) -> Value {
@@ -21,13 +21,13 @@ fn read_own_hand_overs(person: &Person<'_>) -> Value {
 
 fn a_handover_has_a_form_to_sign_and_outgoing_staff_see_who_took_over(server: &Server) {
     let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let leader = operator.add_staff(&community, "chair");
-    let helper = leader.add_staff(&community, "member");
-    let teller = leader.add_staff(&community, "teller");
-    let estate = Estate::new(server, &leader, &community, &SEVEN, &[], 1000);
-    let director = server.accept_invitation(&estate.invite(&leader, "张三"));
-    let print = |person: &Person<'_>| person.get(&format!("{}/hand-over/print", estate.term));
+    let community_id = operator.create_community("湖光小区");
+    let leader = operator.add_staff(&community_id, "chair");
+    let helper = leader.add_staff(&community_id, "member");
+    let teller = leader.add_staff(&community_id, "teller");
+    let community = Community::new(server, &leader, &community_id, &SEVEN, &[], 1000);
+    let director = server.accept_invitation(&community.invite(&leader, "张三"));
+    let print = |person: &Person<'_>| person.get(&format!("{}/hand-over/print", community.term));
     let leader_name = leader.get("/api/v1/me").ok(200)["name"].as_str().unwrap().to_owned();
 
     let before = print(&leader).text;
@@ -46,9 +46,9 @@ fn a_handover_has_a_form_to_sign_and_outgoing_staff_see_who_took_over(server: &S
     print(&teller).problem(403, "forbidden");
     assert_eq!(read_own_hand_overs(&leader), json!([]));
 
-    estate.hand_over(&director).ok(204);
+    community.hand_over(&director).ok(204);
     let own = json!([{
-        "community": community,
+        "community": community_id,
         "community_name": "湖光小区",
         "day": day(server, 0),
         "taken_by": "张三"
@@ -64,14 +64,14 @@ fn a_handover_has_a_form_to_sign_and_outgoing_staff_see_who_took_over(server: &S
 
 fn role_titles_depend_on_whether_a_committee_has_taken_over(server: &Server) {
     let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let leader = operator.add_staff(&community, "chair");
-    let teller = leader.add_staff(&community, "teller");
+    let community_id = operator.create_community("湖光小区");
+    let leader = operator.add_staff(&community_id, "chair");
+    let teller = leader.add_staff(&community_id, "teller");
     assert_eq!(read_titles(&leader), json!([false, null]));
 
-    let estate = Estate::new(server, &leader, &community, &SEVEN, &[], 1000);
-    let director = server.accept_invitation(&estate.invite(&leader, "张三"));
-    let link = estate.invite(&leader, "李四");
+    let community = Community::new(server, &leader, &community_id, &SEVEN, &[], 1000);
+    let director = server.accept_invitation(&community.invite(&leader, "张三"));
+    let link = community.invite(&leader, "李四");
     let looked = server
         .request("POST", "/api/v1/invitations/look")
         .json(&json!({ "secret": link }))
@@ -86,7 +86,7 @@ fn role_titles_depend_on_whether_a_committee_has_taken_over(server: &Server) {
         [json!([true, "director"]), json!([true, "member"])]
     );
 
-    estate.hand_over(&leader).ok(204);
+    community.hand_over(&leader).ok(204);
     assert_eq!(read_titles(&teller), json!([true, null]));
 }
 

@@ -213,7 +213,7 @@ fn the_chair_appoints_and_removes_the_company(server: &Server) {
     let operator = server.operator();
     let [community, other] = ["湖光小区", "南湖小区"].map(|name| operator.create_community(name));
     let chair = operator.add_staff(&community, "chair");
-    let estate = format!("/api/v1/communities/{community}");
+    let community_path = format!("/api/v1/communities/{community}");
 
     let link = chair.invite(&community, "property_company");
     assert_eq!(
@@ -227,7 +227,7 @@ fn the_chair_appoints_and_removes_the_company(server: &Server) {
         (&json!([]), &json!([{ "community": community, "name": "湖光小区" }]))
     );
     assert_eq!(
-        chair.get(&format!("{estate}/company-staff")).ok(200)["items"][0]["account"],
+        chair.get(&format!("{community_path}/company-staff")).ok(200)["items"][0]["account"],
         json!(company.id)
     );
 
@@ -248,7 +248,7 @@ fn the_chair_appoints_and_removes_the_company(server: &Server) {
 
     // Once the account also serves another community, a password reset link would let the chair
     // read that community's issues.
-    let reset = || chair.request("POST", &format!("{estate}/staff/{}/reset", company.id)).send();
+    let reset = || chair.request("POST", &format!("{community_path}/staff/{}/reset", company.id)).send();
     let earlier = secret(reset().ok(201)["link"].as_str().unwrap());
     join(&company, operator.invite(&other, "property_company")).ok(204);
     reset().problem(403, "not_superior");
@@ -267,9 +267,9 @@ fn the_chair_appoints_and_removes_the_company(server: &Server) {
     };
     look().ok(200);
 
-    chair.request("DELETE", &format!("{estate}/company-staff/{}", company.id)).send().ok(204);
+    chair.request("DELETE", &format!("{community_path}/company-staff/{}", company.id)).send().ok(204);
     look().problem(404, "not_found");
-    company.get(&format!("{estate}/issues")).problem(404, "not_found");
+    company.get(&format!("{community_path}/issues")).problem(404, "not_found");
 }
 
 fn an_issue_can_link_to_a_survey_that_anyone_can_object_to(server: &Server) {
@@ -279,7 +279,7 @@ fn an_issue_can_link_to_a_survey_that_anyone_can_object_to(server: &Server) {
         "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n1,1,101,89.56,张三,990104194702218134\n"
             .as_bytes(),
     );
-    let estate = format!("/api/v1/communities/{community}");
+    let community_path = format!("/api/v1/communities/{community}");
     let all = format!("/api/v1/public/communities/{community}/issues");
 
     let issue = Raised::new(server, &community, &leak());
@@ -289,7 +289,7 @@ fn an_issue_can_link_to_a_survey_that_anyone_can_object_to(server: &Server) {
         "questions": [{ "text": "怎么修", "options": ["补", "翻新"] }]
     });
     let list =
-        chair.post(&format!("{estate}/lists"), &survey).ok(201)["id"].as_str().unwrap().to_owned();
+        chair.post(&format!("{community_path}/lists"), &survey).ok(201)["id"].as_str().unwrap().to_owned();
 
     let link = |kind: &str| {
         chair.post(&format!("{}/links", issue.path), &json!({ "kind": kind, "id": list }))
@@ -305,7 +305,7 @@ fn an_issue_can_link_to_a_survey_that_anyone_can_object_to(server: &Server) {
     let objecting = with_field(leak(), "list", json!(list));
     server.post(&all, &objecting).problem(404, "not_found");
 
-    let path = format!("{estate}/lists/{list}");
+    let path = format!("{community_path}/lists/{list}");
     chair
         .request("POST", &format!("{path}/publish"))
         .header("If-Match", &chair.get(&path).etag())
@@ -334,9 +334,9 @@ fn an_issue_can_link_to_a_survey_that_anyone_can_object_to(server: &Server) {
     objection.reply(&chair, &json!({ "text": "双方已达成一致", "closes": true })).ok(200);
     assert_eq!(count(&of_list), json!({ "open": 0, "waiting": 0, "closed": 1 }));
 
-    let first = chair.get(&format!("{estate}/issues?limit=1")).ok(200);
+    let first = chair.get(&format!("{community_path}/issues?limit=1")).ok(200);
     let second = chair
-        .get(&format!("{estate}/issues?limit=1&cursor={}", first["next"].as_str().unwrap()))
+        .get(&format!("{community_path}/issues?limit=1&cursor={}", first["next"].as_str().unwrap()))
         .ok(200);
     assert_eq!([&first["items"][0]["number"], &second["items"][0]["number"]], [2, 1]);
 }

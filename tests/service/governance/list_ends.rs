@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 
 use super::list_evidence::assert_evidence_passes;
-use super::named_lists::{Estate, counted, id_number, merge, name_of, phone_of};
+use super::named_lists::{Community, counted, id_number, merge, name_of, phone_of};
 use crate::stories;
 use crate::support::server::{Answer, Server};
 use crate::support::wait::wait_for;
@@ -34,24 +34,24 @@ pub(super) fn write_roll(rooms: &[u32]) -> String {
 
 /// An open recorded vote on installing a lift in one stairwell.
 pub(super) struct Vote<'s> {
-    pub(super) estate: Estate<'s>,
+    pub(super) community: Community<'s>,
     pub(super) list: String,
 }
 
 impl<'s> Vote<'s> {
     pub(super) fn new(server: &'s Server, roll: &str) -> Self {
-        let mut vote = Self { estate: Estate::with_roll(server, roll), list: String::new() };
+        let mut vote = Self { community: Community::with_roll(server, roll), list: String::new() };
         vote.open_next();
         vote
     }
 
     /// Publishes a new vote, and waits until it has opened.
     pub(super) fn open_next(&mut self) {
-        self.estate.server.wait(1);
+        self.community.server.wait(1);
         self.list = self
-            .estate
+            .community
             .draft(&json!({ "purpose": "signed_vote", "title": "加装电梯", "text": "见方案" }));
-        self.estate.step(&self.list, "publish").ok(200);
+        self.community.step(&self.list, "publish").ok(200);
         self.wait_past("opens_at", 10);
     }
 
@@ -60,18 +60,18 @@ impl<'s> Vote<'s> {
     }
 
     pub(super) fn read_public(&self) -> Value {
-        self.estate.server.get(&self.estate.public(&self.list)).ok(200)
+        self.community.server.get(&self.community.public(&self.list)).ok(200)
     }
 
     /// Advances the clock to `hours` after the time in `field`, without reading the list
     /// afterwards.
     pub(super) fn wait_past(&mut self, field: &str, hours: i64) {
         let at: jiff::Timestamp = self.read_public()[field].as_str().unwrap().parse().unwrap();
-        self.estate.server.wait(
-            u32::try_from(at.as_second() + hours * 3600 - self.estate.server.now().as_second())
+        self.community.server.wait(
+            u32::try_from(at.as_second() + hours * 3600 - self.community.server.now().as_second())
                 .unwrap(),
         );
-        self.estate.wait_days(0);
+        self.community.wait_days(0);
     }
 
     /// The last second in which an owner could sign.
@@ -82,10 +82,10 @@ impl<'s> Vote<'s> {
     }
 
     pub(super) fn enter(&self, room: u32, line: &Value) -> Answer {
-        self.estate.enter(
-            &self.estate.chair,
+        self.community.enter(
+            &self.community.chair,
             &self.list,
-            &self.estate.line(&self.list, "3", room, line),
+            &self.community.line(&self.list, "3", room, line),
         )
     }
 
@@ -97,8 +97,8 @@ impl<'s> Vote<'s> {
 
     /// Responds using a code sent to `phone`, and returns the owner's view of the list.
     pub(super) fn answer_from(&self, room: u32, name: &str, phone: &str, option: u8) -> Value {
-        let pass = self.estate.pass_by_phone("3", room, name, phone);
-        self.estate.answer(&self.list, &pass, &json!({ "answers": [option] })).ok(200)
+        let pass = self.community.pass_by_phone("3", room, name, phone);
+        self.community.answer(&self.list, &pass, &json!({ "answers": [option] })).ok(200)
     }
 
     pub(super) fn answer(&self, room: u32, option: u8) -> Value {
@@ -107,24 +107,24 @@ impl<'s> Vote<'s> {
 
     pub(super) fn correct(&self, room: u32, change: &Value) {
         let card =
-            self.estate.chair.get(&self.estate.path(&format!("roll/card?unit=3-1-{room}"))).ok(200);
+            self.community.chair.get(&self.community.path(&format!("roll/card?unit=3-1-{room}"))).ok(200);
         let path = self
-            .estate
+            .community
             .path(&format!("roll/units/{}/correct", card["unit"]["id"].as_str().unwrap()));
-        self.estate.chair.post(&path, &merge(json!({ "reason": "核对产权证" }), change)).ok(200);
+        self.community.chair.post(&path, &merge(json!({ "reason": "核对产权证" }), change)).ok(200);
     }
 
     /// Changes an owner's phone number, then waits until the owner can request another code.
     pub(super) fn change_number(&self, room: u32, phone: &str) {
         self.correct(room, &json!({ "owners": [{ "name": name_of(room), "phone": phone }] }));
-        self.estate.server.wait(61);
+        self.community.server.wait(61);
     }
 
     /// Imports a roll, however many flats it drops.
     pub(super) fn import(&self, roll: &str) {
-        let import = self.estate.chair.upload_roll(&self.estate.community, roll.as_bytes());
+        let import = self.community.chair.upload_roll(&self.community.id, roll.as_bytes());
         let request = self
-            .estate
+            .community
             .chair
             .request("POST", &format!("{import}/take"))
             .header("If-Match", "\"1\"");
@@ -133,29 +133,29 @@ impl<'s> Vote<'s> {
     }
 
     pub(super) fn close(&self) -> Value {
-        let ended = self.estate.step(&self.list, "close").ok(200);
+        let ended = self.community.step(&self.list, "close").ok(200);
         if ended["state"] == "closed" {
-            assert_evidence_passes(&self.estate, &self.list);
+            assert_evidence_passes(&self.community, &self.list);
         }
         ended
     }
 
     /// Returns the id of the newest entry on the notice board.
     pub(super) fn find_entry(&self) -> Option<String> {
-        self.estate.server.get(&self.estate.public("board")).ok(200)["items"][0]["id"]
+        self.community.server.get(&self.community.public("board")).ok(200)["items"][0]["id"]
             .as_str()
             .map(str::to_owned)
     }
 
     pub(super) fn read_entry(&self) -> String {
-        self.estate
+        self.community
             .server
-            .get(&self.estate.public(&format!("board/{}", self.find_entry().unwrap())))
+            .get(&self.community.public(&format!("board/{}", self.find_entry().unwrap())))
             .text
     }
 
     fn download(&self, part: &str) -> String {
-        self.estate.chair.get(&self.estate.path(&format!("{}/{part}", self.list))).text
+        self.community.chair.get(&self.community.path(&format!("{}/{part}", self.list))).text
     }
 }
 
@@ -186,7 +186,7 @@ fn flats_removed_after_the_deadline_still_count_as_not_responding(server: &Serve
         "{entry}"
     );
     assert_eq!(
-        vote.estate.own(&vote.list, &vote.estate.pass("3", 304, 304)).ok(200)["left_out"],
+        vote.community.own(&vote.list, &vote.community.pass("3", 304, 304)).ok(200)["left_out"],
         false
     );
 }
@@ -197,7 +197,7 @@ fn the_result_discloses_when_removing_flats_changed_the_verdict(server: &Server)
     vote.enter_all(&[304], AGAINST);
 
     vote.import(&write_roll(&ROOMS[..6]));
-    vote.estate.step(&vote.list, "close").problem(409, "list_still_runs");
+    vote.community.step(&vote.list, "close").problem(409, "list_still_runs");
     vote.wait_past("closes_at", 1);
     vote.import(&write_roll(&ROOMS));
 
@@ -220,7 +220,7 @@ fn the_result_discloses_when_removing_flats_changed_the_verdict(server: &Server)
         );
     }
 
-    let own = vote.estate.own(&vote.list, &vote.estate.pass("3", 304, 304)).ok(200);
+    let own = vote.community.own(&vote.list, &vote.community.pass("3", 304, 304)).ok(200);
     assert_eq!(json!([own["left_out"], own["line"]["answers"]]), json!([true, [AGAINST]]));
 }
 
@@ -291,7 +291,7 @@ fn a_flat_sale_after_the_deadline_does_not_affect_the_result(server: &Server) {
     vote.wait_past("closes_at", 1);
     vote.correct(101, &json!({ "owners": [{ "name": "买家甲" }] }));
     vote.correct(102, &json!({ "owners": [{ "name": "买家乙" }] }));
-    vote.estate.wait_days(20);
+    vote.community.wait_days(20);
 
     let closed = vote.close();
     assert_eq!(
@@ -299,7 +299,7 @@ fn a_flat_sale_after_the_deadline_does_not_affect_the_result(server: &Server) {
         json!(["carried", 0, [9, 0, 0]])
     );
     assert_eq!(
-        vote.estate.own(&vote.list, &vote.estate.pass("3", 101, 101)).ok(200)["line"]["answers"],
+        vote.community.own(&vote.list, &vote.community.pass("3", 101, 101)).ok(200)["line"]["answers"],
         json!([FAVOUR])
     );
 }
@@ -310,14 +310,14 @@ fn a_response_stays_valid_while_its_signer_owns_the_flat(server: &Server) {
     let vote = Vote::new(server, &roll);
     vote.answer(101, FAVOUR);
     vote.enter_all(&ROOMS[1..11], FAVOUR);
-    let queued_response = vote.estate.line(&vote.list, "3", 304, &json!({ "answers": [FAVOUR] }));
+    let queued_response = vote.community.line(&vote.list, "3", 304, &json!({ "answers": [FAVOUR] }));
 
     let spouses: String = [(101, 501), (102, 502), (103, 503), (104, 504), (304, 601)]
         .map(|(room, spouse)| write_row(room, spouse))
         .concat();
     vote.import(&(roll + &spouses));
-    vote.estate.enter(&vote.estate.chair, &vote.list, &queued_response).ok(200);
-    assert_eq!(vote.estate.read(&vote.list, "lines")["items"].as_array().unwrap().len(), 12);
+    vote.community.enter(&vote.community.chair, &vote.list, &queued_response).ok(200);
+    assert_eq!(vote.community.read(&vote.list, "lines")["items"].as_array().unwrap().len(), 12);
 
     let closed = vote.close();
     assert_eq!(
@@ -344,15 +344,15 @@ fn a_vote_closes_automatically_after_the_48_hour_data_entry_period(server: &Serv
     vote.enter_all(&[301], AGAINST);
 
     let backdated = json!({ "answers": [FAVOUR], "at": vote.last_second() });
-    let too_late = vote.estate.line(&vote.list, "3", 304, &backdated);
+    let too_late = vote.community.line(&vote.list, "3", 304, &backdated);
     vote.wait_past("closes_at", 47);
     assert_eq!(vote.enter(303, &backdated).ok(200)["counts"], true);
-    assert_eq!(vote.estate.count_task("lists_to_close"), 1);
+    assert_eq!(vote.community.count_task("lists_to_close"), 1);
 
     vote.wait_past("closes_at", 48);
-    vote.estate.enter(&vote.estate.chair, &vote.list, &too_late).problem(409, "list_ended");
+    vote.community.enter(&vote.community.chair, &vote.list, &too_late).problem(409, "list_ended");
     wait_for("the result on the board", || vote.find_entry().is_some());
-    assert_eq!(vote.estate.count_task("lists_to_close"), 0);
+    assert_eq!(vote.community.count_task("lists_to_close"), 0);
 
     let closed = vote.close();
     assert_eq!(
@@ -375,7 +375,7 @@ fn a_vote_closes_automatically_after_the_48_hour_data_entry_period(server: &Serv
     }
     assert!(vote.download("table.csv").contains("上门（截止后补录；取代了手机答复）"));
     assert_eq!(
-        server.get(&vote.estate.public("board")).ok(200)["items"].as_array().unwrap().len(),
+        server.get(&vote.community.public("board")).ok(200)["items"].as_array().unwrap().len(),
         1
     );
 }
@@ -394,9 +394,9 @@ fn a_response_from_a_changed_phone_number_does_not_replace_the_owners(server: &S
     // Staff respond first and reach the response limit, but the owner of 102 can still override
     // them.
     vote.change_number(102, STAFF_PHONE);
-    let pass = vote.estate.pass_by_phone("3", 102, &name_of(102), STAFF_PHONE);
+    let pass = vote.community.pass_by_phone("3", 102, &name_of(102), STAFF_PHONE);
     for _ in 0..30 {
-        vote.estate.answer(&vote.list, &pass, &json!({ "answers": [FAVOUR] })).ok(200);
+        vote.community.answer(&vote.list, &pass, &json!({ "answers": [FAVOUR] })).ok(200);
     }
     vote.change_number(102, &phone_of(102));
     assert_eq!(vote.answer(102, AGAINST)["line"]["answers"], json!([AGAINST]));
@@ -472,14 +472,14 @@ fn a_cancelled_vote_publishes_option_counts_only_with_five_or_more_responses(ser
         vote.enter_all(&[304], FAVOUR);
         // Removing an opponent from the roll before cancelling does not hide their response.
         vote.correct(101, &json!({ "leave_out": true }));
-        vote.estate
+        vote.community
             .chair
             .post(
-                &vote.estate.path(&format!("{}/cancel", vote.list)),
+                &vote.community.path(&format!("{}/cancel", vote.list)),
                 &json!({ "reason": "方案要改" }),
             )
             .ok(200);
-        assert_evidence_passes(&vote.estate, &vote.list);
+        assert_evidence_passes(&vote.community, &vote.list);
         let cancelled = vote.read_public();
         let entry = vote.read_entry();
         let count = &cancelled["head_count"];
@@ -504,10 +504,10 @@ fn a_closed_objection_is_printed_as_answered(server: &Server) {
         "contact": "0431-00000002",
         "text": "电梯挡了我家的窗。"
     });
-    let number = server.post(&vote.estate.public("issues"), &objection).ok(201)["number"].clone();
+    let number = server.post(&vote.community.public("issues"), &objection).ok(201)["number"].clone();
 
-    let chair = &vote.estate.chair;
-    let issue = vote.estate.path(&format!("issues/{number}"));
+    let chair = &vote.community.chair;
+    let issue = vote.community.path(&format!("issues/{number}"));
     let assignment = json!({ "summary": "一楼采光", "party": "residents_committee" });
     chair.put(&format!("{issue}/assignment"), &chair.get(&issue).etag(), &assignment).ok(200);
     chair
@@ -524,31 +524,31 @@ fn a_closed_objection_is_printed_as_answered(server: &Server) {
 fn a_vote_that_nobody_closes_has_a_result_after_three_years(server: &Server) {
     let mut vote = Vote::with_twelve_flats(server);
     vote.enter_all(&ROOMS[..8], FAVOUR);
-    vote.estate.wait_days(3 * 365 + 60);
+    vote.community.wait_days(3 * 365 + 60);
     assert_eq!(vote.read_public()["totals"]["verdict"], "carried");
-    assert_eq!(vote.estate.count_task("lists_to_close"), 0);
+    assert_eq!(vote.community.count_task("lists_to_close"), 0);
 }
 
 fn declared_entry_mistakes_are_reported_separately_from_conflicting_responses(server: &Server) {
     let mut vote = Vote::with_twelve_flats(server);
     let enter_paper = |room, option: u8, corrects: bool| {
-        let scans = vote.estate.path(&format!("{}/scans", vote.list));
+        let scans = vote.community.path(&format!("{}/scans", vote.list));
         let upload = vote
-            .estate
+            .community
             .chair
             .request("POST", &scans)
             .raw("application/octet-stream", &pdf("签名表"));
         let scan = upload.send().ok(201)["id"].take();
-        let mut line = vote.estate.line(
+        let mut line = vote.community.line(
             &vote.list,
             "3",
             room,
             &json!({ "answers": [option], "corrects": corrects }),
         );
         line.as_object_mut().unwrap().remove("signature");
-        vote.estate
+        vote.community
             .enter(
-                &vote.estate.chair,
+                &vote.community.chair,
                 &vote.list,
                 &merge(line, &json!({ "way": "paper", "scan": scan })),
             )
@@ -600,15 +600,15 @@ fn an_upgrade_starts_the_data_entry_period_of_an_overdue_consultation(server: &S
     let mut vote = Vote::with_twelve_flats(server);
     vote.enter_all(&ROOMS[..7], FAVOUR);
     disable_automatic_closing(server);
-    vote.estate.wait_days(100);
+    vote.community.wait_days(100);
     vote.correct(101, &json!({ "owners": [{ "name": "买家甲" }] }));
 
     upgrade(server);
     assert_eq!(vote.read_public()["state"], "open");
-    vote.estate.wait_days(1);
+    vote.community.wait_days(1);
     vote.enter(304, &json!({ "answers": [FAVOUR], "at": vote.last_second() })).ok(200);
 
-    vote.estate.wait_days(1);
+    vote.community.wait_days(1);
     assert_eq!(vote.read_public()["totals"]["verdict"], "carried");
 }
 
@@ -617,18 +617,18 @@ fn a_consultation_whose_responses_were_erased_before_the_upgrade_ends_without_to
 ) {
     let mut vote = Vote::with_twelve_flats(server);
     disable_automatic_closing(server);
-    vote.estate.wait_days(3 * 365);
+    vote.community.wait_days(3 * 365);
 
-    let is_announced = |estate: &Estate<'_>| {
-        estate.chair.get(&estate.path("retention")).text.contains("\"kind\":\"list\"")
+    let is_announced = |community: &Community<'_>| {
+        community.chair.get(&community.path("retention")).text.contains("\"kind\":\"list\"")
     };
-    wait_for("the announcement", || is_announced(&vote.estate));
-    vote.estate.wait_days(31);
-    wait_for("the erasure", || !is_announced(&vote.estate));
+    wait_for("the announcement", || is_announced(&vote.community));
+    vote.community.wait_days(31);
+    wait_for("the erasure", || !is_announced(&vote.community));
 
     upgrade(server);
     assert_eq!(vote.close()["state"], "cancelled");
-    assert_eq!(vote.estate.count_task("lists_to_close"), 0);
+    assert_eq!(vote.community.count_task("lists_to_close"), 0);
 }
 
 stories!(

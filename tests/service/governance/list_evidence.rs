@@ -10,7 +10,7 @@ use base64::engine::general_purpose::{STANDARD, URL_SAFE_NO_PAD};
 use serde_json::{Value, json};
 use yepiao::election::log::tree::leaf_hash;
 
-use super::named_lists::{Estate, counted, id_number, merge, name_of, phone_of};
+use super::named_lists::{Community, counted, id_number, merge, name_of, phone_of};
 use super::petitions;
 use crate::base::privacy::assert_not_leaked;
 use crate::owners::large::execute;
@@ -98,68 +98,68 @@ fn survey() -> Value {
     })
 }
 
-fn publish(estate: &Estate<'_>, body: &Value) -> String {
-    let list = estate.draft(body);
-    estate.step(&list, "publish").ok(200);
+fn publish(community: &Community<'_>, body: &Value) -> String {
+    let list = community.draft(body);
+    community.step(&list, "publish").ok(200);
     list
 }
 
 /// Enters a response collected at the door and returns its receipt.
-fn enter(estate: &Estate<'_>, list: &str, room: u32, more: &Value) -> Value {
-    estate.enter(&estate.chair, list, &estate.line(list, "3", room, more)).ok(200)["receipt"].take()
+fn enter(community: &Community<'_>, list: &str, room: u32, more: &Value) -> Value {
+    community.enter(&community.chair, list, &community.line(list, "3", room, more)).ok(200)["receipt"].take()
 }
 
-fn download_public(estate: &Estate<'_>, list: &str) -> Vec<u8> {
-    to_zip(estate.server.get(&estate.public(&format!("{list}/evidence.zip"))))
+fn download_public(community: &Community<'_>, list: &str) -> Vec<u8> {
+    to_zip(community.server.get(&community.public(&format!("{list}/evidence.zip"))))
 }
 
-fn download_full(estate: &Estate<'_>, list: &str) -> Vec<u8> {
-    to_zip(estate.chair.get(&estate.path(&format!("{list}/evidence.zip"))))
+fn download_full(community: &Community<'_>, list: &str) -> Vec<u8> {
+    to_zip(community.chair.get(&community.path(&format!("{list}/evidence.zip"))))
 }
 
 /// Verifies the public and full evidence of a list that has ended. Tests of late entry, sales and
 /// corrections call this to check that the verifier raises no false alarms.
-pub(super) fn assert_evidence_passes(estate: &Estate<'_>, list: &str) {
-    for file in [download_public(estate, list), download_full(estate, list)] {
+pub(super) fn assert_evidence_passes(community: &Community<'_>, list: &str) {
+    for file in [download_public(community, list), download_full(community, list)] {
         assert_eq!(verify(&file, None)["fault"], Value::Null, "{:#?}", unpack(&file));
     }
 }
 
 fn evidence_verifies_when_a_consultation_closes_with_its_text_taken_down(server: &Server) {
-    let estate = Estate::new(server);
-    let supervisor = server.operator().add_staff(&estate.community, "supervisor");
+    let community = Community::new(server);
+    let supervisor = server.operator().add_staff(&community.id, "supervisor");
     for scope in ["text", "everything"] {
-        let list = publish(&estate, &survey());
-        enter(&estate, &list, 101, &json!({ "answers": [1] }));
+        let list = publish(&community, &survey());
+        enter(&community, &list, 101, &json!({ "answers": [1] }));
 
         let id = list.trim_start_matches("lists/");
         let take_down =
             json!({ "subject": "list", "id": id, "scope": scope, "reason": "含个人信息" });
-        supervisor.post(&estate.path("take-downs"), &take_down).ok(200);
-        estate.step(&list, "close").ok(200);
-        assert_evidence_passes(&estate, &list);
+        supervisor.post(&community.path("take-downs"), &take_down).ok(200);
+        community.step(&list, "close").ok(200);
+        assert_evidence_passes(&community, &list);
     }
 }
 
 fn evidence_verifies_when_the_questions_look_like_parts_of_the_result(server: &Server) {
-    let estate = Estate::new(server);
+    let community = Community::new(server);
     let options = ["=\"甲\",\"乙\"", "” 9 人、1.00 平方米", "有 3 户是截止以后补录的。"];
     for text in ["-答复的方式：手机 5 户", "先办哪件【本文按范本起草，请修改】？"]
     {
         let questions = json!([{ "text": text, "options": options }]);
-        let list = publish(&estate, &merge(survey(), &json!({ "questions": questions })));
-        enter(&estate, &list, 101, &json!({ "answers": [0] }));
+        let list = publish(&community, &merge(survey(), &json!({ "questions": questions })));
+        enter(&community, &list, 101, &json!({ "answers": [0] }));
 
-        estate.step(&list, "close").ok(200);
-        assert_evidence_passes(&estate, &list);
+        community.step(&list, "close").ok(200);
+        assert_evidence_passes(&community, &list);
     }
 }
 
 fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &Server) {
-    let mut estate = Estate::new(server);
+    let mut community = Community::new(server);
     let extent = json!([{ "building": "3", "stair": "1" }]);
     let list = publish(
-        &estate,
+        &community,
         &json!({
             "purpose": "signed_vote",
             "title": "加装电梯",
@@ -168,14 +168,14 @@ fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &
             "days": 3
         }),
     );
-    server.get(&estate.public(&format!("{list}/evidence.zip"))).problem(409, "list_not_closed");
-    while estate.chair.get(&estate.path(&list)).ok(200)["state"] != "open" {
-        estate.wait_days(2);
+    server.get(&community.public(&format!("{list}/evidence.zip"))).problem(409, "list_not_closed");
+    while community.chair.get(&community.path(&list)).ok(200)["state"] != "open" {
+        community.wait_days(2);
     }
 
-    let pass = estate.pass("3", 101, 101);
+    let pass = community.pass("3", 101, 101);
     let first =
-        estate.answer(&list, &pass, &json!({ "answers": [1] })).ok(200)["receipts"][0].take();
+        community.answer(&list, &pass, &json!({ "answers": [1] })).ok(200)["receipts"][0].take();
     assert_eq!(leaf_hash(text(&first["line"]).as_bytes()).to_string(), read_hash(&first, 4));
     assert_not_leaked(
         "a line",
@@ -183,21 +183,21 @@ fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &
         &[("phone", &phone_of(101)), ("ID number", &id_number(101))],
     );
 
-    let community = estate.community.clone();
+    let community_id = community.id.clone();
     let is_replaced = |receipt: &Value| {
-        fetch_receipt_status(server, &community, text(&receipt["note"])).ok(200)["is_replaced"]
+        fetch_receipt_status(server, &community_id, text(&receipt["note"])).ok(200)["is_replaced"]
             .as_bool()
     };
     assert_eq!(is_replaced(&first), Some(false));
 
     let by_proxy =
-        json!({ "answers": [0], "way": "mandate", "scan": estate.scan(&list), "agent": "司马代" });
-    let entered = enter(&estate, &list, 101, &by_proxy);
+        json!({ "answers": [0], "way": "mandate", "scan": community.scan(&list), "agent": "司马代" });
+    let entered = enter(&community, &list, 101, &by_proxy);
     assert!(entered.get("line").is_none());
     assert_eq!([is_replaced(&first), is_replaced(&entered)], [Some(true), Some(false)]);
 
     // The owner can fetch both receipts again, but can read only the current response.
-    let receipts = estate.own(&list, &pass).ok(200)["receipts"].take();
+    let receipts = community.own(&list, &pass).ok(200)["receipts"].take();
     assert_eq!([&receipts[0]["note"], &receipts[1]["note"]], [&first["note"], &entered["note"]]);
     assert!(
         receipts[0].get("line").is_none() && text(&receipts[1]["line"]).contains("司马代"),
@@ -205,13 +205,13 @@ fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &
     );
 
     for room in (2..=5).flat_map(|floor| (1..=4).map(move |door| floor * 100 + door)) {
-        enter(&estate, &list, room, &json!({ "answers": [0] }));
+        enter(&community, &list, room, &json!({ "answers": [0] }));
     }
-    let withdrawal = enter(&estate, &list, 201, &json!({ "withdraw": true }));
+    let withdrawal = enter(&community, &list, 201, &json!({ "withdraw": true }));
 
-    estate.wait_days(14);
-    let public = download_public(&estate, &list);
-    let full = download_full(&estate, &list);
+    community.wait_days(14);
+    let public = download_public(&community, &list);
+    let full = download_full(&community, &list);
     assert_eq!(
         [&first, &entered, &withdrawal].map(|receipt| check_receipt(&public, receipt)),
         ["included"; 3]
@@ -219,7 +219,7 @@ fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &
     let statuses = [&first, &entered, &withdrawal].map(|receipt| check_receipt(&full, receipt));
     assert_eq!(statuses, ["included replaced", "included counts", "included withdrawal"]);
 
-    let shown = server.get(&estate.public(&list)).ok(200);
+    let shown = server.get(&community.public(&list)).ok(200);
     let found = verify(&full, None)["evidence"].take();
     assert_eq!(
         json!([found["list"]["is_recounted"], found["list"]["end"]["totals"]["verdict"]]),
@@ -231,7 +231,7 @@ fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &
         json!({ "digest": found["list"]["digest"], "proved_from": shown["published_at"] })
     );
     assert_eq!(found["board"]["kind"], "decision");
-    assert!(estate.chair.get(&estate.path("audit?limit=200")).text.contains("looked.list_lines"));
+    assert!(community.chair.get(&community.path("audit?limit=200")).text.contains("looked.list_lines"));
 
     // The hashes in the public evidence use salts that appear only in the full evidence.
     let public_text = json!(unpack(&public)).to_string();
@@ -253,31 +253,31 @@ fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &
     assert_eq!(salts.len(), 19);
 
     // Erasure deletes the responses and salts but keeps the signed tally.
-    estate.wait_days(3 * 365 - 10);
-    let is_announced = |estate: &Estate<'_>| {
-        estate.chair.get(&estate.path("retention")).text.contains("\"kind\":\"list\"")
+    community.wait_days(3 * 365 - 10);
+    let is_announced = |community: &Community<'_>| {
+        community.chair.get(&community.path("retention")).text.contains("\"kind\":\"list\"")
     };
-    wait_for("the announcement", || is_announced(&estate));
-    estate.wait_days(31);
-    wait_for("the erasure", || !is_announced(&estate));
+    wait_for("the announcement", || is_announced(&community));
+    community.wait_days(31);
+    wait_for("the erasure", || !is_announced(&community));
 
-    estate.chair.get(&estate.path(&format!("{list}/evidence.zip"))).problem(410, "erased");
-    let later = download_public(&estate, &list);
+    community.chair.get(&community.path(&format!("{list}/evidence.zip"))).problem(410, "erased");
+    let later = download_public(&community, &list);
     assert_eq!(unpack(&later)["list/end.txt"], unpack(&full)["list/end.txt"]);
     assert_eq!(check_receipt(&later, &entered), "included");
-    assert!(is_intact(server, &estate.community, &entered));
+    assert!(is_intact(server, &community.id, &entered));
 }
 
 fn a_saved_receipt_reveals_a_tampered_response(server: &Server) {
-    let estate = Estate::new(server);
-    let list = publish(&estate, &survey());
+    let community = Community::new(server);
+    let list = publish(&community, &survey());
     let receipts = [101, 102, 103, 104, 201, 202, 203]
-        .map(|room| enter(&estate, &list, room, &json!({ "answers": [0] })));
+        .map(|room| enter(&community, &list, room, &json!({ "answers": [0] })));
     let check_all =
-        || receipts.each_ref().map(|receipt| is_intact(server, &estate.community, receipt));
+        || receipts.each_ref().map(|receipt| is_intact(server, &community.id, receipt));
     assert_eq!(check_all(), [true; 7]);
     let forged = text(&receipts[0]["note"]).replace("\n1\n", "\n2\n");
-    fetch_receipt_status(server, &estate.community, &forged).problem(422, "receipt_unknown");
+    fetch_receipt_status(server, &community.id, &forged).problem(422, "receipt_unknown");
 
     // Backdate one response, delete one, swap two, and delete the last so that its number is
     // reused.
@@ -287,20 +287,20 @@ fn a_saved_receipt_reveals_a_tampered_response(server: &Server) {
         UPDATE list_lines SET number = 4 WHERE number = 5;
         UPDATE list_lines SET number = 5 WHERE number = 100;";
     execute(server, changes);
-    assert_eq!(enter(&estate, &list, 204, &json!({ "answers": [1] }))["number"], 7);
+    assert_eq!(enter(&community, &list, 204, &json!({ "answers": [1] }))["number"], 7);
     assert_eq!(check_all(), [false, false, true, false, false, true, false]);
 
-    estate.step(&list, "close").ok(200);
-    let fault = verify(&download_public(&estate, &list), None)["fault"].take();
+    community.step(&list, "close").ok(200);
+    let fault = verify(&download_public(&community, &list), None)["fault"].take();
     assert_eq!(json!([fault["check"], fault["number"]]), json!(["line_dropped", 2]));
 
     // Without a numbering gap, the file is self-consistent and only the receipt reveals the change.
-    let list = publish(&estate, &survey());
+    let list = publish(&community, &survey());
     let [changed, untouched] =
-        [101, 102].map(|room| enter(&estate, &list, room, &json!({ "answers": [0] })));
+        [101, 102].map(|room| enter(&community, &list, room, &json!({ "answers": [0] })));
     execute(server, "UPDATE list_lines SET entered_by = NULL WHERE number = 1;");
-    estate.step(&list, "close").ok(200);
-    let public = download_public(&estate, &list);
+    community.step(&list, "close").ok(200);
+    let public = download_public(&community, &list);
     assert_eq!(
         [check_receipt(&public, &changed), check_receipt(&public, &untouched)],
         ["receipt_fork", "included"]
@@ -308,27 +308,27 @@ fn a_saved_receipt_reveals_a_tampered_response(server: &Server) {
 
     // Tampering after the list has closed is detected without a receipt.
     execute(server, "UPDATE list_lines SET signed_at = signed_at - 1 WHERE number = 2;");
-    let fault = verify(&download_full(&estate, &list), None)["fault"].take();
+    let fault = verify(&download_full(&community, &list), None)["fault"].take();
     assert_eq!(json!([fault["check"], fault["number"]]), json!(["line_changed", 2]));
 
-    let running = publish(&estate, &survey());
-    let receipt = enter(&estate, &running, 101, &json!({ "answers": [0] }));
+    let running = publish(&community, &survey());
+    let receipt = enter(&community, &running, 101, &json!({ "answers": [0] }));
     execute(server, "UPDATE named_lists SET content = replace(content, '电梯', '球场');");
-    assert!(!is_intact(server, &estate.community, &receipt));
-    assert_eq!(verify(&download_public(&estate, &list), None)["fault"]["check"], "text_changed");
+    assert!(!is_intact(server, &community.id, &receipt));
+    assert_eq!(verify(&download_public(&community, &list), None)["fault"]["check"], "text_changed");
 }
 
 fn a_take_down_and_a_cancellation_leave_receipts_valid(server: &Server) {
-    let estate = Estate::new(server);
+    let community = Community::new(server);
     let list = publish(
-        &estate,
+        &community,
         &json!({ "purpose": "comments", "title": "管理规约", "text": "司马的方案" }),
     );
 
-    let pass = estate.pass("3", 101, 101);
-    estate.answer(&list, &pass, &json!({ "comment": { "text": "太贵" } })).ok(200);
+    let pass = community.pass("3", 101, 101);
+    community.answer(&list, &pass, &json!({ "comment": { "text": "太贵" } })).ok(200);
     let receipts =
-        estate.answer(&list, &pass, &json!({ "comment": { "text": "太慢" } })).ok(200)["receipts"]
+        community.answer(&list, &pass, &json!({ "comment": { "text": "太慢" } })).ok(200)["receipts"]
             .take();
     assert!(
         text(&receipts[0]["line"]).contains("太贵") && text(&receipts[1]["line"]).contains("太慢"),
@@ -337,14 +337,14 @@ fn a_take_down_and_a_cancellation_leave_receipts_valid(server: &Server) {
 
     let take_down =
         json!({ "subject": "list", "id": list.trim_start_matches("lists/"), "scope": "text" });
-    estate.chair.post(&estate.path("take-downs"), &take_down).ok(200);
-    assert!(is_intact(server, &estate.community, &receipts[0]));
+    community.chair.post(&community.path("take-downs"), &take_down).ok(200);
+    assert!(is_intact(server, &community.id, &receipts[0]));
 
-    estate
+    community
         .chair
-        .post(&estate.path(&format!("{list}/cancel")), &json!({ "reason": "重写" }))
+        .post(&community.path(&format!("{list}/cancel")), &json!({ "reason": "重写" }))
         .ok(200);
-    let public = download_public(&estate, &list);
+    let public = download_public(&community, &list);
     assert_not_leaked(
         "the public form",
         &json!(unpack(&public)).to_string(),
@@ -359,41 +359,41 @@ fn a_take_down_and_a_cancellation_leave_receipts_valid(server: &Server) {
     assert_eq!(
         [
             check_receipt(&public, &receipts[0]),
-            check_receipt(&download_full(&estate, &list), &receipts[1])
+            check_receipt(&download_full(&community, &list), &receipts[1])
         ],
         ["included"; 2]
     );
 }
 
 fn only_the_initiator_and_supervisors_can_download_petition_evidence(server: &Server) {
-    let estate = petitions::Estate::new(server);
-    estate
+    let community = petitions::Community::new(server);
+    community
         .chair
-        .import_roll(&estate.community, petitions::roll("3", petitions::phone_of).as_bytes());
+        .import_roll(&community.id, petitions::roll("3", petitions::phone_of).as_bytes());
     let read_public_views =
-        || ["board", "lists"].map(|rest| server.get(&estate.public(rest)).ok(200));
+        || ["board", "lists"].map(|rest| server.get(&community.public(rest)).ok(200));
     let views_before = read_public_views();
-    let audit_before = estate.chair.get(&estate.path("audit?limit=200")).text;
+    let audit_before = community.chair.get(&community.path("audit?limit=200")).text;
 
     let open = || {
-        estate.open(
+        community.open(
             &petitions::owner(101),
             &petitions::phone_of(101),
             &json!({ "kind": "recall", "text": "罢免" }),
         )
     };
     let petition = open();
-    let pass = estate.pass(&petition, &petitions::owner(102), &petitions::phone_of(102));
-    let receipt = estate.signature("PUT", &petition, &pass).ok(200)["receipt"].take();
-    assert!(is_intact(server, &estate.community, &receipt));
-    estate.as_initiator("GET", &petition, "/evidence.zip").problem(409, "petition_not_handed_in");
+    let pass = community.pass(&petition, &petitions::owner(102), &petitions::phone_of(102));
+    let receipt = community.signature("PUT", &petition, &pass).ok(200)["receipt"].take();
+    assert!(is_intact(server, &community.id, &receipt));
+    community.as_initiator("GET", &petition, "/evidence.zip").problem(409, "petition_not_handed_in");
 
     for room in [103, 104] {
-        estate.enter(&petition, &petitions::owner(room)).ok(200);
+        community.enter(&petition, &petitions::owner(room)).ok(200);
     }
-    estate.as_initiator("POST", &petition, "/hand-in").ok(204);
+    community.as_initiator("POST", &petition, "/hand-in").ok(204);
 
-    let file = to_zip(estate.as_initiator("GET", &petition, "/evidence.zip"));
+    let file = to_zip(community.as_initiator("GET", &petition, "/evidence.zip"));
     assert_eq!(check_receipt(&file, &receipt), "included counts");
     assert_not_leaked(
         "the initiator's file",
@@ -407,18 +407,18 @@ fn only_the_initiator_and_supervisors_can_download_petition_evidence(server: &Se
         json!([totals["answered"], totals["entitled"], found["board"]]),
         json!([counted(4, 40_000), counted(20, 120_000), null])
     );
-    let table = estate.as_initiator("GET", &petition, "/table").text.replace(' ', "");
+    let table = community.as_initiator("GET", &petition, "/table").text.replace(' ', "");
     assert!(table.contains(&text(&found["list"]["digest"])[..16]), "{table}");
 
-    let staff_path = estate.path(&format!("petitions/{}/evidence.zip", petition.id));
-    to_zip(estate.supervisor.get(&staff_path));
-    estate.chair.get(&staff_path).problem(403, "forbidden");
+    let staff_path = community.path(&format!("petitions/{}/evidence.zip", petition.id));
+    to_zip(community.supervisor.get(&staff_path));
+    community.chair.get(&staff_path).problem(403, "forbidden");
     let as_list = format!("lists/{}/evidence.zip", petition.id);
-    for path in [estate.path(&as_list), estate.public(&as_list)] {
-        estate.chair.get(&path).problem(404, "not_found");
+    for path in [community.path(&as_list), community.public(&as_list)] {
+        community.chair.get(&path).problem(404, "not_found");
     }
     assert_eq!(
-        (read_public_views(), estate.chair.get(&estate.path("audit?limit=200")).text),
+        (read_public_views(), community.chair.get(&community.path("audit?limit=200")).text),
         (views_before, audit_before)
     );
 
@@ -426,47 +426,47 @@ fn only_the_initiator_and_supervisors_can_download_petition_evidence(server: &Se
     // signatures.
     let second = open();
     for room in 102..=115 {
-        estate.enter(&second, &petitions::owner(room)).ok(200);
+        community.enter(&second, &petitions::owner(room)).ok(200);
     }
-    for signature in estate.as_initiator("GET", &second, "").ok(200)["signatures"]
+    for signature in community.as_initiator("GET", &second, "").ok(200)["signatures"]
         .as_array()
         .unwrap()
         .iter()
         .skip(4)
     {
-        estate
+        community
             .as_initiator("DELETE", &second, &format!("/signatures/{}", text(&signature["id"])))
             .ok(204);
     }
 
-    estate.as_initiator("POST", &second, "/hand-in").ok(204);
-    assert_eq!(estate.as_initiator("GET", &second, "").ok(200)["has_evidence"], false);
-    estate.as_initiator("GET", &second, "/evidence.zip").problem(409, "evidence_withheld");
+    community.as_initiator("POST", &second, "/hand-in").ok(204);
+    assert_eq!(community.as_initiator("GET", &second, "").ok(200)["has_evidence"], false);
+    community.as_initiator("GET", &second, "/evidence.zip").problem(409, "evidence_withheld");
     let file = to_zip(
-        estate.supervisor.get(&estate.path(&format!("petitions/{}/evidence.zip", second.id))),
+        community.supervisor.get(&community.path(&format!("petitions/{}/evidence.zip", second.id))),
     );
     assert_eq!(verify(&file, None)["verdict"], "valid");
 }
 
 fn a_petition_without_a_roll_is_counted_against_the_declared_totals(server: &Server) {
-    let estate = petitions::Estate::new(server);
+    let community = petitions::Community::new(server);
     let declare = |room: u32, phone: u32| {
         merge(petitions::owner(room), &json!({ "phone": petitions::phone_of(phone), "area": 9000 }))
     };
     let request = json!({ "kind": "first_meeting", "entitled": counted(20, 200_000) });
-    let petition = estate.open(&declare(101, 101), &petitions::phone_of(101), &request);
+    let petition = community.open(&declare(101, 101), &petitions::phone_of(101), &request);
 
     // The second signer claims the initiator's flat, and the third withdraws.
     let passes = [(101, 102), (103, 103)].map(|(room, phone)| {
-        estate.pass(&petition, &declare(room, phone), &petitions::phone_of(phone))
+        community.pass(&petition, &declare(room, phone), &petitions::phone_of(phone))
     });
     let [doubled, _] = passes
         .each_ref()
-        .map(|pass| estate.signature("PUT", &petition, pass).ok(200)["receipt"].take());
-    estate.signature("DELETE", &petition, &passes[1]).ok(200);
+        .map(|pass| community.signature("PUT", &petition, pass).ok(200)["receipt"].take());
+    community.signature("DELETE", &petition, &passes[1]).ok(200);
 
-    estate.as_initiator("POST", &petition, "/hand-in").ok(204);
-    let file = to_zip(estate.as_initiator("GET", &petition, "/evidence.zip"));
+    community.as_initiator("POST", &petition, "/hand-in").ok(204);
+    let file = to_zip(community.as_initiator("GET", &petition, "/evidence.zip"));
     assert_eq!(check_receipt(&file, &doubled), "included lapsed");
     let totals = verify(&file, None)["evidence"]["list"]["end"]["totals"].take();
     assert_eq!(
@@ -480,17 +480,17 @@ fn a_response_lost_in_a_restore_is_not_reported_as_tampering() {
     let server = Server::spawn(None);
     let answer = json!({ "answers": [0] });
     let backup = server.folder().join("backup.db");
-    let (community, chair, [list, draft], kept, lost, next_line) = {
-        let estate = Estate::new(&server);
-        let list = publish(&estate, &survey());
-        let kept = [101, 102].map(|room| enter(&estate, &list, room, &answer));
-        let draft = estate.draft(&survey());
+    let (community_id, chair, [list, draft], kept, lost, next_line) = {
+        let community = Community::new(&server);
+        let list = publish(&community, &survey());
+        let kept = [101, 102].map(|room| enter(&community, &list, room, &answer));
+        let draft = community.draft(&survey());
         program(&["backup", "--database", server.database(), backup.to_str().unwrap()]).ok();
-        estate.step(&draft, "publish").ok(200);
+        community.step(&draft, "publish").ok(200);
         let lost = [(&list, 103), (&list, 104), (&draft, 101)]
-            .map(|(list, room)| enter(&estate, list, room, &answer));
-        let next_line = estate.line(&list, "3", 201, &answer);
-        (estate.community, estate.chair.login, [list, draft], kept, lost, next_line)
+            .map(|(list, room)| enter(&community, list, room, &answer));
+        let next_line = community.line(&list, "3", 201, &answer);
+        (community.id, community.chair.login, [list, draft], kept, lost, next_line)
     };
 
     let restored = format!("sqlite:{}", server.folder().join("restored.db").display());
@@ -498,11 +498,11 @@ fn a_response_lost_in_a_restore_is_not_reported_as_tampering() {
     let server = server.restarted_on(&restored);
     server.wait(60);
     let chair = server.sign_in(&chair, PASSWORD);
-    let path = format!("/api/v1/communities/{community}/{list}");
+    let path = format!("/api/v1/communities/{community_id}/{list}");
 
     let later = chair.post(&format!("{path}/lines"), &next_line).ok(200)["receipt"].take();
     assert_eq!(
-        fetch_receipt_status(&server, &community, text(&lost[0]["note"])).ok(200)["restores"][0]["kept"],
+        fetch_receipt_status(&server, &community_id, text(&lost[0]["note"])).ok(200)["restores"][0]["kept"],
         2
     );
 
@@ -521,7 +521,7 @@ fn a_response_lost_in_a_restore_is_not_reported_as_tampering() {
     }
 
     // The other list was still a draft when the backup was taken.
-    fetch_receipt_status(&server, &community, text(&lost[2]["note"])).problem(404, "not_found");
+    fetch_receipt_status(&server, &community_id, text(&lost[2]["note"])).problem(404, "not_found");
     let path = path.replace(&list, &draft);
     for step in ["publish", "close"] {
         chair.request("POST", &format!("{path}/{step}")).send().ok(200);

@@ -48,7 +48,7 @@ impl Insider<'_, '_> {
         };
 
         let at = if is_over { json!(vote.last_second()) } else { Value::Null };
-        let households = vote.estate.read(&vote.list, "households");
+        let households = vote.community.read(&vote.list, "households");
         let is_voter = households["items"]
             .as_array()
             .unwrap()
@@ -73,12 +73,12 @@ impl Insider<'_, '_> {
                         "owners": [{ "name": name_of(room) }, { "name": name, "phone": phone }]
                     }),
                 );
-                vote.estate.server.wait(61);
+                vote.community.server.wait(61);
                 answer_as(&name);
             }
             4 if self.untouched.len() > 2 => {
                 vote.correct(room, &json!({ "owners": [{ "name": "路人乙", "phone": phone }] }));
-                vote.estate.server.wait(61);
+                vote.community.server.wait(61);
                 answer_as("路人乙");
                 self.untouched.remove(position);
             }
@@ -97,7 +97,7 @@ impl Insider<'_, '_> {
                     "id": vote.list.trim_start_matches("lists/"),
                     "reason": "有个人信息"
                 });
-                let answer = vote.estate.chair.post(&vote.estate.path("take-downs"), &take_down);
+                let answer = vote.community.chair.post(&vote.community.path("take-downs"), &take_down);
                 assert!(vote.read_public()["taken_down"].is_object(), "{}", answer.text);
             }
         }
@@ -131,17 +131,17 @@ fn simulate_vote(vote: &mut Vote<'_>, seed: u8) -> (bool, bool) {
     }
 
     (0..ACTIONS_BEFORE_DEADLINE).for_each(|_| insider.act(false));
-    let at_deadline = insider.vote.estate.read(&insider.vote.list, "progress");
+    let at_deadline = insider.vote.community.read(&insider.vote.list, "progress");
     insider.vote.wait_past("closes_at", 1);
     (0..ACTIONS_AFTER_DEADLINE).for_each(|_| insider.act(true));
 
     let days_late = [0, 3, 200][insider.draw(3)];
     let vote = insider.vote;
-    vote.estate.wait_days(days_late);
+    vote.community.wait_days(days_late);
     vote.close();
-    let take_down = vote.estate.path(&format!("board/{}/take-down", vote.find_entry().unwrap()));
+    let take_down = vote.community.path(&format!("board/{}/take-down", vote.find_entry().unwrap()));
     assert_eq!(
-        vote.estate.chair.post(&take_down, &json!({ "only_files": false })).status / 100,
+        vote.community.chair.post(&take_down, &json!({ "only_files": false })).status / 100,
         4,
         "seed {seed}"
     );
@@ -163,7 +163,7 @@ fn simulate_vote(vote: &mut Vote<'_>, seed: u8) -> (bool, bool) {
     }
 
     // The honest responses come first. All later ones are the insider's.
-    let lines = vote.estate.read(&vote.list, "lines");
+    let lines = vote.community.read(&vote.list, "lines");
     let (honest, forged) = lines["items"].as_array().unwrap().split_at(turnout);
     let count = |lines: &[Value], status: &str| {
         u64::try_from(lines.iter().filter(|line| line["status"] == status).count()).unwrap()

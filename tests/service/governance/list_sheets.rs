@@ -2,19 +2,19 @@
 
 use serde_json::json;
 
-use crate::governance::named_lists::Estate;
+use crate::governance::named_lists::Community;
 use crate::stories;
 use crate::support::server::Server;
 
 fn a_survey_form_has_the_same_qr_code_as_its_notice(server: &Server) {
-    let estate = Estate::new(server);
+    let community = Community::new(server);
     let questions = json!([{ "text": "愿意帮忙吗？", "options": ["是", "否"] }]);
-    let list = estate
+    let list = community
         .draft(&json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions }));
-    estate.step(&list, "publish").ok(200);
+    community.step(&list, "publish").ok(200);
 
     let [notice, form] = ["notice", "form"]
-        .map(|sheet| estate.chair.get(&estate.path(&format!("{list}/sheets/{sheet}"))).text);
+        .map(|sheet| community.chair.get(&community.path(&format!("{list}/sheets/{sheet}"))).text);
     let find_code = |sheet: &str| {
         sheet.split_once("<svg").unwrap().1.split_once("</svg>").unwrap().0.to_owned()
     };
@@ -22,31 +22,31 @@ fn a_survey_form_has_the_same_qr_code_as_its_notice(server: &Server) {
 }
 
 fn a_recorded_vote_in_an_unsupported_place_has_a_warning(server: &Server) {
-    let mut estate = Estate::new(server);
-    let community = format!("/api/v1/communities/{}", estate.community);
+    let mut community = Community::new(server);
+    let community_path = format!("/api/v1/communities/{}", community.id);
     let details = json!({
         "name": "湖光小区",
         "address": "湖光路1号",
         "rules": "national",
         "unsupported_place": "sichuan"
     });
-    estate.chair.put(&community, &estate.chair.get(&community).etag(), &details).ok(200);
+    community.chair.put(&community_path, &community.chair.get(&community_path).etag(), &details).ok(200);
 
-    let list = estate.draft(&json!({
+    let list = community.draft(&json!({
         "purpose": "signed_vote",
         "subject": "use_of_fund",
         "title": "是否修屋顶",
         "text": "屋顶漏水。",
         "days": 10
     }));
-    let draft = estate.chair.get(&estate.path(&list)).ok(200);
+    let draft = community.chair.get(&community.path(&list)).ok(200);
     let warning = draft["place_warning"]["zh"].as_str().unwrap();
     assert!(warning.contains("四川"), "{warning}");
 
-    estate.step(&list, "publish").ok(200);
-    estate.wait_days(27);
-    estate.step(&list, "close").ok(200);
-    let notice = estate.chair.get(&estate.path(&format!("{list}/sheets/notice"))).text;
+    community.step(&list, "publish").ok(200);
+    community.wait_days(27);
+    community.step(&list, "close").ok(200);
+    let notice = community.chair.get(&community.path(&format!("{list}/sheets/notice"))).text;
     assert!(notice.contains(warning), "{notice}");
 }
 

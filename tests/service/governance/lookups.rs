@@ -5,7 +5,7 @@ use std::fs;
 
 use serde_json::{Value, json};
 
-use super::named_lists::{Estate, id_number, name_of, phone_of};
+use super::named_lists::{Community, id_number, name_of, phone_of};
 use super::petitions;
 use crate::owners::large::execute;
 use crate::stories;
@@ -16,54 +16,54 @@ use crate::upkeep::rehearsal::tables;
 
 const CORRUPT_NEIGHBOUR: &str = "UPDATE roll_units SET content = 'spoiled' WHERE room = '102';";
 
-fn publish_survey(estate: &Estate<'_>, extent: &Value) -> String {
+fn publish_survey(community: &Community<'_>, extent: &Value) -> String {
     let questions = [json!({ "text": "先办哪件？", "options": ["电梯", "停车"] })];
-    let list = estate.draft(&json!({
+    let list = community.draft(&json!({
         "purpose": "opinion",
         "title": "先问问大家",
         "extent": extent,
         "questions": questions
     }));
-    estate.step(&list, "publish").ok(200);
+    community.step(&list, "publish").ok(200);
     list
 }
 
 fn responding_does_not_read_other_flats_or_responses(server: &Server) {
-    let estate = Estate::new(server);
-    let list = publish_survey(&estate, &json!([]));
+    let community = Community::new(server);
+    let list = publish_survey(&community, &json!([]));
     let [of_neighbour, at_door] =
-        [102, 103].map(|room| estate.line(&list, "3", room, &json!({ "answers": [0] })));
-    estate.enter(&estate.chair, &list, &of_neighbour).ok(200);
+        [102, 103].map(|room| community.line(&list, "3", room, &json!({ "answers": [0] })));
+    community.enter(&community.chair, &list, &of_neighbour).ok(200);
     execute(server, &format!("{CORRUPT_NEIGHBOUR} UPDATE list_lines SET content = 'spoiled';"));
 
-    let pass = estate.pass("3", 604, 604);
-    let own = estate.answer(&list, &pass, &json!({ "answers": [1] })).ok(200);
+    let pass = community.pass("3", 604, 604);
+    let own = community.answer(&list, &pass, &json!({ "answers": [1] })).ok(200);
     assert_eq!((own["units"].as_array().unwrap().len(), &own["area"]), (2, &json!(19_810)));
-    assert_eq!(estate.own(&list, &pass).ok(200)["line"]["answers"], json!([1]));
-    assert_eq!(estate.enter(&estate.chair, &list, &at_door).ok(200)["counts"], true);
+    assert_eq!(community.own(&list, &pass).ok(200)["line"]["answers"], json!([1]));
+    assert_eq!(community.enter(&community.chair, &list, &at_door).ok(200)["counts"], true);
 
     // The final count reads every row instead of using the index, so it fails.
-    assert_eq!(estate.step(&list, "close").status, 500);
+    assert_eq!(community.step(&list, "close").status, 500);
 }
 
 fn an_unindexed_roll_works_immediately_and_is_indexed_in_the_background(server: &Server) {
-    let estate = Estate::new(server);
-    let list = publish_survey(&estate, &json!([]));
-    let pass = estate.pass("3", 604, 604);
+    let community = Community::new(server);
+    let list = publish_survey(&community, &json!([]));
+    let pass = community.pass("3", 604, 604);
     let count_lookups = || tables(server.database(), "SELECT 1")["roll_lookups"];
     let count = count_lookups();
-    let page = server.get(estate.public("").trim_end_matches('/')).ok(200);
+    let page = server.get(community.public("").trim_end_matches('/')).ok(200);
 
     execute(
         server,
         "DELETE FROM roll_lookups; UPDATE rolls SET is_indexed = FALSE, buildings = NULL;",
     );
-    let own = estate.answer(&list, &pass, &json!({ "answers": [1] })).ok(200);
-    assert_eq!(server.get(estate.public("").trim_end_matches('/')).ok(200), page);
+    let own = community.answer(&list, &pass, &json!({ "answers": [1] })).ok(200);
+    assert_eq!(server.get(community.public("").trim_end_matches('/')).ok(200), page);
 
     wait_for("the index", || count_lookups() == count);
     execute(server, CORRUPT_NEIGHBOUR);
-    assert_eq!(estate.own(&list, &pass).ok(200), own);
+    assert_eq!(community.own(&list, &pass).ok(200), own);
 }
 
 /// Builds a roll with a couple, a flat that one of them owns alone, and two developers with flats
@@ -99,10 +99,10 @@ fn write_mixed_roll() -> String {
 }
 
 fn indexed_voter_lookups_match_the_full_roll(server: &Server) {
-    let estate = Estate::with_roll(server, &write_mixed_roll());
+    let community = Community::with_roll(server, &write_mixed_roll());
     for (extent, count) in [(json!([]), 4), (json!([{ "building": "2" }]), 3)] {
-        let list = publish_survey(&estate, &extent);
-        let households = estate.read(&list, "households")["items"].as_array().unwrap().clone();
+        let list = publish_survey(&community, &extent);
+        let households = community.read(&list, "households")["items"].as_array().unwrap().clone();
         assert_eq!(households.len(), count);
         let enter = |(index, household): (usize, &Value)| {
             let id = format!("{index:032x}");
@@ -113,40 +113,40 @@ fn indexed_voter_lookups_match_the_full_roll(server: &Server) {
                 "signature": "M1 1L2 2",
                 "answers": [0]
             });
-            estate.enter(&estate.chair, &list, &line).ok(200)["household"].clone()
+            community.enter(&community.chair, &list, &line).ok(200)["household"].clone()
         };
         let looked_up: Value = households.iter().enumerate().map(enter).collect();
-        assert_eq!(looked_up, estate.read(&list, "households")["items"]);
+        assert_eq!(looked_up, community.read(&list, "households")["items"]);
     }
 }
 
 fn a_developers_response_is_found_after_an_id_number_is_corrected(server: &Server) {
-    let estate = Estate::with_roll(server, &write_mixed_roll());
-    let list = publish_survey(&estate, &json!([]));
-    let earlier = estate.read(&list, "households")["now"].clone();
+    let community = Community::with_roll(server, &write_mixed_roll());
+    let list = publish_survey(&community, &json!([]));
+    let earlier = community.read(&list, "households")["now"].clone();
     server.wait(60);
-    estate
-        .enter(&estate.chair, &list, &estate.line(&list, "1", 201, &json!({ "answers": [0] })))
+    community
+        .enter(&community.chair, &list, &community.line(&list, "1", 201, &json!({ "answers": [0] })))
         .ok(200);
 
     // This flat is not marked as developer-held, so a new ID number makes it a separate voter.
-    let card = estate.chair.get(&estate.path("roll/card?unit=2-1-202")).ok(200);
+    let card = community.chair.get(&community.path("roll/card?unit=2-1-202")).ok(200);
     let correction = json!({
         "reason": "核对产权证",
         "owners": [{ "name": name_of(201), "id_number": id_number(998) }]
     });
-    estate
+    community
         .chair
         .post(
-            &estate.path(&format!("roll/units/{}/correct", card["unit"]["id"].as_str().unwrap())),
+            &community.path(&format!("roll/units/{}/correct", card["unit"]["id"].as_str().unwrap())),
             &correction,
         )
         .ok(200);
 
-    let older_line = estate.line(&list, "2", 202, &json!({ "answers": [1], "at": earlier }));
-    assert_eq!(estate.enter(&estate.chair, &list, &older_line).ok(200)["counts"], false);
+    let older_line = community.line(&list, "2", 202, &json!({ "answers": [1], "at": earlier }));
+    assert_eq!(community.enter(&community.chair, &list, &older_line).ok(200)["counts"], false);
     assert_eq!(
-        estate.step(&list, "close").ok(200)["totals"]["questions"][0]["options"][1]["people"],
+        community.step(&list, "close").ok(200)["totals"]["questions"][0]["options"][1]["people"],
         0
     );
 }
@@ -154,14 +154,14 @@ fn a_developers_response_is_found_after_an_id_number_is_corrected(server: &Serve
 #[test]
 fn a_flat_corrected_under_the_wrong_lookup_key_is_found_once_the_key_is_restored() {
     let server = Server::spawn(None);
-    let estate = Estate::new(&server);
-    let list = publish_survey(&estate, &json!([]));
-    let line = estate.line(&list, "3", 101, &json!({ "answers": [0] }));
-    let lines = estate.path(&format!("{list}/lines"));
-    let card = estate.chair.get(&estate.path("roll/card?unit=3-1-101")).ok(200);
+    let community = Community::new(&server);
+    let list = publish_survey(&community, &json!([]));
+    let line = community.line(&list, "3", 101, &json!({ "answers": [0] }));
+    let lines = community.path(&format!("{list}/lines"));
+    let card = community.chair.get(&community.path("roll/card?unit=3-1-101")).ok(200);
     let correct =
-        estate.path(&format!("roll/units/{}/correct", card["unit"]["id"].as_str().unwrap()));
-    let login = estate.chair.login;
+        community.path(&format!("roll/units/{}/correct", card["unit"]["id"].as_str().unwrap()));
+    let login = community.chair.login;
 
     let file = server.folder().join("secrets.toml");
     program(&["secrets", "--test", "--out", server.folder().join("other.toml").to_str().unwrap()])
@@ -183,13 +183,13 @@ fn a_flat_corrected_under_the_wrong_lookup_key_is_found_once_the_key_is_restored
 }
 
 fn signing_a_petition_does_not_read_other_flats_or_signatures(server: &Server) {
-    let estate = petitions::Estate::new(server);
+    let community = petitions::Community::new(server);
     let write_row = |room: u32| {
         format!("3,1,{room},60.00,{},{},{}\n", name_of(room), id_number(room), phone_of(room))
     };
     let rows = [101, 102, 103, 104].map(write_row).concat();
-    estate.chair.import_roll(
-        &estate.community,
+    community.chair.import_roll(
+        &community.id,
         format!("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n{rows}").as_bytes(),
     );
 
@@ -199,30 +199,30 @@ fn signing_a_petition_does_not_read_other_flats_or_signatures(server: &Server) {
             "name": name_of(room)
         })
     };
-    let petition = estate.open(&who(101), &phone_of(101), &json!({ "kind": "first_meeting" }));
+    let petition = community.open(&who(101), &phone_of(101), &json!({ "kind": "first_meeting" }));
     let count_signers = || {
-        server.get(&estate.public(&format!("petitions/{}", petition.id))).ok(200)["signers"].clone()
+        server.get(&community.public(&format!("petitions/{}", petition.id))).ok(200)["signers"].clone()
     };
 
     // Older releases did not store totals.
     execute(server, "DELETE FROM petition_tallies;");
     assert_eq!(count_signers(), 1);
-    estate.enter(&petition, &who(102)).ok(200);
+    community.enter(&petition, &who(102)).ok(200);
     execute(server, &format!("{CORRUPT_NEIGHBOUR} UPDATE list_lines SET content = 'spoiled';"));
 
-    let pass = estate.pass(&petition, &who(103), &phone_of(103));
-    assert_eq!(estate.signature("PUT", &petition, &pass).ok(200)["signed"], true);
-    estate.enter(&petition, &who(104)).ok(200);
+    let pass = community.pass(&petition, &who(103), &phone_of(103));
+    assert_eq!(community.signature("PUT", &petition, &pass).ok(200)["signed"], true);
+    community.enter(&petition, &who(104)).ok(200);
     assert_eq!(count_signers(), 4);
-    assert_eq!(estate.signature("DELETE", &petition, &pass).ok(200)["signed"], false);
+    assert_eq!(community.signature("DELETE", &petition, &pass).ok(200)["signed"], false);
     assert_eq!(count_signers(), 3);
 }
 
 fn reading_the_board_loads_only_the_requested_page(server: &Server) {
-    let estate = Estate::new(server);
+    let community = Community::new(server);
     let post = |title: u32| {
         let entry = json!({ "kind": "notice", "title": title.to_string(), "text": "明天停水" });
-        estate.chair.post(&estate.path("board"), &entry).ok(201)["id"].as_str().unwrap().to_owned()
+        community.chair.post(&community.path("board"), &entry).ok(201)["id"].as_str().unwrap().to_owned()
     };
     let ids: Vec<String> = (1..=6).map(post).collect();
 
@@ -230,12 +230,12 @@ fn reading_the_board_loads_only_the_requested_page(server: &Server) {
         server,
         "UPDATE board_entries SET posted_at = 1; UPDATE board_entries SET origin = 'spoiled' WHERE number = 1;",
     );
-    server.get(&estate.public(&format!("board/{}", ids[5]))).ok(200);
+    server.get(&community.public(&format!("board/{}", ids[5]))).ok(200);
 
     post(7);
-    let first = server.get(&estate.public("board?limit=2")).ok(200);
+    let first = server.get(&community.public("board?limit=2")).ok(200);
     let second = server
-        .get(&estate.public(&format!("board?limit=2&cursor={}", first["next"].as_str().unwrap())))
+        .get(&community.public(&format!("board?limit=2&cursor={}", first["next"].as_str().unwrap())))
         .ok(200);
     let titles = [first, second]
         .map(|page| [0, 1].map(|index| page["items"][index]["title"].as_str().unwrap().to_owned()));

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use crate::governance::meetings::duties;
 use crate::governance::named_lists;
-use crate::governance::terms::{Estate, SEVEN, current, step};
+use crate::governance::terms::{self, SEVEN, current, step};
 use crate::stories;
 use crate::support::pictures::PAPER;
 use crate::support::server::{Answer, PASSWORD, Person, Server};
@@ -156,7 +156,7 @@ fn keywords_in_user_text_do_not_affect_verdicts_duties_or_cost_shares(server: &S
 }
 
 fn the_duties_after_a_recorded_vote_follow_its_stated_decision(server: &Server) {
-    let mut estate = named_lists::Estate::with_roll(
+    let mut community = named_lists::Community::with_roll(
         server,
         "楼栋,单元,房号,专有面积,权利人姓名,证件号码\n1,1,101,80.00,王小明,990104196705178472\n",
     );
@@ -168,22 +168,22 @@ fn the_duties_after_a_recorded_vote_follow_its_stated_decision(server: &Server) 
         "text": "不再用绿园物业。",
         "days": 30
     });
-    let list = estate.draft(&vote);
+    let list = community.draft(&vote);
 
     // An older client saves the draft without the field.
     vote.as_object_mut().unwrap().remove("company_decision");
-    let path = estate.path(&list);
-    let saved = estate.chair.put(&path, &estate.chair.get(&path).etag(), &vote).ok(200);
+    let path = community.path(&list);
+    let saved = community.chair.put(&path, &community.chair.get(&path).etag(), &vote).ok(200);
     assert_eq!(saved["company_decision"], "dismissal");
 
-    estate.step(&list, "publish").ok(200);
-    estate.wait_days(27);
-    let in_favour = estate.line(&list, "1", 101, &json!({ "answers": [0] }));
-    estate.enter(&estate.chair, &list, &in_favour).ok(200);
-    estate.wait_days(19);
-    estate.step(&list, "close").ok(200);
+    community.step(&list, "publish").ok(200);
+    community.wait_days(27);
+    let in_favour = community.line(&list, "1", 101, &json!({ "answers": [0] }));
+    community.enter(&community.chair, &list, &in_favour).ok(200);
+    community.wait_days(19);
+    community.step(&list, "close").ok(200);
 
-    let open_duties = duties(&estate.chair);
+    let open_duties = duties(&community.chair);
     let has_duty = |kind: &str| open_duties.iter().any(|duty| duty["duty"] == kind);
     assert!(has_duty("notify_company"), "{open_duties:?}");
     assert!(!has_duty("follow_decision"), "{open_duties:?}");
@@ -323,16 +323,16 @@ fn a_changed_seat_count_is_detected_however_the_call_for_candidates_is_worded(se
 
 fn a_recall_does_not_transfer_to_a_namesake_when_the_member_resigns(server: &Server) {
     let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
-    let estate = Estate::new(server, &chair, &community, &SEVEN, &[], 400);
-    let recall = json!({ "member": estate.id("李四"), "grounds": "长期缺席。" });
-    estate.begin(&chair, &json!({ "purpose": "recall", "recalls": [recall] })).ok(201);
-    let list_recalls = || current(&chair, &community)["outlook"]["polls"].take();
-    assert_eq!(list_recalls()[0]["recalled"], json!([estate.id("李四")]));
+    let community_id = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community_id, "chair");
+    let community = terms::Community::new(server, &chair, &community_id, &SEVEN, &[], 400);
+    let recall = json!({ "member": community.member_id("李四"), "grounds": "长期缺席。" });
+    community.begin(&chair, &json!({ "purpose": "recall", "recalls": [recall] })).ok(201);
+    let list_recalls = || current(&chair, &community_id)["outlook"]["polls"].take();
+    assert_eq!(list_recalls()[0]["recalled"], json!([community.member_id("李四")]));
 
-    estate.record(&chair, "resigned", "李四").ok(201);
-    chair.post(&format!("{}/members", estate.term), &json!({ "name": "李四" })).ok(201);
+    community.record(&chair, "resigned", "李四").ok(201);
+    chair.post(&format!("{}/members", community.term), &json!({ "name": "李四" })).ok(201);
 
     assert_eq!(list_recalls(), json!([]));
 }

@@ -21,10 +21,10 @@ const SIGNATURE: &str = "M20 150L580 160";
 
 /// A community without a poll. Building 3, Stairwell 1 has 24 flats, half of 58.10 m² and half of
 /// 73.25 m². The owner of 3-1-604 also has a flat in Building 5.
-pub(crate) struct Estate<'s> {
+pub(crate) struct Community<'s> {
     pub(crate) server: &'s Server,
     pub(crate) chair: Person<'s>,
-    pub(crate) community: String,
+    pub(crate) id: String,
     /// A counter for generating response ids.
     serial: Cell<u32>,
 }
@@ -81,7 +81,7 @@ fn survey() -> Value {
     json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions })
 }
 
-impl<'s> Estate<'s> {
+impl<'s> Community<'s> {
     pub(crate) fn new(server: &'s Server) -> Self {
         Self::with_roll(server, &roll())
     }
@@ -91,15 +91,15 @@ impl<'s> Estate<'s> {
         let community = operator.create_community_with_rules("湖光小区", "national");
         let chair = operator.add_staff(&community, "chair");
         chair.import_roll(&community, roll.as_bytes());
-        Self { server, chair, community, serial: Cell::new(0) }
+        Self { server, chair, id: community, serial: Cell::new(0) }
     }
 
     pub(crate) fn path(&self, rest: &str) -> String {
-        format!("/api/v1/communities/{}/{rest}", self.community)
+        format!("/api/v1/communities/{}/{rest}", self.id)
     }
 
     pub(crate) fn public(&self, rest: &str) -> String {
-        format!("/api/v1/public/communities/{}/{rest}", self.community)
+        format!("/api/v1/public/communities/{}/{rest}", self.id)
     }
 
     /// Creates a draft and returns its relative path, `lists/ID`.
@@ -235,10 +235,10 @@ impl<'s> Estate<'s> {
 }
 
 fn a_survey_counts_each_owners_latest_response_and_has_no_verdict(server: &Server) {
-    let estate = Estate::new(server);
-    let chair = &estate.chair;
+    let community = Community::new(server);
+    let chair = &community.chair;
     let invitation = chair
-        .post(&estate.path("invitations"), &json!({ "role": "canvasser", "buildings": ["5号楼"] }))
+        .post(&community.path("invitations"), &json!({ "role": "canvasser", "buildings": ["5号楼"] }))
         .ok(201);
     let canvasser = server
         .accept_invitation(&crate::support::server::secret(invitation["link"].as_str().unwrap()));
@@ -252,34 +252,34 @@ fn a_survey_counts_each_owners_latest_response_and_has_no_verdict(server: &Serve
         (json!({ "extent": [{ "building": "9" }] }), "/extent/0"),
         (json!({ "days": 0 }), "/days"),
     ] {
-        let refused = chair.post(&estate.path("lists"), &merge(survey(), &invalid));
+        let refused = chair.post(&community.path("lists"), &merge(survey(), &invalid));
         assert!(refused.status == 422 && refused.text.contains(pointer), "{}", refused.text);
     }
 
-    let list = estate.draft(&survey());
-    server.get(&estate.public(&list)).problem(404, "not_found");
-    let published = estate.step(&list, "publish").ok(200);
+    let list = community.draft(&survey());
+    server.get(&community.public(&list)).problem(404, "not_found");
+    let published = community.step(&list, "publish").ok(200);
     assert_eq!(
         (&published["state"], &published["entitled"]),
         (&json!("open"), &counted(25, 185_620))
     );
     assert_eq!(published["tells_owner"], false, "the first templates have no text for it");
-    chair.put(&estate.path(&list), "\"2\"", &survey()).problem(409, "list_frozen");
-    chair.request("DELETE", &estate.path(&list)).send().problem(409, "list_frozen");
+    chair.put(&community.path(&list), "\"2\"", &survey()).problem(409, "list_frozen");
+    chair.request("DELETE", &community.path(&list)).send().problem(409, "list_frozen");
 
     // A stranger's code request gets the same response as an owner's, but never yields a token.
     let stranger =
         json!({ "unit": { "building": "3", "stair": "1", "room": "101" }, "name": "路人甲" });
     let challenge =
-        server.post(&estate.public("owner/code"), &stranger).ok(202)["challenge"].clone();
+        server.post(&community.public("owner/code"), &stranger).ok(202)["challenge"].clone();
     let guess = merge(stranger, &json!({ "challenge": challenge, "code": "000000" }));
-    assert_eq!(server.post(&estate.public("owner/pass"), &guess).status / 100, 4);
-    let pass = estate.pass("5栋", 101, 105);
-    estate.own(&list, &format!("A{pass}")).problem(401, "owner_pass_ended");
+    assert_eq!(server.post(&community.public("owner/pass"), &guess).status / 100, 4);
+    let pass = community.pass("5栋", 101, 105);
+    community.own(&list, &format!("A{pass}")).problem(401, "owner_pass_ended");
 
     // The canvasser is offline, and the owner submits a different answer by phone before the
     // canvasser's entry arrives.
-    let homes = canvasser.get(&estate.path(&format!("{list}/households"))).ok(200);
+    let homes = canvasser.get(&community.path(&format!("{list}/households"))).ok(200);
     let seen: Vec<_> = homes["items"]
         .as_array()
         .unwrap()
@@ -288,34 +288,34 @@ fn a_survey_counts_each_owners_latest_response_and_has_no_verdict(server: &Serve
         .collect();
     assert_eq!(seen, vec![json!(["5", "欧**"]); 2]);
     let at_the_door =
-        estate.line(&list, "5", 101, &json!({ "answers": [0, 0], "at": homes["now"] }));
+        community.line(&list, "5", 101, &json!({ "answers": [0, 0], "at": homes["now"] }));
 
     server.wait(60);
-    estate.answer(&list, &pass, &json!({ "answers": [2] })).problem(422, "field_invalid");
-    estate
+    community.answer(&list, &pass, &json!({ "answers": [2] })).problem(422, "field_invalid");
+    community
         .answer(&list, &pass, &json!({ "answers": [1], "comment": { "text": "车位不够用" } }))
         .ok(200);
     for _ in 0..2 {
-        let entered = estate.enter(&canvasser, &list, &at_the_door).ok(200);
+        let entered = community.enter(&canvasser, &list, &at_the_door).ok(200);
         assert_eq!(
             json!([entered["counts"], entered["told"], entered["household"]["way"]]),
             json!([false, false, "phone"])
         );
     }
-    assert_eq!(estate.own(&list, &pass).ok(200)["line"]["answers"], json!([1, null]));
-    estate
-        .enter(&canvasser, &list, &estate.line(&list, "3", 101, &json!({ "answers": [0] })))
+    assert_eq!(community.own(&list, &pass).ok(200)["line"]["answers"], json!([1, null]));
+    community
+        .enter(&canvasser, &list, &community.line(&list, "3", 101, &json!({ "answers": [0] })))
         .problem(403, "forbidden");
 
-    let scan = estate.scan(&list);
+    let scan = community.scan(&list);
     for unproven in [
         json!({ "signature": null }),
         json!({ "way": "paper" }),
         json!({ "way": "mandate", "scan": scan }),
         json!({ "way": "phone" }),
     ] {
-        let line = estate.line(&list, "3", 101, &merge(json!({ "answers": [0] }), &unproven));
-        assert_eq!(estate.enter(chair, &list, &line).status, 422, "{unproven}");
+        let line = community.line(&list, "3", 101, &merge(json!({ "answers": [0] }), &unproven));
+        assert_eq!(community.enter(chair, &list, &line).status, 422, "{unproven}");
     }
 
     for (room, line) in [
@@ -325,22 +325,22 @@ fn a_survey_counts_each_owners_latest_response_and_has_no_verdict(server: &Serve
         (102, json!({ "withdraw": true })),
     ] {
         assert_eq!(
-            estate.enter(chair, &list, &estate.line(&list, "3", room, &line)).ok(200)["counts"],
+            community.enter(chair, &list, &community.line(&list, "3", room, &line)).ok(200)["counts"],
             true
         );
     }
 
-    let lines = estate.read(&list, "lines");
+    let lines = community.read(&list, "lines");
     let statuses: Vec<_> =
         lines["items"].as_array().unwrap().iter().map(|line| line["status"].clone()).collect();
     assert_eq!(statuses, ["counts", "replaced", "counts", "counts", "replaced", "withdrawal"]);
-    assert!(chair.get(&estate.path("audit?limit=200")).text.contains("looked.list_lines"));
+    assert!(chair.get(&community.path("audit?limit=200")).text.contains("looked.list_lines"));
     assert!(
-        server.get(&estate.public(&list)).ok(200)["totals"].is_null(),
+        server.get(&community.public(&list)).ok(200)["totals"].is_null(),
         "running totals would show who answered what"
     );
 
-    let totals = estate.step(&list, "close").ok(200)["totals"].clone();
+    let totals = community.step(&list, "close").ok(200)["totals"].clone();
     let questions = json!([
         { "options": [counted(2, 25_620), counted(1, 14_000)], "skipped": counted(0, 0) },
         { "options": [counted(1, 19_810), counted(1, 5_810)], "skipped": counted(1, 14_000) },
@@ -359,11 +359,11 @@ fn a_survey_counts_each_owners_latest_response_and_has_no_verdict(server: &Serve
         })
     );
 
-    estate.answer(&list, &pass, &json!({ "withdraw": true })).problem(409, "list_ended");
-    estate.enter(&canvasser, &list, &at_the_door).ok(200);
+    community.answer(&list, &pass, &json!({ "withdraw": true })).problem(409, "list_ended");
+    community.enter(&canvasser, &list, &at_the_door).ok(200);
     let entry =
-        server.get(&estate.public("board")).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
-    let posted = server.get(&estate.public(&format!("board/{entry}"))).text;
+        server.get(&community.public("board")).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
+    let posted = server.get(&community.public(&format!("board/{entry}"))).text;
     assert!(
         posted.contains("没有答复的 22 人")
             && posted.contains("不是表决，不产生决定")
@@ -371,20 +371,20 @@ fn a_survey_counts_each_owners_latest_response_and_has_no_verdict(server: &Serve
         "{posted}"
     );
 
-    let public = server.get(&estate.public("lists")).text + &posted;
+    let public = server.get(&community.public("lists")).text + &posted;
     let stolen = server.raw_database().unwrap_or_default();
     for personal in ["欧阳", "司马代", "车位不够用", SIGNATURE] {
         assert!(!public.contains(personal) && !stolen.contains(personal), "{personal}");
     }
 
     server.wait(3_600);
-    estate.own(&list, &pass).problem(401, "owner_pass_ended");
+    community.own(&list, &pass).problem(401, "owner_pass_ended");
 }
 
 fn a_recorded_vote_opens_after_its_notice_period_and_excludes_a_sellers_response(server: &Server) {
-    let mut estate = Estate::new(server);
+    let mut community = Community::new(server);
     let annex =
-        attach(&estate.chair, estate.path("").trim_end_matches('/'), "方案", PAPER.as_bytes());
+        attach(&community.chair, community.path("").trim_end_matches('/'), "方案", PAPER.as_bytes());
     let extent = json!([{ "building": "3", "stair": "1" }]);
     let lift = json!({
         "purpose": "signed_vote",
@@ -395,92 +395,92 @@ fn a_recorded_vote_opens_after_its_notice_period_and_excludes_a_sellers_response
         "days": 30
     });
     assert_eq!(
-        estate
+        community
             .chair
             .post(
-                &estate.path("lists"),
+                &community.path("lists"),
                 &merge(lift.clone(), &json!({ "subject": "property_company" }))
             )
             .status,
         422
     );
 
-    let list = estate.draft(&lift);
-    let published = estate.step(&list, "publish").ok(200);
+    let list = community.draft(&lift);
+    let published = community.step(&list, "publish").ok(200);
     assert_eq!(
         (&published["state"], &published["entitled"]),
         (&json!("published"), &counted(24, 157_620))
     );
 
     let during_notice = server.now().to_string();
-    estate.wait_days(15);
-    estate
-        .enter(&estate.chair, &list, &estate.line(&list, "3", 101, &json!({ "answers": [0] })))
+    community.wait_days(15);
+    community
+        .enter(&community.chair, &list, &community.line(&list, "3", 101, &json!({ "answers": [0] })))
         .problem(409, "list_not_open");
-    estate.wait_days(12);
+    community.wait_days(12);
     let annex_path =
-        estate.public(&format!("{list}/annexes/{}", annex["sha256"].as_str().unwrap()));
+        community.public(&format!("{list}/annexes/{}", annex["sha256"].as_str().unwrap()));
     assert_eq!(server.get(&annex_path).bytes, PAPER.as_bytes());
 
-    estate.own(&list, &estate.pass("5", 101, 105)).problem(403, "not_on_list");
+    community.own(&list, &community.pass("5", 101, 105)).problem(403, "not_on_list");
     let two_flats =
-        estate.answer(&list, &estate.pass("5", 201, 604), &json!({ "answers": [0] })).ok(200);
+        community.answer(&list, &community.pass("5", 201, 604), &json!({ "answers": [0] })).ok(200);
     assert_eq!(two_flats["area"], 5_810, "only the flat in the stair counts");
 
-    let scan = estate.scan(&list);
-    let early = estate.line(
+    let scan = community.scan(&list);
+    let early = community.line(
         &list,
         "3",
         101,
         &json!({ "way": "paper", "scan": scan, "answers": [0], "at": during_notice }),
     );
-    assert_eq!(estate.enter(&estate.chair, &list, &early).status, 422);
+    assert_eq!(community.enter(&community.chair, &list, &early).status, 422);
 
     // The ground floor votes against.
     for room in rooms().filter(|room| *room < 500) {
-        estate
+        community
             .enter(
-                &estate.chair,
+                &community.chair,
                 &list,
-                &estate.line(&list, "3", room, &json!({ "answers": [u8::from(room < 200)] })),
+                &community.line(&list, "3", room, &json!({ "answers": [u8::from(room < 200)] })),
             )
             .ok(200);
     }
 
     let on_paper =
         json!({ "way": "paper", "scan": scan, "answers": [0], "at": server.now().to_string() });
-    estate.step(&list, "close").problem(409, "list_still_runs");
-    assert!(estate.read(&list, "progress")["verdict"].is_null());
+    community.step(&list, "close").problem(409, "list_still_runs");
+    assert!(community.read(&list, "progress")["verdict"].is_null());
 
-    let for_seller = estate.line(&list, "3", 401, &on_paper);
+    let for_seller = community.line(&list, "3", 401, &on_paper);
     let sold = roll().replace(
         &format!("{},{}", name_of(401), id_number(401)),
         &format!("买家乙,{}", id_number(999)),
     );
     // Correcting an ID number does not count as a sale.
-    estate
+    community
         .chair
-        .import_roll(&estate.community, sold.replace(&id_number(402), &id_number(998)).as_bytes());
-    estate.enter(&estate.chair, &list, &for_seller).problem(409, "voter_gone");
-    assert_eq!(estate.count_task("lists_to_close"), 0);
+        .import_roll(&community.id, sold.replace(&id_number(402), &id_number(998)).as_bytes());
+    community.enter(&community.chair, &list, &for_seller).problem(409, "voter_gone");
+    assert_eq!(community.count_task("lists_to_close"), 0);
 
-    estate.wait_days(19);
-    assert_eq!(estate.count_task("lists_to_close"), 1);
-    estate
-        .enter(&estate.chair, &list, &estate.line(&list, "3", 501, &json!({ "answers": [0] })))
+    community.wait_days(19);
+    assert_eq!(community.count_task("lists_to_close"), 1);
+    community
+        .enter(&community.chair, &list, &community.line(&list, "3", 501, &json!({ "answers": [0] })))
         .problem(409, "list_ended");
-    let closed_before = estate.read(&list, "progress");
+    let closed_before = community.read(&list, "progress");
     assert_eq!(
         (&closed_before["answered"], &closed_before["lapsed"]),
         (&counted(16, 105_080), &json!(1))
     );
-    estate.chair.get(&estate.path(&format!("{list}/table"))).problem(409, "list_not_closed");
+    community.chair.get(&community.path(&format!("{list}/table"))).problem(409, "list_not_closed");
 
     // A paper form signed before the deadline can be entered after it.
-    estate.enter(&estate.chair, &list, &estate.line(&list, "3", 501, &on_paper)).ok(200);
+    community.enter(&community.chair, &list, &community.line(&list, "3", 501, &on_paper)).ok(200);
 
-    let closed = estate.step(&list, "close").ok(200);
-    assert_evidence_passes(&estate, &list);
+    let closed = community.step(&list, "close").ok(200);
+    assert_evidence_passes(&community, &list);
     assert_eq!(
         json!([closed["totals"]["verdict"], closed["totals"]["majority"]]),
         json!(["carried", "special"])
@@ -490,34 +490,34 @@ fn a_recorded_vote_opens_after_its_notice_period_and_excludes_a_sellers_response
         json!([counted(13, 84_620), counted(4, 26_270), counted(0, 0)])
     );
 
-    estate.chair.import_roll(&estate.community, roll().as_bytes());
-    let file = estate.chair.get(&estate.path(&format!("{list}/table.csv"))).bytes;
+    community.chair.import_roll(&community.id, roll().as_bytes());
+    let file = community.chair.get(&community.path(&format!("{list}/table.csv"))).bytes;
     assert_eq!(closed["digest"], Digest::of(&file).to_string());
     assert!(
         contains(&file, "\"3栋1单元101\",\"欧阳一一\",\"58.10\",\"反对\"".as_bytes())
             && !contains(&file, name_of(401).as_bytes())
     );
-    assert_eq!(estate.read(&list, "table")["rows"].as_array().unwrap().len(), 17);
+    assert_eq!(community.read(&list, "table")["rows"].as_array().unwrap().len(), 17);
 
     // After three years and the usual notice, the names are erased but the totals remain.
-    estate.wait_days(3 * 365 - 10);
-    let is_announced = |estate: &Estate<'_>| {
-        estate.chair.get(&estate.path("retention")).text.contains("\"kind\":\"list\"")
+    community.wait_days(3 * 365 - 10);
+    let is_announced = |community: &Community<'_>| {
+        community.chair.get(&community.path("retention")).text.contains("\"kind\":\"list\"")
     };
-    wait_for("the announcement", || is_announced(&estate));
-    estate.read(&list, "lines");
+    wait_for("the announcement", || is_announced(&community));
+    community.read(&list, "lines");
     assert_eq!(server.get(&annex_path).status, 200);
 
-    estate.wait_days(31);
-    wait_for("the erasure", || !is_announced(&estate));
-    estate.chair.get(&estate.path(&format!("{list}/table"))).problem(410, "erased");
+    community.wait_days(31);
+    wait_for("the erasure", || !is_announced(&community));
+    community.chair.get(&community.path(&format!("{list}/table"))).problem(410, "erased");
     let rows = tables(server.database(), "SELECT 1");
     assert_eq!(["list_lines", "list_tables", "files"].map(|table| rows[table]), [0; 3]);
-    assert_eq!(server.get(&estate.public(&list)).ok(200)["totals"], closed["totals"]);
+    assert_eq!(server.get(&community.public(&list)).ok(200)["totals"], closed["totals"]);
 }
 
 fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Server) {
-    let mut estate = Estate::new(server);
+    let mut community = Community::new(server);
     let lift = json!({
         "purpose": "signed_vote",
         "title": "加装<电梯>",
@@ -526,7 +526,7 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
         "days": 30
     });
     let lift = merge(lift, &json!({ "convener": "residents_committee" }));
-    let [passed, failed] = [(); 2].map(|()| estate.draft(&lift));
+    let [passed, failed] = [(); 2].map(|()| community.draft(&lift));
 
     let payer = |building: &str, room: &str, weight: u64| {
         json!({
@@ -534,29 +534,29 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
             "weight": weight
         })
     };
-    let save = |estate: &Estate<'_>, list: &str, amount: u64, payers: &[Value]| {
-        estate.chair.post(
-            &estate.path(&format!("{list}/shares")),
+    let save = |community: &Community<'_>, list: &str, amount: u64, payers: &[Value]| {
+        community.chair.post(
+            &community.path(&format!("{list}/shares")),
             &json!({ "amount": amount, "payers": payers }),
         )
     };
-    let print = |estate: &Estate<'_>, sheet: &str| {
-        estate.chair.get(&estate.path(&format!("{passed}/sheets/{sheet}")))
+    let print = |community: &Community<'_>, sheet: &str| {
+        community.chair.get(&community.path(&format!("{passed}/sheets/{sheet}")))
     };
-    let list_payers = |estate: &Estate<'_>| -> Vec<Value> {
-        let plan = estate.read(&passed, "shares");
+    let list_payers = |community: &Community<'_>| -> Vec<Value> {
+        let plan = community.read(&passed, "shares");
         let flats = plan["flats"].as_array().unwrap().iter().filter(|flat| flat["pays"] == true);
         flats.map(|flat| json!([flat["unit"]["room"], flat["weight"]])).collect()
     };
 
     let payers = [payer("3", "602", 150), payer("3", "201", 100), payer("3", "601", 100)];
-    save(&estate, &passed, 1_000, &payers).problem(409, "list_without_cost");
-    print(&estate, "notice").problem(409, "list_not_open");
+    save(&community, &passed, 1_000, &payers).problem(409, "list_without_cost");
+    print(&community, "notice").problem(409, "list_not_open");
     for list in [&passed, &failed] {
-        estate.step(list, "publish").ok(200);
+        community.step(list, "publish").ok(200);
     }
     assert_eq!(
-        (list_payers(&estate).len(), list_payers(&estate).pop()),
+        (list_payers(&community).len(), list_payers(&community).pop()),
         (20, Some(json!(["604", 500])))
     );
 
@@ -567,7 +567,7 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
         (1, vec![payer("3", "201", 1), payer("3", "201", 1)], "/payers/1/unit"),
         (1, vec![payer("3", "201", 0)], "/payers/0/weight"),
     ] {
-        let refused = save(&estate, &passed, amount, &payers);
+        let refused = save(&community, &passed, amount, &payers);
         assert!(
             refused.status == 422 && refused.text.contains(&format!("\"{pointer}\"")),
             "{}",
@@ -576,31 +576,31 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
     }
 
     for list in [&passed, &failed] {
-        assert_eq!(save(&estate, list, 1_000, &payers).ok(200)["agreed"], false);
+        assert_eq!(save(&community, list, 1_000, &payers).ok(200)["agreed"], false);
     }
-    print(&estate, "table").problem(409, "list_not_closed");
+    print(&community, "table").problem(409, "list_not_closed");
 
-    estate.wait_days(27);
+    community.wait_days(27);
     for room in rooms() {
-        let line = estate.line(&passed, "3", room, &json!({ "answers": [u8::from(room < 202)] }));
-        estate.enter(&estate.chair, &passed, &line).ok(200);
+        let line = community.line(&passed, "3", room, &json!({ "answers": [u8::from(room < 202)] }));
+        community.enter(&community.chair, &passed, &line).ok(200);
     }
 
-    estate.wait_days(30);
-    estate
+    community.wait_days(30);
+    community
         .chair
-        .post(&estate.path(&format!("{failed}/cancel")), &json!({ "reason": "票不够" }))
+        .post(&community.path(&format!("{failed}/cancel")), &json!({ "reason": "票不够" }))
         .problem(409, "list_ended");
     for list in [&passed, &failed] {
-        estate.step(list, "close").ok(200);
+        community.step(list, "close").ok(200);
     }
-    server.get(&estate.public(&format!("{failed}/shares"))).problem(404, "not_found");
-    save(&estate, &failed, 1_000, &payers).problem(409, "list_without_cost");
-    print(&estate, "form").problem(409, "list_ended");
+    server.get(&community.public(&format!("{failed}/shares"))).problem(404, "not_found");
+    save(&community, &failed, 1_000, &payers).problem(409, "list_without_cost");
+    print(&community, "form").problem(409, "list_ended");
 
     // The estimate is not binding, so it is left out of the table. Flat 201 voted against and is no
     // longer suggested as a payer.
-    let table = print(&estate, "table").text;
+    let table = print(&community, "table").text;
     assert!(
         table.contains("同意的占参与人数的 79.16%") && !table.contains("没有填写的"),
         "{table}"
@@ -610,7 +610,7 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
             && table.contains("各楼层的分摊，从中可能推算出"),
         "{table}"
     );
-    let empty_table = estate.chair.get(&estate.path(&format!("{failed}/sheets/table"))).text;
+    let empty_table = community.chair.get(&community.path(&format!("{failed}/sheets/table"))).text;
     assert!(empty_table.contains("没有填写的：3栋1单元101、3栋1单元102"), "{empty_table}");
     assert!(
         table.contains("表决通过；没有另行登记的异议")
@@ -618,10 +618,10 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
             && !table.contains("出资人"),
         "{table}"
     );
-    assert_eq!(list_payers(&estate), [json!(["601", 100]), json!(["602", 150])]);
+    assert_eq!(list_payers(&community), [json!(["601", 100]), json!(["602", 150])]);
 
-    save(&estate, &passed, 1_000, &payers).ok(200);
-    let published = server.get(&estate.public(&format!("{passed}/shares"))).ok(200);
+    save(&community, &passed, 1_000, &payers).ok(200);
+    let published = server.get(&community.public(&format!("{passed}/shares"))).ok(200);
     let floors = json!([
         { "floor": 2, "least": 286, "most": 286 },
         { "floor": 6, "least": 286, "most": 428 }
@@ -637,56 +637,56 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
     );
 
     let saved =
-        crate::base::lists::rows(&estate.chair.get(&estate.path(&format!("{passed}/table.xlsx"))));
+        crate::base::lists::rows(&community.chair.get(&community.path(&format!("{passed}/table.xlsx"))));
     assert_eq!(saved[1][..4], ["3栋1单元101", "欧阳一一", "58.1", "反对"]);
     assert_eq!(saved.last().unwrap()[..4], ["3栋1单元602", "欧阳六二", "1.5", "4.28"]);
-    let teller = estate.chair.add_staff(&estate.community, "teller");
-    teller.get(&estate.path(&format!("{passed}/sheets/table"))).problem(403, "forbidden");
+    let teller = community.chair.add_staff(&community.id, "teller");
+    teller.get(&community.path(&format!("{passed}/sheets/table"))).problem(403, "forbidden");
 
-    estate.wait_days(3 * 365 - 10);
-    let is_announced = |estate: &Estate<'_>| {
-        estate.chair.get(&estate.path("retention")).text.contains("\"kind\":\"list\"")
+    community.wait_days(3 * 365 - 10);
+    let is_announced = |community: &Community<'_>| {
+        community.chair.get(&community.path("retention")).text.contains("\"kind\":\"list\"")
     };
-    wait_for("the announcement", || is_announced(&estate));
-    estate.wait_days(31);
-    wait_for("the erasure", || !is_announced(&estate));
-    estate.chair.get(&estate.path(&format!("{passed}/shares"))).problem(410, "erased");
-    assert_eq!(server.get(&estate.public(&format!("{passed}/shares"))).ok(200), published);
+    wait_for("the announcement", || is_announced(&community));
+    community.wait_days(31);
+    wait_for("the erasure", || !is_announced(&community));
+    community.chair.get(&community.path(&format!("{passed}/shares"))).problem(410, "erased");
+    assert_eq!(server.get(&community.public(&format!("{passed}/shares"))).ok(200), published);
     let rows = tables(server.database(), "DELETE FROM list_shares WHERE payers IS NULL");
     assert_eq!(rows["list_shares"], 0);
 }
 
 fn each_comment_on_a_draft_is_answered_and_then_published_without_a_name(server: &Server) {
-    let estate = Estate::new(server);
-    let list = estate.draft(&json!({
+    let community = Community::new(server);
+    let list = community.draft(&json!({
         "purpose": "comments",
         "title": "管理规约",
         "text": "第一条 不养犬\r\n\r\n第二条 不堆物"
     }));
     assert_eq!(
-        estate.step(&list, "publish").ok(200)["paragraphs"],
+        community.step(&list, "publish").ok(200)["paragraphs"],
         json!(["第一条 不养犬", "第二条 不堆物"])
     );
 
-    let pass = estate.pass("3号楼", 201, 201);
-    estate
+    let pass = community.pass("3号楼", 201, 201);
+    community
         .answer(&list, &pass, &json!({ "comment": { "paragraph": 3, "text": "没有这一条" } }))
         .problem(422, "field_invalid");
     for (paragraph, text) in [(1, "我是201的欧阳，小型犬应当允许"), (2, "加上楼道")]
     {
-        estate
+        community
             .answer(&list, &pass, &json!({ "comment": { "paragraph": paragraph, "text": text } }))
             .ok(200);
     }
 
-    let published = || server.get(&estate.public(&format!("{list}/comments")));
+    let published = || server.get(&community.public(&format!("{list}/comments")));
     assert_eq!(
-        (published().ok(200), estate.count_task("list_comments")),
+        (published().ok(200), community.count_task("list_comments")),
         (json!({ "received": 2, "items": [] }), 2)
     );
 
     let answer = |number: u32, body: Value| {
-        estate.chair.post(&estate.path(&format!("{list}/comments/{number}/answer")), &body)
+        community.chair.post(&community.path(&format!("{list}/comments/{number}/answer")), &body)
     };
     assert_eq!(answer(1, json!({ "adopted": false })).status, 422);
     answer(1, json!({ "adopted": false, "reason": "另行表决", "summary": "小型犬应当允许" }))
@@ -698,41 +698,41 @@ fn each_comment_on_a_draft_is_answered_and_then_published_without_a_name(server:
         json!([items[0]["text"], items[1]["text"], items[1]["answer"]["adopted"]]),
         json!(["小型犬应当允许", "加上楼道", true])
     );
-    assert!(!published().text.contains("欧阳") && estate.count_task("list_comments") == 0);
-    assert_eq!(estate.own(&list, &pass).ok(200)["comments"][0]["answer"]["reason"], "另行表决");
-    assert_eq!(estate.own(&list, &estate.pass("3", 202, 202)).ok(200)["comments"], json!([]));
+    assert!(!published().text.contains("欧阳") && community.count_task("list_comments") == 0);
+    assert_eq!(community.own(&list, &pass).ok(200)["comments"][0]["answer"]["reason"], "另行表决");
+    assert_eq!(community.own(&list, &community.pass("3", 202, 202)).ok(200)["comments"], json!([]));
 
     let more = json!({ "comment": { "text": "还有" } });
     for _ in 2..30 {
-        estate.answer(&list, &pass, &more).ok(200);
+        community.answer(&list, &pass, &more).ok(200);
     }
-    estate.answer(&list, &pass, &more).problem(409, "too_many_lines");
+    community.answer(&list, &pass, &more).problem(409, "too_many_lines");
 
-    estate.step(&list, "close").problem(409, "list_still_runs");
-    estate
+    community.step(&list, "close").problem(409, "list_still_runs");
+    community
         .chair
-        .post(&estate.path(&format!("{list}/cancel")), &json!({ "reason": "草案重写" }))
+        .post(&community.path(&format!("{list}/cancel")), &json!({ "reason": "草案重写" }))
         .ok(200);
-    let cancelled = server.get(&estate.public(&list)).ok(200);
+    let cancelled = server.get(&community.public(&list)).ok(200);
     assert_eq!(
-        json!([cancelled["state"], cancelled["cancel_reason"], estate.count_task("list_comments")]),
+        json!([cancelled["state"], cancelled["cancel_reason"], community.count_task("list_comments")]),
         json!(["cancelled", "草案重写", 0])
     );
 }
 
 fn staff_can_correct_a_mistyped_paper_form_but_not_an_owners_own_response(server: &Server) {
-    let estate = Estate::new(server);
-    let list = estate.draft(&survey());
-    estate.step(&list, "publish").ok(200);
-    let upload = estate.chair.request("POST", &estate.path(&format!("{list}/scans")));
+    let community = Community::new(server);
+    let list = community.draft(&survey());
+    community.step(&list, "publish").ok(200);
+    let upload = community.chair.request("POST", &community.path(&format!("{list}/scans")));
     let scan = upload.raw("application/octet-stream", PAPER.as_bytes()).send().ok(201)["id"].take();
     let earlier = server.now().to_string();
     server.wait(60);
 
     let paper = |room, more: Value| {
-        estate.line(&list, "3", room, &merge(json!({ "way": "paper", "scan": scan }), &more))
+        community.line(&list, "3", room, &merge(json!({ "way": "paper", "scan": scan }), &more))
     };
-    let counts = |line: &Value| estate.enter(&estate.chair, &list, line).ok(200)["counts"] == true;
+    let counts = |line: &Value| community.enter(&community.chair, &list, line).ok(200)["counts"] == true;
 
     assert!(counts(&paper(101, json!({ "answers": [0] }))));
     assert!(!counts(&paper(101, json!({ "answers": [1], "at": earlier }))));
@@ -740,12 +740,12 @@ fn staff_can_correct_a_mistyped_paper_form_but_not_an_owners_own_response(server
     let sent_twice = correction(101);
     assert_eq!([(); 2].map(|()| counts(&sent_twice)), [true, true]);
 
-    estate.answer(&list, &estate.pass("3", 102, 102), &json!({ "answers": [0] })).ok(200);
-    assert!(counts(&estate.line(&list, "3", 103, &json!({ "answers": [0] }))));
+    community.answer(&list, &community.pass("3", 102, 102), &json!({ "answers": [0] })).ok(200);
+    assert!(counts(&community.line(&list, "3", 103, &json!({ "answers": [0] }))));
     assert_eq!([102, 103].map(|room| counts(&correction(room))), [false, false]);
 
-    let closed = estate.step(&list, "close").ok(200);
-    assert_evidence_passes(&estate, &list);
+    let closed = community.step(&list, "close").ok(200);
+    assert_evidence_passes(&community, &list);
     assert_eq!(
         closed["totals"]["questions"][0]["options"],
         json!([counted(2, 14_650), counted(1, 5_810)])
@@ -764,21 +764,21 @@ stories!(
 fn a_comments_author_is_notified_only_of_the_first_reply() {
     let server = Server::spawn_with(None, &["--sms-templates", "4", "--sms-signature", "湖光社区"]);
     server.wait_until(12);
-    let estate = Estate::new(&server);
+    let community = Community::new(&server);
     let list =
-        estate.draft(&json!({ "purpose": "comments", "title": "停车办法", "text": "先到先停。" }));
-    estate.step(&list, "publish").ok(200);
-    estate
-        .answer(&list, &estate.pass("3", 101, 101), &json!({ "comment": { "text": "车位太少" } }))
+        community.draft(&json!({ "purpose": "comments", "title": "停车办法", "text": "先到先停。" }));
+    community.step(&list, "publish").ok(200);
+    community
+        .answer(&list, &community.pass("3", 101, 101), &json!({ "comment": { "text": "车位太少" } }))
         .ok(200);
 
     for reason in ["加两排", "加三排"] {
         let answer = json!({ "adopted": true, "reason": reason });
-        estate.chair.post(&estate.path(&format!("{list}/comments/1/answer")), &answer).ok(200);
+        community.chair.post(&community.path(&format!("{list}/comments/1/answer")), &answer).ok(200);
     }
 
     let listed =
-        estate.chair.get(&format!("/api/v1/communities/{}/messages", estate.community)).ok(200);
+        community.chair.get(&format!("/api/v1/communities/{}/messages", community.id)).ok(200);
     assert_eq!(
         listed["items"]
             .as_array()
@@ -801,15 +801,15 @@ fn an_owner_is_notified_of_a_staff_entered_response_if_the_templates_support_it(
             &["--sms-templates", templates, "--sms-signature", "湖光社区"],
         );
         server.wait_until(12);
-        let estate = Estate::new(&server);
-        let list = estate.draft(&survey());
-        assert_eq!(estate.step(&list, "publish").ok(200)["tells_owner"], is_notified);
-        let line = estate.line(&list, "3", 101, &json!({ "answers": [0] }));
+        let community = Community::new(&server);
+        let list = community.draft(&survey());
+        assert_eq!(community.step(&list, "publish").ok(200)["tells_owner"], is_notified);
+        let line = community.line(&list, "3", 101, &json!({ "answers": [0] }));
         assert_eq!(
-            [0, 1].map(|_| estate.enter(&estate.chair, &list, &line).ok(200)["told"].clone()),
+            [0, 1].map(|_| community.enter(&community.chair, &list, &line).ok(200)["told"].clone()),
             [is_notified, false]
         );
-        assert_eq!(estate.own(&list, &estate.pass("3", 101, 101)).ok(200)["line"]["way"], "door");
+        assert_eq!(community.own(&list, &community.pass("3", 101, 101)).ok(200)["line"]["way"], "door");
         wait_for("the message", || {
             received_messages(&server, &phone_of(101), "line_entered").len()
                 == usize::from(is_notified)
@@ -821,6 +821,6 @@ fn an_owner_is_notified_of_a_staff_entered_response_if_the_templates_support_it(
                 "INSERT INTO sms_holds (template, topic, reason, code, since, retry_at) VALUES ({hold})"
             ),
         );
-        assert_eq!(server.get(&estate.public(&list)).ok(200)["tells_owner"], false);
+        assert_eq!(server.get(&community.public(&list)).ok(200)["tells_owner"], false);
     }
 }

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::governance::named_lists::{Estate, id_number, name_of, phone_of};
+use crate::governance::named_lists::{Community, id_number, name_of, phone_of};
 use crate::governance::petitions::{self, with_code};
 use crate::stories;
 use crate::support::owner::Browser;
@@ -39,8 +39,8 @@ fn request_as_owner(
     server.request(method, &path).header("Yepiao-Secret", pass).send()
 }
 
-fn get_home(estate: &Estate<'_>, pass: &str) -> Answer {
-    request_as_owner(estate.server, "GET", &estate.community, "home", pass)
+fn get_home(community: &Community<'_>, pass: &str) -> Answer {
+    request_as_owner(community.server, "GET", &community.id, "home", pass)
 }
 
 /// Signs in with a code sent to `phone` and returns the owner token.
@@ -54,16 +54,16 @@ fn to_unit(room: u32) -> Value {
     json!({ "building": "3", "stair": "1", "room": room.to_string() })
 }
 
-fn publish(estate: &Estate<'_>, body: &Value) -> String {
-    let list = estate.draft(body);
-    estate.step(&list, "publish").ok(200);
+fn publish(community: &Community<'_>, body: &Value) -> String {
+    let list = community.draft(body);
+    community.step(&list, "publish").ok(200);
     list
 }
 
-fn publish_survey(estate: &Estate<'_>, building: &str) -> String {
+fn publish_survey(community: &Community<'_>, building: &str) -> String {
     let questions = [json!({ "text": "建在哪里？", "options": ["北门", "南门"] })];
     publish(
-        estate,
+        community,
         &json!({
             "purpose": "opinion",
             "title": "充电棚",
@@ -84,17 +84,17 @@ fn pick(rows: &Value, pointer: &str) -> Value {
 fn the_my_home_page_shows_flats_and_survey_answers_but_hides_recorded_vote_choices(
     server: &Server,
 ) {
-    let mut estate = Estate::with_roll(server, &write_roll(101));
+    let mut community = Community::with_roll(server, &write_roll(101));
     let lift = publish(
-        &estate,
+        &community,
         &json!({ "purpose": "signed_vote", "title": "加装电梯", "text": "见方案", "days": 30 }),
     );
-    estate.wait_days(27);
-    let survey = publish_survey(&estate, "3");
-    publish_survey(&estate, "5");
+    community.wait_days(27);
+    let survey = publish_survey(&community, "3");
+    publish_survey(&community, "5");
 
-    let pass = estate.pass("3", 101, 101);
-    let answer = get_home(&estate, &pass);
+    let pass = community.pass("3", 101, 101);
+    let answer = get_home(&community, &pass);
     assert_eq!(answer.header("cache-control"), Some("no-store"));
     let home = answer.ok(200);
     assert_eq!((&home["phone"], &home["phone_changed_at"]), (&json!("139****0101"), &Value::Null));
@@ -107,21 +107,21 @@ fn the_my_home_page_shows_flats_and_survey_answers_but_hides_recorded_vote_choic
     );
     assert_eq!(pick(&home["lists"], "/response"), json!([null, null]));
 
-    estate.answer(&survey, &pass, &json!({ "answers": [1] })).ok(200);
-    estate.answer(&lift, &pass, &json!({ "answers": [1] })).ok(200);
-    estate
-        .enter(&estate.chair, &survey, &estate.line(&survey, "3", 102, &json!({ "answers": [0] })))
+    community.answer(&survey, &pass, &json!({ "answers": [1] })).ok(200);
+    community.answer(&lift, &pass, &json!({ "answers": [1] })).ok(200);
+    community
+        .enter(&community.chair, &survey, &community.line(&survey, "3", 102, &json!({ "answers": [0] })))
         .ok(200);
-    estate.step(&survey, "close").ok(200);
+    community.step(&survey, "close").ok(200);
 
-    let lists = &get_home(&estate, &pass).ok(200)["lists"];
+    let lists = &get_home(&community, &pass).ok(200)["lists"];
     assert_eq!(pick(lists, "/takes_lines"), json!([true, false]));
     assert_eq!(pick(lists, "/response/chosen"), json!([[], ["南门"]]));
     assert_eq!(pick(lists, "/response/has_receipt"), json!([true, true]));
 
     // A co-owner's phone gives access only to the shared flat.
     let home =
-        get_home(&estate, &estate.pass_by_phone("3", 102, &name_of(103), &phone_of(102))).ok(200);
+        get_home(&community, &community.pass_by_phone("3", 102, &name_of(103), &phone_of(102))).ok(200);
     assert_eq!(
         (pick(&home["units"], "/address/room"), &home["phone"]),
         (json!(["102"]), &Value::Null)
@@ -135,44 +135,44 @@ fn the_my_home_page_shows_flats_and_survey_answers_but_hides_recorded_vote_choic
 }
 
 fn a_seller_loses_access_to_my_home_and_the_buyer_sees_none_of_their_history(server: &Server) {
-    let estate = Estate::with_roll(server, &write_roll(101));
-    let [ended, running] = ["3"; 2].map(|building| publish_survey(&estate, building));
-    let seller = estate.pass("3", 101, 101);
+    let community = Community::with_roll(server, &write_roll(101));
+    let [ended, running] = ["3"; 2].map(|building| publish_survey(&community, building));
+    let seller = community.pass("3", 101, 101);
     for list in [&ended, &running] {
-        estate.answer(list, &seller, &json!({ "answers": [0] })).ok(200);
+        community.answer(list, &seller, &json!({ "answers": [0] })).ok(200);
     }
-    estate.step(&ended, "close").ok(200);
+    community.step(&ended, "close").ok(200);
 
-    let raise = server.request("POST", &estate.public("issues")).header("Yepiao-Secret", &seller);
+    let raise = server.request("POST", &community.public("issues")).header("Yepiao-Secret", &seller);
     raise.json(&json!({ "text": "楼道渗水" })).send().ok(201);
-    assert_eq!(pick(&get_home(&estate, &seller).ok(200)["issues"], "/text"), json!(["楼道渗水"]));
+    assert_eq!(pick(&get_home(&community, &seller).ok(200)["issues"], "/text"), json!(["楼道渗水"]));
 
-    estate.chair.import_roll(&estate.community, write_roll(105).as_bytes());
-    get_home(&estate, &seller).problem(403, "former_owner");
-    let home = get_home(&estate, &estate.pass("3", 101, 105)).ok(200);
+    community.chair.import_roll(&community.id, write_roll(105).as_bytes());
+    get_home(&community, &seller).problem(403, "former_owner");
+    let home = get_home(&community, &community.pass("3", 101, 105)).ok(200);
     assert_eq!((pick(&home["lists"], "/response"), &home["issues"]), (json!([null]), &json!([])));
 }
 
 fn removing_ones_own_phone_number_requires_a_fresh_code(server: &Server) {
-    let estate = Estate::with_roll(server, &write_roll(101));
-    let browser = Browser::new(server, &estate.community);
+    let community = Community::with_roll(server, &write_roll(101));
+    let browser = Browser::new(server, &community.id);
     let pass = browser.sign_in(&to_unit(101), &name_of(101), &phone_of(101));
-    let remove = |pass: &str| request_as_owner(server, "DELETE", &estate.community, "phone", pass);
+    let remove = |pass: &str| request_as_owner(server, "DELETE", &community.id, "phone", pass);
     let remembered = browser.resume();
-    get_home(&estate, &remembered).ok(200);
+    get_home(&community, &remembered).ok(200);
     remove(&remembered).problem(403, "owner_code_needed");
 
     // An owner who signed in with a co-owner's phone cannot remove that number.
-    let borrowed = estate.pass_by_phone("3", 102, &name_of(103), &phone_of(102));
+    let borrowed = community.pass_by_phone("3", 102, &name_of(103), &phone_of(102));
     remove(&borrowed).ok(204);
-    get_home(&estate, &borrowed).ok(200);
+    get_home(&community, &borrowed).ok(200);
 
     remove(&pass).ok(204);
     for pass in [&pass, &remembered] {
-        get_home(&estate, pass).problem(401, "owner_pass_ended");
+        get_home(&community, pass).problem(401, "owner_pass_ended");
     }
 
-    let log = estate.chair.get(&estate.path("audit?limit=200")).ok(200);
+    let log = community.chair.get(&community.path("audit?limit=200")).ok(200);
     let removals: Value = log["items"]
         .as_array()
         .unwrap()
@@ -183,23 +183,23 @@ fn removing_ones_own_phone_number_requires_a_fresh_code(server: &Server) {
     assert_eq!(pick(&removals, "/room"), json!(["3-1-101"]));
 
     // When staff add a number again, the owner sees the time of the change.
-    estate.chair.import_roll(
-        &estate.community,
+    community.chair.import_roll(
+        &community.id,
         write_roll(101).replace(&phone_of(101), "13904319876").as_bytes(),
     );
     server.wait(61);
     let home =
-        get_home(&estate, &estate.pass_by_phone("3", 101, &name_of(101), "13904319876")).ok(200);
+        get_home(&community, &community.pass_by_phone("3", 101, &name_of(101), "13904319876")).ok(200);
     assert!(home["phone"] == "139****9876" && home["phone_changed_at"].is_string(), "{home}");
 }
 
 fn a_co_owners_phone_gives_no_access_to_the_other_owners_issues_or_claims(server: &Server) {
     let id_column = format!("{},", id_number(103));
-    let estate = Estate::with_roll(
+    let community = Community::with_roll(
         server,
         &write_roll(101).replace(&id_column, &format!("{id_column}{}", phone_of(103))),
     );
-    let pass = estate.pass_by_phone("3", 103, &name_of(103), &phone_of(103));
+    let pass = community.pass_by_phone("3", 103, &name_of(103), &phone_of(103));
 
     let claim = json!({
         "unit": to_unit(103),
@@ -208,49 +208,49 @@ fn a_co_owners_phone_gives_no_access_to_the_other_owners_issues_or_claims(server
         "basis": "certificate"
     });
     for (rest, body) in [("issues", json!({ "text": "楼道渗水" })), ("claims", claim)] {
-        let path = format!("/api/v1/public/communities/{}/{rest}", estate.community);
+        let path = format!("/api/v1/public/communities/{}/{rest}", community.id);
         server.request("POST", &path).header("Yepiao-Secret", &pass).json(&body).send().ok(201);
     }
 
     let count_own = |pass: &str| {
-        let home = get_home(&estate, pass).ok(200);
+        let home = get_home(&community, pass).ok(200);
         ["issues", "claims"].map(|part| home[part].as_array().unwrap().len())
     };
     assert_eq!(count_own(&pass), [1, 1]);
-    request_as_owner(server, "DELETE", &estate.community, "phone", &pass).ok(204);
-    assert_eq!(count_own(&estate.pass_by_phone("3", 102, &name_of(103), &phone_of(102))), [0, 0]);
+    request_as_owner(server, "DELETE", &community.id, "phone", &pass).ok(204);
+    assert_eq!(count_own(&community.pass_by_phone("3", 102, &name_of(103), &phone_of(102))), [0, 0]);
 }
 
 fn the_my_home_page_is_unchanged_after_opening_and_signing_petitions(server: &Server) {
-    let estate = petitions::Estate::new(server);
-    estate.chair.import_roll(&estate.community, petitions::roll("3", phone_of).as_bytes());
+    let community = petitions::Community::new(server);
+    community.chair.import_roll(&community.id, petitions::roll("3", phone_of).as_bytes());
     let passes = [101, 102]
-        .map(|room| sign_in(server, &estate.community, &petitions::owner(room), &phone_of(room)));
+        .map(|room| sign_in(server, &community.id, &petitions::owner(room), &phone_of(room)));
     let read_homes = || {
         passes
             .each_ref()
-            .map(|pass| request_as_owner(server, "GET", &estate.community, "home", pass).ok(200))
+            .map(|pass| request_as_owner(server, "GET", &community.id, "home", pass).ok(200))
     };
     let before = read_homes();
 
-    let petition = estate.open(
+    let petition = community.open(
         &petitions::owner(101),
         &phone_of(101),
         &json!({ "kind": "recall", "text": "账目不清" }),
     );
-    estate
+    community
         .signature(
             "PUT",
             &petition,
-            &estate.pass(&petition, &petitions::owner(102), &phone_of(102)),
+            &community.pass(&petition, &petitions::owner(102), &phone_of(102)),
         )
         .ok(200);
     assert_eq!(read_homes(), before);
 
     for room in [103, 104] {
-        estate.enter(&petition, &petitions::owner(room)).ok(200);
+        community.enter(&petition, &petitions::owner(room)).ok(200);
     }
-    estate.as_initiator("POST", &petition, "/hand-in").ok(204);
+    community.as_initiator("POST", &petition, "/hand-in").ok(204);
     assert_eq!(read_homes(), before);
 }
 

@@ -4,19 +4,19 @@
 use serde_json::{Value, json};
 
 use crate::governance::named_lists::{counted, id_number, merge};
-use crate::governance::petitions::{CHAIRS_PHONE, Estate, Opened, name_of, owner, phone_of, roll};
+use crate::governance::petitions::{CHAIRS_PHONE, Community, Opened, name_of, owner, phone_of, roll};
 use crate::stories;
 use crate::support::server::{Person, Server};
 use crate::support::wait::wait_for;
 
 const CO_OWNER: &str = "欧阳";
 
-fn open_recall(estate: &Estate<'_>) -> Opened {
-    estate.open(&owner(101), &phone_of(101), &json!({ "kind": "recall", "text": "罢免主任" }))
+fn open_recall(community: &Community<'_>) -> Opened {
+    community.open(&owner(101), &phone_of(101), &json!({ "kind": "recall", "text": "罢免主任" }))
 }
 
-fn import(estate: &Estate<'_>, file: &str) {
-    estate.chair.import_roll(&estate.community, file.as_bytes());
+fn import(community: &Community<'_>, file: &str) {
+    community.chair.import_roll(&community.id, file.as_bytes());
 }
 
 /// Builds the roll with the chair's phone number on one flat.
@@ -38,30 +38,30 @@ fn roll_with_a_couple() -> String {
     format!("{}{shared}{second_flat}", roll("3", phone_of))
 }
 
-fn hand_in(estate: &Estate<'_>, petition: &Opened) {
+fn hand_in(community: &Community<'_>, petition: &Opened) {
     for room in 102..=104 {
-        estate.enter(petition, &owner(room)).ok(200);
+        community.enter(petition, &owner(room)).ok(200);
     }
-    estate.as_initiator("POST", petition, "/hand-in").ok(204);
+    community.as_initiator("POST", petition, "/hand-in").ok(204);
 }
 
-fn read_as_supervisor(estate: &Estate<'_>, petition: &Opened) -> Value {
-    estate.supervisor.get(&estate.path(&format!("petitions/{}", petition.id))).ok(200)
+fn read_as_supervisor(community: &Community<'_>, petition: &Opened) -> Value {
+    community.supervisor.get(&community.path(&format!("petitions/{}", petition.id))).ok(200)
 }
 
-fn list_upcoming(estate: &Estate<'_>, person: &Person<'_>) -> Vec<Value> {
-    person.get(&estate.path("retention")).ok(200)["upcoming"].as_array().unwrap().clone()
+fn list_upcoming(community: &Community<'_>, person: &Person<'_>) -> Vec<Value> {
+    person.get(&community.path("retention")).ok(200)["upcoming"].as_array().unwrap().clone()
 }
 
 fn only_a_supervisor_changes_or_lifts_a_supervisors_retention_hold(server: &Server) {
-    let estate = Estate::new(server);
-    let chair = &estate.chair;
-    let supervisor = &estate.supervisor;
-    let hold = estate.path("retention/hold");
+    let community = Community::new(server);
+    let chair = &community.chair;
+    let supervisor = &community.supervisor;
+    let hold = community.path("retention/hold");
     let assert_chair_cannot_change_hold = || {
         chair.request("DELETE", &hold).send().problem(403, "supervisors_hold");
         chair.post(&hold, &json!({ "reason": "改成我的" })).problem(403, "supervisors_hold");
-        let shown = chair.get(&estate.path("retention")).ok(200);
+        let shown = chair.get(&community.path("retention")).ok(200);
         assert_eq!(
             json!([shown["hold"]["reason"], shown["hold"]["by_supervisor"]]),
             json!(["有投诉", true])
@@ -78,88 +78,88 @@ fn only_a_supervisor_changes_or_lifts_a_supervisors_retention_hold(server: &Serv
     chair
         .post(
             "/api/v1/invitations/join",
-            &json!({ "secret": estate.operator.invite(&estate.community, "supervisor") }),
+            &json!({ "secret": community.operator.invite(&community.id, "supervisor") }),
         )
         .ok(204);
     assert_chair_cannot_change_hold();
 }
 
 fn a_petition_is_erased_30_days_after_a_notice_that_only_supervisors_see(server: &Server) {
-    let mut estate = Estate::new(server);
-    import(&estate, &roll("3", phone_of));
-    let petition = open_recall(&estate);
+    let mut community = Community::new(server);
+    import(&community, &roll("3", phone_of));
+    let petition = open_recall(&community);
 
-    let hold = estate.path("retention/hold");
-    estate.chair.post(&hold, &json!({ "reason": "诉讼" })).ok(204);
-    estate.as_initiator("POST", &petition, "/abandon").ok(204);
-    estate.wait_days(100);
-    estate.chair.request("DELETE", &hold).send().ok(204);
+    let hold = community.path("retention/hold");
+    community.chair.post(&hold, &json!({ "reason": "诉讼" })).ok(204);
+    community.as_initiator("POST", &petition, "/abandon").ok(204);
+    community.wait_days(100);
+    community.chair.request("DELETE", &hold).send().ok(204);
 
-    assert_eq!(read_as_supervisor(&estate, &petition)["signatures"][0]["name"], name_of(101));
-    let upcoming = list_upcoming(&estate, &estate.supervisor);
+    assert_eq!(read_as_supervisor(&community, &petition)["signatures"][0]["name"], name_of(101));
+    let upcoming = list_upcoming(&community, &community.supervisor);
     assert_eq!((upcoming.len(), &upcoming[0]["of_petitions"]), (1, &json!(true)));
-    assert!(estate.supervisor.get("/api/v1/work").text.contains("\"erasures\""));
-    assert!(list_upcoming(&estate, &estate.chair).is_empty());
-    assert!(!estate.chair.get("/api/v1/work").text.contains("\"erasures\""));
+    assert!(community.supervisor.get("/api/v1/work").text.contains("\"erasures\""));
+    assert!(list_upcoming(&community, &community.chair).is_empty());
+    assert!(!community.chair.get("/api/v1/work").text.contains("\"erasures\""));
 
-    estate.wait_days(29);
-    read_as_supervisor(&estate, &petition);
+    community.wait_days(29);
+    read_as_supervisor(&community, &petition);
 
-    let log = estate.chair.get(&estate.path("audit?limit=200")).ok(200);
-    estate.wait_days(1);
+    let log = community.chair.get(&community.path("audit?limit=200")).ok(200);
+    community.wait_days(1);
     wait_for("the petition is erased", || {
-        server.get(&estate.public(&format!("petitions/{}", petition.id))).status == 404
+        server.get(&community.public(&format!("petitions/{}", petition.id))).status == 404
     });
-    assert!(list_upcoming(&estate, &estate.supervisor).is_empty());
-    assert_eq!(estate.chair.get(&estate.path("audit?limit=200")).ok(200), log);
+    assert!(list_upcoming(&community, &community.supervisor).is_empty());
+    assert_eq!(community.chair.get(&community.path("audit?limit=200")).ok(200), log);
 }
 
 fn a_retention_hold_does_not_prevent_owners_from_opening_petitions(server: &Server) {
-    let mut estate = Estate::new(server);
-    import(&estate, &roll("3", phone_of));
-    estate.chair.post(&estate.path("retention/hold"), &json!({ "reason": "诉讼" })).ok(204);
+    let mut community = Community::new(server);
+    import(&community, &roll("3", phone_of));
+    community.chair.post(&community.path("retention/hold"), &json!({ "reason": "诉讼" })).ok(204);
     for _ in 0..5 {
-        estate.as_initiator("POST", &open_recall(&estate), "/abandon").ok(204);
+        community.as_initiator("POST", &open_recall(&community), "/abandon").ok(204);
         server.wait(3600);
     }
 
-    estate.wait_days(30);
-    open_recall(&estate);
+    community.wait_days(30);
+    open_recall(&community);
 }
 
 fn a_petitions_version_of_the_roll_is_kept_as_long_as_the_petition(server: &Server) {
-    let mut estate = Estate::new(server);
-    import(&estate, &roll("3", phone_of));
-    let petition = open_recall(&estate);
-    import(&estate, &roll_with_a_couple());
-    estate.wait_days(170);
-    hand_in(&estate, &petition);
+    let mut community = Community::new(server);
+    import(&community, &roll("3", phone_of));
+    let petition = open_recall(&community);
+    import(&community, &roll_with_a_couple());
+    community.wait_days(170);
+    hand_in(&community, &petition);
 
     // The version was replaced more than three years ago.
-    estate.wait_days(3 * 366 - 170);
-    estate.chair.post(&estate.path("retention/hold"), &json!({ "reason": "诉讼" })).ok(204);
-    estate.chair.request("DELETE", &estate.path("retention/hold")).send().ok(204);
-    assert!(list_upcoming(&estate, &estate.chair).is_empty());
+    community.wait_days(3 * 366 - 170);
+    community.chair.post(&community.path("retention/hold"), &json!({ "reason": "诉讼" })).ok(204);
+    community.chair.request("DELETE", &community.path("retention/hold")).send().ok(204);
+    assert!(list_upcoming(&community, &community.chair).is_empty());
 
-    estate.wait_days(100);
-    let pass = estate.pass(&petition, &owner(103), &phone_of(103));
-    assert_eq!(estate.signature("GET", &petition, &pass).ok(200)["signed"], true);
+    community.wait_days(100);
+    let pass = community.pass(&petition, &owner(103), &phone_of(103));
+    assert_eq!(community.signature("GET", &petition, &pass).ok(200)["signed"], true);
 
-    estate.wait_days(70);
-    estate.announce_erasures();
-    let versions = estate.chair.get(&estate.path("roll/versions")).ok(200);
-    let first = estate
+    community.wait_days(70);
+    community.announce_erasures();
+    let versions = community.chair.get(&community.path("roll/versions")).ok(200);
+    let first = community
         .path(&format!("roll/versions/{}/voters", versions["items"][1]["id"].as_str().unwrap()));
-    wait_for("the version is erased", || estate.chair.get(&first).status == 410);
-    estate
+    wait_for("the version is erased", || community.chair.get(&first).status == 410);
+    community
         .supervisor
-        .get(&estate.path(&format!("petitions/{}", petition.id)))
+        .get(&community.path(&format!("petitions/{}", petition.id)))
         .problem(410, "erased");
 }
 
 /// Everything that the initiator can read, as one text.
-fn read_as_initiator(estate: &Estate<'_>, petition: &Opened) -> String {
-    let mut details = estate.as_initiator("GET", petition, "").ok(200);
+fn read_as_initiator(community: &Community<'_>, petition: &Opened) -> String {
+    let mut details = community.as_initiator("GET", petition, "").ok(200);
     // Random digits could look like a flat or an area.
     let signatures = details["signatures"].as_array_mut().unwrap();
     for signature in signatures {
@@ -167,14 +167,14 @@ fn read_as_initiator(estate: &Estate<'_>, petition: &Opened) -> String {
         signature["at"] = Value::Null;
     }
 
-    let table = estate.as_initiator("GET", petition, "/table").text;
+    let table = community.as_initiator("GET", petition, "/table").text;
     let rows = table.split_once("<tbody>").unwrap().1.split_once("</tbody>").unwrap().0;
     format!("{} {} {rows}", details["signatures"], details["csv"])
 }
 
 #[track_caller]
-fn assert_withheld(estate: &Estate<'_>, petition: &Opened) {
-    let seen = read_as_initiator(estate, petition);
+fn assert_withheld(community: &Community<'_>, petition: &Opened) {
+    let seen = read_as_initiator(community, petition);
     assert!(seen.contains(&name_of(102)), "{seen}");
     for secret in [CO_OWNER, "909", "12345", "123.45"] {
         assert!(!seen.contains(secret), "{secret}: {seen}");
@@ -182,154 +182,154 @@ fn assert_withheld(estate: &Estate<'_>, petition: &Opened) {
 
     // The total has only the initiator's own 250 m².
     assert_eq!(
-        estate.as_initiator("GET", petition, "").ok(200)["petition"]["signed"],
+        community.as_initiator("GET", petition, "").ok(200)["petition"]["signed"],
         counted(2, 25_000)
     );
-    assert!(!estate.as_initiator("GET", petition, "/table").text.contains("373.45"));
+    assert!(!community.as_initiator("GET", petition, "/table").text.contains("373.45"));
 }
 
 fn before_submission_the_initiator_sees_only_the_details_entered(server: &Server) {
-    let estate = Estate::new(server);
-    import(&estate, &roll_with_a_couple());
-    let petition = open_recall(&estate);
-    estate.enter(&petition, &owner(102)).ok(200);
-    assert_withheld(&estate, &petition);
-    assert_eq!(read_as_supervisor(&estate, &petition)["signatures"][1]["area"], 12_345);
+    let community = Community::new(server);
+    import(&community, &roll_with_a_couple());
+    let petition = open_recall(&community);
+    community.enter(&petition, &owner(102)).ok(200);
+    assert_withheld(&community, &petition);
+    assert_eq!(read_as_supervisor(&community, &petition)["signatures"][1]["area"], 12_345);
 
     // The details are also withheld for a signature by phone, and after the petition is abandoned.
-    let abandoned = open_recall(&estate);
-    estate
-        .signature("PUT", &abandoned, &estate.pass(&abandoned, &owner(102), &phone_of(102)))
+    let abandoned = open_recall(&community);
+    community
+        .signature("PUT", &abandoned, &community.pass(&abandoned, &owner(102), &phone_of(102)))
         .ok(200);
-    estate.as_initiator("POST", &abandoned, "/abandon").ok(204);
-    assert_withheld(&estate, &abandoned);
+    community.as_initiator("POST", &abandoned, "/abandon").ok(204);
+    assert_withheld(&community, &abandoned);
 
     for room in 103..=105 {
-        estate.enter(&petition, &owner(room)).ok(200);
+        community.enter(&petition, &owner(room)).ok(200);
     }
-    assert_eq!(estate.as_initiator("GET", &petition, "").ok(200)["petition"]["reached"], true);
+    assert_eq!(community.as_initiator("GET", &petition, "").ok(200)["petition"]["reached"], true);
 
-    estate.as_initiator("POST", &petition, "/hand-in").ok(204);
-    let seen = read_as_initiator(&estate, &petition);
+    community.as_initiator("POST", &petition, "/hand-in").ok(204);
+    let seen = read_as_initiator(&community, &petition);
     assert!(seen.contains(CO_OWNER) && seen.contains("123.45"), "{seen}");
 }
 
 fn submitting_a_petition_that_needs_no_support_reveals_nothing_of_the_roll(server: &Server) {
-    let mut estate = Estate::under(server, "national");
-    import(&estate, &roll_with_a_couple());
+    let mut community = Community::under(server, "national");
+    import(&community, &roll_with_a_couple());
     let first_meeting = json!({ "kind": "first_meeting" });
     for _ in 0..5 {
-        let petition = estate.open(&owner(101), &phone_of(101), &first_meeting);
-        estate.enter(&petition, &owner(102)).ok(200);
-        estate.as_initiator("POST", &petition, "/hand-in").ok(204);
-        assert_withheld(&estate, &petition);
-        assert!(read_as_supervisor(&estate, &petition)["csv"].as_str().unwrap().contains(CO_OWNER));
-        estate.wait_days(1);
+        let petition = community.open(&owner(101), &phone_of(101), &first_meeting);
+        community.enter(&petition, &owner(102)).ok(200);
+        community.as_initiator("POST", &petition, "/hand-in").ok(204);
+        assert_withheld(&community, &petition);
+        assert!(read_as_supervisor(&community, &petition)["csv"].as_str().unwrap().contains(CO_OWNER));
+        community.wait_days(1);
     }
 
     assert_eq!(
-        server.get(&estate.public("petitions")).ok(200)["items"][0]["signed"],
+        server.get(&community.public("petitions")).ok(200)["items"][0]["signed"],
         counted(2, 0)
     );
-    estate.try_open(&owner(101), &phone_of(101), &first_meeting).problem(409, "too_many_petitions");
+    community.try_open(&owner(101), &phone_of(101), &first_meeting).problem(409, "too_many_petitions");
 }
 
 fn an_initiator_can_try_only_a_limited_number_of_names(server: &Server) {
-    let mut estate = Estate::new(server);
-    import(&estate, &roll("3", phone_of));
-    let petition = open_recall(&estate);
+    let mut community = Community::new(server);
+    import(&community, &roll("3", phone_of));
+    let petition = open_recall(&community);
     let guess = merge(owner(102), &json!({ "name": "别人" }));
     for _ in 0..30 {
-        estate.enter(&petition, &guess).problem(422, "petitioner_unknown");
+        community.enter(&petition, &guess).problem(422, "petitioner_unknown");
     }
     for body in [&guess, &owner(102)] {
-        estate.enter(&petition, body).problem(409, "too_many_unknown_names");
+        community.enter(&petition, body).problem(409, "too_many_unknown_names");
     }
 
-    estate.wait_days(1);
-    estate.enter(&petition, &owner(102)).ok(200);
+    community.wait_days(1);
+    community.enter(&petition, &owner(102)).ok(200);
 }
 
 fn a_signature_withdrawn_from_a_changed_phone_number_can_be_reentered_and_is_flagged(
     server: &Server,
 ) {
-    let mut estate = Estate::new(server);
-    import(&estate, &roll("3", phone_of));
+    let mut community = Community::new(server);
+    import(&community, &roll("3", phone_of));
     // The owner of 103 changed numbers long ago. The chair then puts his own number on flat 102.
     let new_phone = "13904318888";
-    import(&estate, &roll("3", phone_of).replace(&phone_of(103), new_phone));
-    estate.wait_days(91);
-    import(&estate, &roll_with_chairs_phone(102).replace(&phone_of(103), new_phone));
+    import(&community, &roll("3", phone_of).replace(&phone_of(103), new_phone));
+    community.wait_days(91);
+    import(&community, &roll_with_chairs_phone(102).replace(&phone_of(103), new_phone));
 
-    let petition = open_recall(&estate);
+    let petition = open_recall(&community);
     let [chairs_pass, owners_pass] = [(102, CHAIRS_PHONE), (103, new_phone)]
-        .map(|(room, phone)| estate.pass(&petition, &owner(room), phone));
+        .map(|(room, phone)| community.pass(&petition, &owner(room), phone));
 
     for (room, pass) in [(102, &chairs_pass), (103, &owners_pass)] {
-        estate.enter(&petition, &owner(room)).ok(200);
-        assert_eq!(estate.signature("DELETE", &petition, pass).ok(200)["signed"], false);
+        community.enter(&petition, &owner(room)).ok(200);
+        assert_eq!(community.signature("DELETE", &petition, pass).ok(200)["signed"], false);
     }
 
     let doubtful =
-        estate.as_initiator("GET", &petition, "").ok(200)["doubtful_withdrawals"].clone();
+        community.as_initiator("GET", &petition, "").ok(200)["doubtful_withdrawals"].clone();
     assert_eq!(
         (doubtful.as_array().unwrap().len(), &doubtful[0]["name"]),
         (1, &json!(name_of(102)))
     );
 
-    estate.enter(&petition, &owner(103)).problem(409, "signer_withdrew");
-    assert_eq!(estate.enter(&petition, &owner(102)).ok(200)["is_new"], true);
-    estate.signature("DELETE", &petition, &chairs_pass).problem(409, "signature_entered_again");
+    community.enter(&petition, &owner(103)).problem(409, "signer_withdrew");
+    assert_eq!(community.enter(&petition, &owner(102)).ok(200)["is_new"], true);
+    community.signature("DELETE", &petition, &chairs_pass).problem(409, "signature_entered_again");
 
-    let read = read_as_supervisor(&estate, &petition);
+    let read = read_as_supervisor(&community, &petition);
     assert_eq!(
         (&read["petition"]["signers"], &read["signatures"][1]["entered_again"]),
         (&json!(2), &json!(true))
     );
     assert!(
-        estate
+        community
             .supervisor
-            .get(&estate.path(&format!("petitions/{}/table", petition.id)))
+            .get(&community.path(&format!("petitions/{}/table", petition.id)))
             .text
             .contains("（撤回后重新登记）")
     );
 
     // On another petition, the chair signs and withdraws repeatedly to reach the flat's response
     // limit.
-    let other = open_recall(&estate);
-    let pass = estate.pass(&other, &owner(102), CHAIRS_PHONE);
-    while estate.signature("PUT", &other, &pass).status == 200 {
+    let other = open_recall(&community);
+    let pass = community.pass(&other, &owner(102), CHAIRS_PHONE);
+    while community.signature("PUT", &other, &pass).status == 200 {
         assert_eq!(
-            read_as_supervisor(&estate, &other)["signatures"][1]["from_changed_number"],
+            read_as_supervisor(&community, &other)["signatures"][1]["from_changed_number"],
             true
         );
-        estate.signature("DELETE", &other, &pass).ok(200);
+        community.signature("DELETE", &other, &pass).ok(200);
     }
-    assert_eq!(estate.enter(&other, &owner(102)).ok(200)["is_new"], true);
+    assert_eq!(community.enter(&other, &owner(102)).ok(200)["is_new"], true);
 }
 
 fn a_withdrawal_counts_on_an_instance_whose_clock_is_behind(server: &Server) {
-    let estate = Estate::new(server);
-    import(&estate, &roll("3", phone_of));
-    let petition = open_recall(&estate);
-    let pass = estate.pass(&petition, &owner(102), &phone_of(102));
+    let community = Community::new(server);
+    import(&community, &roll("3", phone_of));
+    let petition = open_recall(&community);
+    let pass = community.pass(&petition, &owner(102), &phone_of(102));
 
     let behind = server.peer();
     behind.wait(u32::try_from(server.now().as_second() - behind.now().as_second()).unwrap());
     server.wait(60);
 
-    estate.signature("PUT", &petition, &pass).ok(200);
-    let path = estate.public(&format!("petitions/{}/signature", petition.id));
+    community.signature("PUT", &petition, &pass).ok(200);
+    let path = community.public(&format!("petitions/{}/signature", petition.id));
     assert_eq!(
         behind.request("DELETE", &path).header("Yepiao-Secret", &pass).send().ok(200)["signed"],
         false
     );
-    assert_eq!(estate.as_initiator("GET", &petition, "").ok(200)["petition"]["signers"], 1);
+    assert_eq!(community.as_initiator("GET", &petition, "").ok(200)["petition"]["signers"], 1);
 
     // A newly opened petition is also open on the instance with the slow clock.
-    let newer = open_recall(&estate);
+    let newer = open_recall(&community);
     assert_eq!(
-        behind.get(&estate.public(&format!("petitions/{}", newer.id))).ok(200)["state"],
+        behind.get(&community.public(&format!("petitions/{}", newer.id))).ok(200)["state"],
         "open"
     );
 }

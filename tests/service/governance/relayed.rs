@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
 use crate::governance::issues::{Raised, assign, leak};
-use crate::governance::named_lists::Estate;
+use crate::governance::named_lists::Community;
 use crate::governance::second_party::Working;
 use crate::governance::terms::day;
 use crate::stories;
@@ -13,10 +13,10 @@ use crate::voting::notices::{begun, filled, request_freeze};
 use crate::voting::polls::{Stage, matter};
 
 fn posts_on_behalf_of_another_body_show_the_authors_role(server: &Server) {
-    let estate = Estate::new(server);
+    let community = Community::new(server);
     let operator = server.operator();
     let [member, supervisor] =
-        ["member", "supervisor"].map(|role| operator.add_staff(&estate.community, role));
+        ["member", "supervisor"].map(|role| operator.add_staff(&community.id, role));
     let post = |signer: &str| {
         let entry = json!({
             "kind": "notice",
@@ -24,11 +24,11 @@ fn posts_on_behalf_of_another_body_show_the_authors_role(server: &Server) {
             "text": "联名无效。",
             "signer": signer
         });
-        member.post(&estate.path("board"), &entry).ok(201)
+        member.post(&community.path("board"), &entry).ok(201)
     };
 
     let forged = post("street_office");
-    let entry = estate.public(&format!("board/{}", forged["id"].as_str().unwrap()));
+    let entry = community.public(&format!("board/{}", forged["id"].as_str().unwrap()));
     for part in ["", "/print", "/frozen"] {
         assert!(
             server
@@ -42,7 +42,7 @@ fn posts_on_behalf_of_another_body_show_the_authors_role(server: &Server) {
         forged["digest"],
         Digest::of(&server.get(&format!("{entry}/frozen")).bytes).to_string()
     );
-    assert_eq!(server.get(&estate.public("board")).ok(200)["items"][0]["relayed_by"], "member");
+    assert_eq!(server.get(&community.public("board")).ok(200)["items"][0]["relayed_by"], "member");
 
     // Staff count as the preparatory group only until a committee exists.
     let marks = || {
@@ -60,10 +60,10 @@ fn posts_on_behalf_of_another_body_show_the_authors_role(server: &Server) {
         "seats": 5,
         "members": members
     });
-    estate.chair.post(&estate.path("terms"), &term).ok(201);
+    community.chair.post(&community.path("terms"), &term).ok(201);
     assert_eq!(marks(), json!([null, "member", "member"]));
 
-    let issue = Raised::new(server, &estate.community, &leak());
+    let issue = Raised::new(server, &community.id, &leak());
     assign(&member, &issue, "residents_committee").ok(200);
     for person in [&member, &supervisor] {
         for party in ["residents_committee", "party_branch", "owners_committee", "property_company"]
@@ -88,22 +88,22 @@ fn posts_on_behalf_of_another_body_show_the_authors_role(server: &Server) {
 }
 
 fn a_consultation_published_for_another_body_and_its_result_are_marked_as_relayed(server: &Server) {
-    let estate = Estate::new(server);
+    let community = Community::new(server);
     let questions = json!([{ "text": "换物业吗？", "options": ["换", "不换"] }]);
-    let list = estate.draft(&json!({
+    let list = community.draft(&json!({
         "purpose": "opinion",
         "title": "街道调查",
         "convener": "street_office",
         "questions": questions
     }));
-    estate.step(&list, "publish").ok(200);
-    assert_eq!(server.get(&estate.public(&list)).ok(200)["relayed_by"], "chair");
+    community.step(&list, "publish").ok(200);
+    assert_eq!(server.get(&community.public(&list)).ok(200)["relayed_by"], "chair");
 
-    estate.step(&list, "close").ok(200);
-    let result = server.get(&estate.public("board")).ok(200)["items"][0].clone();
+    community.step(&list, "close").ok(200);
+    let result = server.get(&community.public("board")).ok(200)["items"][0].clone();
     assert_eq!(result["relayed_by"], "chair");
     let sheet =
-        server.get(&estate.public(&format!("board/{}/print", result["id"].as_str().unwrap()))).text;
+        server.get(&community.public(&format!("board/{}/print", result["id"].as_str().unwrap()))).text;
     assert!(sheet.contains("街道办事处［小区工作人员（负责人）代录］"), "{sheet}");
 }
 
@@ -149,12 +149,12 @@ fn a_poll_notice_signed_as_an_authority_is_marked_as_relayed(server: &Server) {
 
 fn a_poll_signed_on_behalf_of_another_group_shows_the_authors_role(server: &Server) {
     let working = Working::new(server, 900);
-    let Working { director, member, roll, estate, .. } = &working;
+    let Working { director, member, roll, community, .. } = &working;
     let create = |convener: &str| {
         let body =
             json!({ "title": "临时会议", "convener": convener, "items": [matter("是否续聘")] });
-        let poll = director.post(&format!("{}/polls", estate.path), &body).ok(201);
-        format!("{}/polls/{}", estate.path, poll["id"].as_str().unwrap())
+        let poll = director.post(&format!("{}/polls", community.path), &body).ok(201);
+        format!("{}/polls/{}", community.path, poll["id"].as_str().unwrap())
     };
 
     let publish = |poll: &str| {
@@ -200,12 +200,12 @@ fn a_poll_signed_on_behalf_of_another_group_shows_the_authors_role(server: &Serv
 }
 
 fn a_relayed_notice_names_the_subdistrict_office_and_omits_the_seal_box(server: &Server) {
-    let estate = Estate::new(server);
+    let community = Community::new(server);
     let operator = server.operator();
     let office =
         operator.post("/api/v1/offices", &json!({ "kind": "street", "name": "湖滨街道" })).ok(201);
     operator
-        .request("PUT", &estate.path("office"))
+        .request("PUT", &community.path("office"))
         .json(&json!({ "office": office["id"] }))
         .send()
         .ok(204);
@@ -217,8 +217,8 @@ fn a_relayed_notice_names_the_subdistrict_office_and_omits_the_seal_box(server: 
             "text": "春节期间禁止燃放。",
             "signer": signer
         });
-        let entry = estate.chair.post(&estate.path("board"), &notice).ok(201);
-        server.get(&estate.public(&format!("board/{}/print", entry["id"].as_str().unwrap()))).text
+        let entry = community.chair.post(&community.path("board"), &notice).ok(201);
+        server.get(&community.public(&format!("board/{}/print", entry["id"].as_str().unwrap()))).text
     };
 
     let relayed = print("street_office");
@@ -227,7 +227,7 @@ fn a_relayed_notice_names_the_subdistrict_office_and_omits_the_seal_box(server: 
             && !relayed.contains("盖章处"),
         "{relayed}"
     );
-    assert_eq!(server.get(&estate.public("board")).ok(200)["items"][0]["signer"], "湖滨街道办事处");
+    assert_eq!(server.get(&community.public("board")).ok(200)["items"][0]["signer"], "湖滨街道办事处");
     assert!(print("owners_committee").contains("盖章处"));
 }
 
@@ -242,7 +242,7 @@ fn caretakers_and_expired_committees_are_marked_when_posting_for_each_other(serv
                 "text": "下月换届。",
                 "signer": signer
             });
-            person.post(&format!("{}/board", working.estate.path), &notice).ok(201)["relayed_by"]
+            person.post(&format!("{}/board", working.community.path), &notice).ok(201)["relayed_by"]
                 .take()
         }))
     };
@@ -254,7 +254,7 @@ fn caretakers_and_expired_committees_are_marked_when_posting_for_each_other(serv
 fn a_relayed_entry_identifies_the_chair_and_the_committee_can_undo_her_take_down(server: &Server) {
     let working = Working::new(server, 100);
     let director = &working.director;
-    let board = format!("{}/board", working.estate.path);
+    let board = format!("{}/board", working.community.path);
     let notice = json!({
         "kind": "notice",
         "title": "换届",
@@ -271,7 +271,7 @@ fn a_relayed_entry_identifies_the_chair_and_the_committee_can_undo_her_take_down
     director.post(&format!("{board}/{id}/take-down"), &json!({ "only_files": false })).ok(200);
     let mark = director.get(&format!("{board}/{id}")).ok(200)["taken_down"].take();
     assert_eq!(mark["by"], "director");
-    let undo = format!("{}/take-downs/{}/undo", working.estate.path, mark["id"].as_str().unwrap());
+    let undo = format!("{}/take-downs/{}/undo", working.community.path, mark["id"].as_str().unwrap());
     working.member.request("POST", &undo).send().ok(204);
 }
 

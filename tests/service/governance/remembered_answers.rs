@@ -3,22 +3,22 @@
 
 use serde_json::{Value, json};
 
-use crate::governance::named_lists::{Estate, name_of, phone_of};
+use crate::governance::named_lists::{Community, name_of, phone_of};
 use crate::stories;
 use crate::support::owner::Browser;
 use crate::support::server::Server;
 
-fn publish(estate: &Estate<'_>, body: &Value) -> String {
-    let list = estate.draft(body);
-    estate.step(&list, "publish").ok(200);
+fn publish(community: &Community<'_>, body: &Value) -> String {
+    let list = community.draft(body);
+    community.step(&list, "publish").ok(200);
     list
 }
 
-fn publish_lift(estate: &Estate<'_>) -> String {
+fn publish_lift(community: &Community<'_>) -> String {
     let extent = json!([{ "building": "3" }]);
     let convener = "residents_committee";
     publish(
-        estate,
+        community,
         &json!({
             "purpose": "signed_vote",
             "title": "加装电梯",
@@ -37,67 +37,67 @@ fn flat(room: u32) -> Value {
 fn a_remembered_owner_needs_a_code_for_recorded_votes_but_not_for_surveys_or_comments(
     server: &Server,
 ) {
-    let mut estate = Estate::new(server);
-    let vote = publish_lift(&estate);
-    estate.wait_days(27);
+    let mut community = Community::new(server);
+    let vote = publish_lift(&community);
+    community.wait_days(27);
     let questions = json!([{ "text": "建在哪里？", "options": ["北门", "地库"] }]);
     let survey = publish(
-        &estate,
+        &community,
         &json!({ "purpose": "opinion", "title": "充电棚", "questions": questions }),
     );
     let draft = publish(
-        &estate,
+        &community,
         &json!({ "purpose": "comments", "title": "停车办法", "text": "先到先停。" }),
     );
 
-    let browser = Browser::new(server, &estate.community);
+    let browser = Browser::new(server, &community.id);
     let with_code = browser.sign_in(&flat(201), &name_of(201), &phone_of(201));
     let remembered = browser.resume();
 
     let first = json!({ "answers": [0] });
-    assert_eq!(estate.answer(&survey, &with_code, &first).ok(200)["line"]["marks"], json!([]));
+    assert_eq!(community.answer(&survey, &with_code, &first).ok(200)["line"]["marks"], json!([]));
     assert_eq!(
-        estate.answer(&survey, &remembered, &json!({ "answers": [1] })).ok(200)["line"]["marks"],
+        community.answer(&survey, &remembered, &json!({ "answers": [1] })).ok(200)["line"]["marks"],
         json!(["remembered"])
     );
-    estate.answer(&draft, &remembered, &json!({ "comment": { "text": "车位太少" } })).ok(200);
-    assert_eq!(estate.read(&draft, "lines")["items"][0]["marks"], json!(["remembered"]));
+    community.answer(&draft, &remembered, &json!({ "comment": { "text": "车位太少" } })).ok(200);
+    assert_eq!(community.read(&draft, "lines")["items"][0]["marks"], json!(["remembered"]));
 
-    estate.step(&survey, "close").ok(200);
+    community.step(&survey, "close").ok(200);
     assert!(
-        estate
+        community
             .chair
-            .get(&estate.path(&format!("{survey}/sheets/table")))
+            .get(&community.path(&format!("{survey}/sheets/table")))
             .text
             .contains("未另收验证码")
     );
 
-    estate.answer(&vote, &remembered, &first).problem(403, "owner_code_needed");
-    estate.answer(&vote, &with_code, &first).ok(200);
-    estate.own(&vote, &remembered).problem(403, "owner_code_needed");
-    estate
+    community.answer(&vote, &remembered, &first).problem(403, "owner_code_needed");
+    community.answer(&vote, &with_code, &first).ok(200);
+    community.own(&vote, &remembered).problem(403, "owner_code_needed");
+    community
         .answer(&vote, &remembered, &json!({ "withdraw": true }))
         .problem(403, "owner_code_needed");
 }
 
 fn an_owner_sees_the_cost_share_of_their_own_flat(server: &Server) {
-    let estate = Estate::new(server);
-    let vote = publish_lift(&estate);
-    let passes = [101, 201, 601].map(|room| estate.pass("3", room, room));
+    let community = Community::new(server);
+    let vote = publish_lift(&community);
+    let passes = [101, 201, 601].map(|room| community.pass("3", room, room));
     let list_shares = || {
         passes
             .iter()
-            .map(|pass| estate.own(&vote, pass).ok(200)["share"].take())
+            .map(|pass| community.own(&vote, pass).ok(200)["share"].take())
             .collect::<Vec<_>>()
     };
     assert_eq!(list_shares(), [Value::Null, Value::Null, Value::Null]);
 
     let payers =
         json!([{ "unit": flat(201), "weight": 100 }, { "unit": flat(601), "weight": 300 }]);
-    estate
+    community
         .chair
         .post(
-            &estate.path(&format!("{vote}/shares")),
+            &community.path(&format!("{vote}/shares")),
             &json!({ "amount": 1_000, "payers": payers }),
         )
         .ok(200);
@@ -106,10 +106,10 @@ fn an_owner_sees_the_cost_share_of_their_own_flat(server: &Server) {
     // Saving the shares again invalidates the cache.
     let payers =
         json!([{ "unit": flat(101), "weight": 100 }, { "unit": flat(601), "weight": 100 }]);
-    estate
+    community
         .chair
         .post(
-            &estate.path(&format!("{vote}/shares")),
+            &community.path(&format!("{vote}/shares")),
             &json!({ "amount": 1_000, "payers": payers }),
         )
         .ok(200);

@@ -10,7 +10,7 @@ use crate::support::server::Server;
 
 /// Drafts a meeting `days` days from today and returns its path.
 fn draft(working: &Working<'_>, days: i64) -> String {
-    let meetings = format!("{}/meetings", working.estate.path);
+    let meetings = format!("{}/meetings", working.community.path);
     let made = working.director.post(&meetings, &plan(&json!(day(working.server, days)))).ok(201);
     format!("{meetings}/{}", made["id"].as_str().unwrap())
 }
@@ -27,10 +27,10 @@ fn a_backdated_departure_does_not_give_a_past_meeting_a_quorum(server: &Server) 
     for name in ["赵六", "孙七"] {
         let resigned = json!({
             "kind": "resigned",
-            "member": working.estate.id(name),
+            "member": working.community.member_id(name),
             "day": day(server, -10)
         });
-        director.post(&format!("{}/events", working.estate.term), &resigned).ok(201);
+        director.post(&format!("{}/events", working.community.term), &resigned).ok(201);
     }
 
     // The person entering the minutes can see why these two members are still listed.
@@ -50,11 +50,11 @@ fn a_backdated_departure_does_not_give_a_past_meeting_a_quorum(server: &Server) 
     // The minutes and their notice explain this too.
     let minutes = director.get(&format!("{meeting}/minutes")).text;
     step(director, &meeting, "notice").ok(200);
-    let board = director.get(&format!("{}/board", working.estate.path)).ok(200);
+    let board = director.get(&format!("{}/board", working.community.path)).ok(200);
     let notice = director
         .get(&format!(
             "{}/board/{}/print",
-            working.estate.path,
+            working.community.path,
             board["items"][0]["id"].as_str().unwrap()
         ))
         .text;
@@ -74,11 +74,11 @@ fn a_backdated_departure_does_not_change_signed_minutes(server: &Server) {
     assert_eq!(signed.matches("缺席").count(), 2, "{signed}");
 
     let resigned =
-        json!({ "kind": "resigned", "member": working.estate.id("孙七"), "day": day(server, -10) });
-    director.post(&format!("{}/events", working.estate.term), &resigned).ok(201);
+        json!({ "kind": "resigned", "member": working.community.member_id("孙七"), "day": day(server, -10) });
+    director.post(&format!("{}/events", working.community.term), &resigned).ok(201);
     assert_eq!(print(), signed);
 
-    let board = format!("{}/board", working.estate.path);
+    let board = format!("{}/board", working.community.path);
     let departure = director.get(&board).ok(200)["items"][0]["id"].take();
     assert!(
         director
@@ -93,27 +93,27 @@ fn a_backdated_departure_does_not_change_signed_minutes(server: &Server) {
 
 fn editing_the_term_dates_or_members_does_not_change_past_meetings(server: &Server) {
     let mut working = Working::new(server, 900);
-    let community = working.estate.community.clone();
+    let community = working.community.id.clone();
     let count = |working: &Working<'_>, meeting: &str| {
         working.director.get(meeting).ok(200)["members"].as_array().unwrap().len()
     };
 
     let earlier = draft(&working, -3);
-    working.estate.record(&working.director, "resigned", "孙七").ok(201);
+    working.community.record(&working.director, "resigned", "孙七").ok(201);
     set(&working.director, &community, "starts_on", json!(day(server, 0))).ok(200);
     assert_eq!(count(&working, &earlier), 5);
 
     working
         .director
-        .post(&format!("{}/members", working.estate.term), &json!({ "name": "冯十" }))
+        .post(&format!("{}/members", working.community.term), &json!({ "name": "冯十" }))
         .ok(202);
-    decide(&working.supervisor, &working.estate.path, "confirm").ok(204);
+    decide(&working.supervisor, &working.community.path, "confirm").ok(204);
     let later = draft(&working, 0);
 
     working.wait(1);
     let seating = format!(
         "{}/events/{}",
-        working.estate.term,
+        working.community.term,
         working.term()["events"][1]["id"].as_str().unwrap()
     );
     working.director.request("DELETE", &seating).send().ok(204);
@@ -148,7 +148,7 @@ fn a_resolution_on_a_matter_reserved_for_owners_is_posted_as_a_motion(server: &S
     scan(director, &meeting).ok(201);
     let posted = step(director, &meeting, "notice").ok(200);
     let notice =
-        working.estate.public(&format!("board/{}", posted["notice_entry"].as_str().unwrap()));
+        working.community.public(&format!("board/{}", posted["notice_entry"].as_str().unwrap()));
     for expected in [
         "聘用安和物业\\n表决结果：5 人同意，提请业主大会表决。这是业主共同决定的事项",
         "修屋顶\\n表决结果：5 人同意，通过。提示：从文字看",

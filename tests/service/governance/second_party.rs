@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use super::terms::{Estate, SEVEN, current, day, file, names};
+use super::terms::{Community, SEVEN, current, day, file, names};
 use crate::accounts::offices;
 use crate::stories;
 use crate::support::server::{Answer, PASSWORD, Person, Server, secret};
@@ -12,7 +12,7 @@ use crate::voting::opening::DAY;
 /// A committee of five, in office since last year. Its director and one member have staff accounts.
 pub(super) struct Working<'s> {
     pub(super) server: &'s Server,
-    pub(super) estate: Estate<'s>,
+    pub(super) community: Community<'s>,
     pub(super) operator: Person<'s>,
     pub(super) director: Person<'s>,
     pub(super) member: Person<'s>,
@@ -26,15 +26,15 @@ impl<'s> Working<'s> {
     /// `days_left` days to run.
     pub(super) fn new(server: &'s Server, days_left: i64) -> Self {
         let operator = server.operator();
-        let community = operator.create_community("湖光小区");
-        let leader = operator.add_staff(&community, "chair");
-        let supervisor = operator.add_staff(&community, "supervisor");
-        let roll = leader.import_roll(&community, file(&[]).as_bytes())["id"].clone();
-        let estate = Estate::new(server, &leader, &community, &SEVEN[..5], &[], days_left + 1);
+        let community_id = operator.create_community("湖光小区");
+        let leader = operator.add_staff(&community_id, "chair");
+        let supervisor = operator.add_staff(&community_id, "supervisor");
+        let roll = leader.import_roll(&community_id, file(&[]).as_bytes())["id"].clone();
+        let community = Community::new(server, &leader, &community_id, &SEVEN[..5], &[], days_left + 1);
         let [director, member] =
-            ["张三", "李四"].map(|name| server.accept_invitation(&estate.invite(&leader, name)));
-        estate.hand_over(&director).ok(204);
-        let mut working = Self { server, estate, operator, director, member, supervisor, roll };
+            ["张三", "李四"].map(|name| server.accept_invitation(&community.invite(&leader, name)));
+        community.hand_over(&director).ok(204);
+        let mut working = Self { server, community, operator, director, member, supervisor, roll };
         working.wait(1);
         working
     }
@@ -50,25 +50,25 @@ impl<'s> Working<'s> {
     }
 
     pub(super) fn term(&self) -> Value {
-        current(&self.supervisor, &self.estate.community)
+        current(&self.supervisor, &self.community.id)
     }
 
     fn enter(&self, by: &Person<'_>, starts_in: i64, ends_in: i64) -> Answer {
-        enter(self.server, by, &self.estate.path, starts_in, ends_in)
+        enter(self.server, by, &self.community.path, starts_in, ends_in)
     }
 
     /// Changes one of the current term's settings.
     fn set(&self, by: &Person<'_>, field: &str, value: Value) -> Answer {
-        set(by, &self.estate.community, field, value)
+        set(by, &self.community.id, field, value)
     }
 
     /// Confirms or rejects the newest proposal.
     fn decide(&self, by: &Person<'_>, verb: &str) -> Answer {
-        decide(by, &self.estate.path, verb)
+        decide(by, &self.community.path, verb)
     }
 
     pub(super) fn invite_caretaker(&self) -> Answer {
-        self.supervisor.post(&format!("{}/invitations", self.estate.term), &json!({}))
+        self.supervisor.post(&format!("{}/invitations", self.community.term), &json!({}))
     }
 
     pub(super) fn bring_caretaker(&self) -> Person<'s> {
@@ -77,7 +77,7 @@ impl<'s> Working<'s> {
     }
 }
 
-fn enter(server: &Server, by: &Person<'_>, estate: &str, starts_in: i64, ends_in: i64) -> Answer {
+fn enter(server: &Server, by: &Person<'_>, community: &str, starts_in: i64, ends_in: i64) -> Answer {
     let members =
         json!([{ "name": "冯十", "office": "director" }, { "name": "褚林" }, { "name": "钱八" }]);
     let term = json!({
@@ -86,7 +86,7 @@ fn enter(server: &Server, by: &Person<'_>, estate: &str, starts_in: i64, ends_in
         "seats": 3,
         "members": members
     });
-    by.post(&format!("{estate}/terms"), &term)
+    by.post(&format!("{community}/terms"), &term)
 }
 
 pub(super) fn set(by: &Person<'_>, community: &str, field: &str, value: Value) -> Answer {
@@ -101,15 +101,15 @@ pub(super) fn set(by: &Person<'_>, community: &str, field: &str, value: Value) -
     by.put(&path, &format!("\"{}\"", term["version"]), &body)
 }
 
-fn proposals(reader: &Person<'_>, estate: &str) -> Vec<Value> {
-    reader.get(&format!("{estate}/term-proposals")).ok(200)["proposals"].as_array().unwrap().clone()
+fn proposals(reader: &Person<'_>, community: &str) -> Vec<Value> {
+    reader.get(&format!("{community}/term-proposals")).ok(200)["proposals"].as_array().unwrap().clone()
 }
 
-pub(super) fn decide(by: &Person<'_>, estate: &str, verb: &str) -> Answer {
-    let newest = proposals(by, estate).pop().unwrap();
+pub(super) fn decide(by: &Person<'_>, community: &str, verb: &str) -> Answer {
+    let newest = proposals(by, community).pop().unwrap();
     by.request(
         "POST",
-        &format!("{estate}/term-proposals/{}/{verb}", newest["id"].as_str().unwrap()),
+        &format!("{community}/term-proposals/{}/{verb}", newest["id"].as_str().unwrap()),
     )
     .send()
 }
@@ -122,27 +122,27 @@ fn a_term_entered_by_the_subdistrict_office_needs_the_chairs_or_operators_approv
     server: &Server,
 ) {
     let working = Working::new(server, 900);
-    let Working { estate, operator, director, member, .. } = &working;
+    let Working { community, operator, director, member, .. } = &working;
     let street = offices::create(operator, "street", "湖滨街道", None);
-    offices::assign(operator, &estate.community, &street);
+    offices::assign(operator, &community.id, &street);
     let clerk = server.accept_invitation(&offices::invite(operator, &street));
 
-    assert_eq!(working.enter(&clerk, 0, 1000).ok(202)["id"], estate.first["id"]);
+    assert_eq!(working.enter(&clerk, 0, 1000).ok(202)["id"], community.first["id"]);
     assert!(
-        !estate.public("terms/current").contains("冯十")
-            && !estate.public("board").contains("冯十")
+        !community.public("terms/current").contains("冯十")
+            && !community.public("board").contains("冯十")
     );
     assert_eq!(
         [director, operator, member, &clerk, &working.supervisor].map(has_approval_task),
         [true, true, false, false, false]
     );
-    assert!(proposals(operator, &estate.path)[0]["text"].as_str().unwrap().contains("主任：冯十"));
+    assert!(proposals(operator, &community.path)[0]["text"].as_str().unwrap().contains("主任：冯十"));
 
     working.decide(&clerk, "confirm").problem(403, "not_second_party");
     working.decide(&working.supervisor, "confirm").problem(403, "not_second_party");
     working.decide(member, "confirm").problem(403, "forbidden");
     working.decide(director, "reject").ok(204);
-    assert!(!has_approval_task(director) && working.term()["id"] == estate.first["id"]);
+    assert!(!has_approval_task(director) && working.term()["id"] == community.first["id"]);
 
     // A confirmed term cannot be "corrected" without another approval.
     working.enter(&clerk, 0, 1000).ok(202);
@@ -156,32 +156,32 @@ fn a_term_entered_by_the_subdistrict_office_needs_the_chairs_or_operators_approv
     working.set(&clerk, "ends_on", json!(day(server, 1))).ok(202);
 
     // The handover needs no further approval.
-    let term = format!("{}/terms/{}", estate.path, next["id"].as_str().unwrap());
+    let term = format!("{}/terms/{}", community.path, next["id"].as_str().unwrap());
     let link = clerk
         .post(&format!("{term}/invitations"), &json!({ "member": next["members"][0]["id"] }))
         .ok(201);
     let successor = server.accept_invitation(&secret(link["link"].as_str().unwrap()));
     clerk.request("POST", &format!("{term}/hand-over")).send().ok(204);
     assert_eq!(
-        [director, member, &successor].map(|person| estate.has_access(person)),
+        [director, member, &successor].map(|person| community.has_access(person)),
         [false, false, true]
     );
 }
 
 fn the_subdistrict_office_cannot_dismantle_a_committee_step_by_step(server: &Server) {
     let mut working = Working::new(server, 900);
-    let Working { estate, director, member, supervisor, .. } = &working;
-    estate.record(supervisor, "resigned", "张三").ok(202);
+    let Working { community, director, member, supervisor, .. } = &working;
+    community.record(supervisor, "resigned", "张三").ok(202);
     working.set(supervisor, "ends_on", json!(day(server, -1))).ok(202);
-    let seat = format!("{}/members/{}", estate.term, estate.id("王小明").as_str().unwrap());
+    let seat = format!("{}/members/{}", community.term, community.member_id("王小明").as_str().unwrap());
     supervisor.request("PUT", &seat).json(&json!({ "name": "冯十" })).send().ok(202);
 
     // Resignations need no approval unless they would dissolve the committee.
     for name in ["赵六", "孙七"] {
-        estate.record(supervisor, "resigned", name).ok(201);
+        community.record(supervisor, "resigned", name).ok(201);
     }
-    estate.record(supervisor, "resigned", "王小明").ok(202);
-    supervisor.post(&format!("{}/members", estate.term), &json!({ "name": "褚林" })).ok(202);
+    community.record(supervisor, "resigned", "王小明").ok(202);
+    supervisor.post(&format!("{}/members", community.term), &json!({ "name": "褚林" })).ok(202);
     assert_eq!(names(&working.term(), "sitting"), ["张三", "李四", "王小明"]);
     working.invite_caretaker().problem(403, "no_caretaker_needed");
 
@@ -189,25 +189,25 @@ fn the_subdistrict_office_cannot_dismantle_a_committee_step_by_step(server: &Ser
     assert_eq!(names(&working.term(), "sitting"), ["张三", "李四", "王小明", "褚林"]);
 
     // A caretaker has the chair role but counts as part of the subdistrict office.
-    estate.begin(member, &json!({ "purpose": "renewal" })).ok(201);
+    community.begin(member, &json!({ "purpose": "renewal" })).ok(201);
     let caretaker = working.bring_caretaker();
     working.decide(&caretaker, "confirm").problem(403, "not_second_party");
     working.enter(&caretaker, 0, 1000).ok(202);
     working.decide(supervisor, "confirm").problem(403, "not_second_party");
 
-    working.set(&caretaker, "director", estate.id("王小明")).ok(202);
-    let directors_seat = format!("{}/members/{}", estate.term, estate.id("张三").as_str().unwrap());
+    working.set(&caretaker, "director", community.member_id("王小明")).ok(202);
+    let directors_seat = format!("{}/members/{}", community.term, community.member_id("张三").as_str().unwrap());
     caretaker
         .request("PUT", &directors_seat)
         .json(&json!({ "name": "张三", "account": caretaker.id }))
         .send()
         .ok(202);
-    let invitations = format!("{}/invitations", estate.term);
+    let invitations = format!("{}/invitations", community.term);
     caretaker
-        .post(&invitations, &json!({ "member": estate.id("张三") }))
+        .post(&invitations, &json!({ "member": community.member_id("张三") }))
         .problem(403, "chair_invites");
 
-    let colleague = format!("{}/staff/{}", estate.path, member.id);
+    let colleague = format!("{}/staff/{}", community.path, member.id);
     caretaker
         .request("DELETE", &format!("{colleague}/roles/member"))
         .header("If-Match", "\"1\"")
@@ -217,34 +217,34 @@ fn the_subdistrict_office_cannot_dismantle_a_committee_step_by_step(server: &Ser
     assert_eq!(working.term()["members"][0]["account"], json!(director.id));
 
     working.wait(31);
-    assert!(proposals(&working.director, &working.estate.path).is_empty());
+    assert!(proposals(&working.director, &working.community.path).is_empty());
 }
 
 fn a_supervisor_cannot_replace_a_chair_whose_account_is_not_linked_to_a_seat(server: &Server) {
     let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
-    let supervisor = operator.add_staff(&community, "supervisor");
-    let helper = chair.add_staff(&community, "member");
-    let estate = Estate::new(server, &chair, &community, &SEVEN[..5], &[], 900);
+    let community_id = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community_id, "chair");
+    let supervisor = operator.add_staff(&community_id, "supervisor");
+    let helper = chair.add_staff(&community_id, "member");
+    let community = Community::new(server, &chair, &community_id, &SEVEN[..5], &[], 900);
 
     supervisor
-        .post(&format!("{}/invitations", estate.term), &json!({ "member": estate.id("张三") }))
+        .post(&format!("{}/invitations", community.term), &json!({ "member": community.member_id("张三") }))
         .problem(403, "chair_invites");
 
-    let seat = format!("{}/members/{}", estate.term, estate.id("张三").as_str().unwrap());
+    let seat = format!("{}/members/{}", community.term, community.member_id("张三").as_str().unwrap());
     let link = |to: &Person<'_>| {
         supervisor.request("PUT", &seat).json(&json!({ "name": "张三", "account": to.id })).send()
     };
     link(&helper).ok(202);
-    set(&supervisor, &community, "director", estate.id("李四")).ok(202);
-    estate.hand_over(&supervisor).problem(409, "no_successor");
+    set(&supervisor, &community_id, "director", community.member_id("李四")).ok(202);
+    community.hand_over(&supervisor).problem(409, "no_successor");
     link(&chair).ok(200);
 }
 
 fn extending_a_term_needs_a_supervisors_approval(server: &Server) {
     let mut working = Working::new(server, 1);
-    let overview = offices::supervise(server, &working.estate.community);
+    let overview = offices::supervise(server, &working.community.id);
     working.set(&working.director, "ends_on", json!(day(server, 900))).ok(202);
     working.decide(&working.director, "reject").ok(204);
 
@@ -258,7 +258,7 @@ fn extending_a_term_needs_a_supervisors_approval(server: &Server) {
     working.decide(&working.operator, "confirm").problem(403, "not_second_party");
 
     // Holding a second role does not let anyone approve their own proposal.
-    let link = working.operator.invite(&working.estate.community, "supervisor");
+    let link = working.operator.invite(&working.community.id, "supervisor");
     let joined = working.director.post("/api/v1/invitations/join", &json!({ "secret": link }));
     assert!(joined.status < 300, "{}", joined.text);
     working.decide(&working.director, "confirm").problem(403, "not_second_party");
@@ -270,47 +270,47 @@ fn extending_a_term_needs_a_supervisors_approval(server: &Server) {
         (&working.term()["number"], &working.term()["has_ended"]),
         (&json!(2), &json!(false))
     );
-    assert!(working.estate.public("terms/current").contains("\"unconfirmed\":false"));
+    assert!(working.community.public("terms/current").contains("\"unconfirmed\":false"));
 }
 
 fn without_a_supervisor_a_term_takes_effect_and_is_marked_unconfirmed(server: &Server) {
     let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
-    let estate = Estate::new(server, &chair, &community, &SEVEN[..5], &[], 1);
-    assert!(estate.public("terms/current").contains("\"unconfirmed\":false"));
+    let community_id = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community_id, "chair");
+    let community = Community::new(server, &chair, &community_id, &SEVEN[..5], &[], 1);
+    assert!(community.public("terms/current").contains("\"unconfirmed\":false"));
 
-    let next = enter(server, &chair, &estate.path, 1, 1800).ok(201);
-    assert!(estate.public("terms/current").contains("\"unconfirmed\":true"));
+    let next = enter(server, &chair, &community.path, 1, 1800).ok(201);
+    assert!(community.public("terms/current").contains("\"unconfirmed\":true"));
     assert!(
-        estate
+        community
             .public(&format!("board/{}", next["notice"].as_str().unwrap()))
             .contains("未经街道确认")
     );
 
     // Entering the term again does not remove the unconfirmed mark.
-    assert_eq!(enter(server, &chair, &estate.path, 0, 1800).ok(201)["unconfirmed"], true);
+    assert_eq!(enter(server, &chair, &community.path, 0, 1800).ok(201)["unconfirmed"], true);
 
-    decide(&chair, &estate.path, "reject").problem(403, "not_second_party");
-    decide(&operator, &estate.path, "confirm").problem(403, "not_second_party");
-    decide(&operator.add_staff(&community, "supervisor"), &estate.path, "confirm").ok(204);
-    assert!(estate.public("terms/current").contains("\"unconfirmed\":false"));
+    decide(&chair, &community.path, "reject").problem(403, "not_second_party");
+    decide(&operator, &community.path, "confirm").problem(403, "not_second_party");
+    decide(&operator.add_staff(&community_id, "supervisor"), &community.path, "confirm").ok(204);
+    assert!(community.public("terms/current").contains("\"unconfirmed\":false"));
 }
 
 fn a_mistyped_year_can_be_corrected_on_the_same_day(server: &Server) {
     let operator = server.operator();
-    let community = operator.create_community("湖光小区");
+    let community_id = operator.create_community("湖光小区");
     let [chair, colleague, _] =
-        ["chair", "chair", "supervisor"].map(|role| operator.add_staff(&community, role));
-    let estate = Estate::new(server, &chair, &community, &SEVEN[..5], &[], -30);
+        ["chair", "chair", "supervisor"].map(|role| operator.add_staff(&community_id, role));
+    let community = Community::new(server, &chair, &community_id, &SEVEN[..5], &[], -30);
     assert_eq!(
-        (&estate.first["has_ended"], &estate.first["outlook"]["may_correct"]),
+        (&community.first["has_ended"], &community.first["outlook"]["may_correct"]),
         (&json!(true), &json!(true))
     );
 
-    set(&colleague, &community, "ends_on", json!(day(server, 335))).problem(409, "term_ended");
+    set(&colleague, &community_id, "ends_on", json!(day(server, 335))).problem(409, "term_ended");
     assert_eq!(
-        set(&chair, &community, "ends_on", json!(day(server, 335))).ok(200)["has_ended"],
+        set(&chair, &community_id, "ends_on", json!(day(server, 335))).ok(200)["has_ended"],
         false
     );
 
@@ -318,30 +318,30 @@ fn a_mistyped_year_can_be_corrected_on_the_same_day(server: &Server) {
     // it.
     server.wait(DAY);
     let chair = server.sign_in(&chair.login, PASSWORD);
-    set(&chair, &community, "ends_on", json!(day(server, -30))).ok(200);
-    set(&chair, &community, "ends_on", json!(day(server, 335))).ok(202);
-    enter(server, &chair, &estate.path, -500, 1000).ok(202);
-    set(&chair, &community, "ends_on", json!(day(server, 334))).ok(200);
-    set(&chair, &community, "ends_on", json!(day(server, -30))).ok(200);
+    set(&chair, &community_id, "ends_on", json!(day(server, -30))).ok(200);
+    set(&chair, &community_id, "ends_on", json!(day(server, 335))).ok(202);
+    enter(server, &chair, &community.path, -500, 1000).ok(202);
+    set(&chair, &community_id, "ends_on", json!(day(server, 334))).ok(200);
+    set(&chair, &community_id, "ends_on", json!(day(server, -30))).ok(200);
 
     server.wait(DAY);
-    set(&server.sign_in(&chair.login, PASSWORD), &community, "ends_on", json!(day(server, 100)))
+    set(&server.sign_in(&chair.login, PASSWORD), &community_id, "ends_on", json!(day(server, 100)))
         .problem(409, "term_ended");
 }
 
 fn a_chair_cannot_add_members_alone_and_roll_edits_cannot_dissolve_the_committee(server: &Server) {
     let working = Working::new(server, 900);
-    let Working { estate, director, member, .. } = &working;
-    estate.record(director, "resigned", "孙七").ok(201);
-    director.post(&format!("{}/members", estate.term), &json!({ "name": "冯十" })).ok(202);
-    let seat = format!("{}/members/{}", estate.term, estate.id("赵六").as_str().unwrap());
+    let Working { community, director, member, .. } = &working;
+    community.record(director, "resigned", "孙七").ok(201);
+    director.post(&format!("{}/members", community.term), &json!({ "name": "冯十" })).ok(202);
+    let seat = format!("{}/members/{}", community.term, community.member_id("赵六").as_str().unwrap());
     director.request("PUT", &seat).json(&json!({ "name": "褚林" })).send().ok(202);
     assert_eq!(names(&working.term(), "sitting"), ["张三", "李四", "王小明", "赵六"]);
 
     for (room, name, person) in [("104", "甲一", 204), ("103", "乙二", 203)] {
         let buyer =
             json!({ "name": name, "id_number": crate::voting::casting::world::number(person) });
-        estate.correct_owner(member, room, &buyer);
+        community.correct_owner(member, room, &buyer);
     }
     let term = working.term();
     assert_eq!(

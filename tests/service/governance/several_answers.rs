@@ -3,32 +3,32 @@
 
 use serde_json::{Value, json};
 
-use crate::governance::named_lists::{Estate, counted, merge};
+use crate::governance::named_lists::{Community, counted, merge};
 use crate::stories;
 use crate::support::server::Server;
 
-fn publish_survey(estate: &Estate<'_>) -> String {
+fn publish_survey(community: &Community<'_>) -> String {
     let questions = json!([
         { "text": "要办哪些？", "options": ["电梯", "停车", "绿化"], "multiple": true },
         { "text": "愿意帮忙吗？", "options": ["是", "否"] },
     ]);
-    let list = estate
+    let list = community
         .draft(&json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions }));
-    assert_eq!(estate.step(&list, "publish").ok(200)["questions"], questions);
+    assert_eq!(community.step(&list, "publish").ok(200)["questions"], questions);
     list
 }
 
 /// Enters a paper form for a flat in Building 3 and returns the household.
-fn enter_paper(estate: &Estate<'_>, list: &str, room: u32, more: &Value) -> Value {
-    let paper = merge(json!({ "way": "paper", "scan": estate.scan(list) }), more);
-    estate.enter(&estate.chair, list, &estate.line(list, "3", room, &paper)).ok(200)["household"]
+fn enter_paper(community: &Community<'_>, list: &str, room: u32, more: &Value) -> Value {
+    let paper = merge(json!({ "way": "paper", "scan": community.scan(list) }), more);
+    community.enter(&community.chair, list, &community.line(list, "3", room, &paper)).ok(200)["household"]
         .take()
 }
 
 fn each_chosen_option_counts_the_owner_once(server: &Server) {
-    let estate = Estate::new(server);
-    let list = publish_survey(&estate);
-    let pass = estate.pass("3", 101, 101);
+    let community = Community::new(server);
+    let list = publish_survey(&community);
+    let pass = community.pass("3", 101, 101);
 
     for (line, pointer) in [
         (json!({ "choices": [[0], [0, 1]] }), "/choices/1"),
@@ -37,22 +37,22 @@ fn each_chosen_option_counts_the_owner_once(server: &Server) {
         (json!({ "choices": [[0]], "answers": [1] }), "/choices"),
     ] {
         assert_eq!(
-            estate.answer(&list, &pass, &line).problem(422, "field_invalid")["errors"][0]["pointer"],
+            community.answer(&list, &pass, &line).problem(422, "field_invalid")["errors"][0]["pointer"],
             pointer,
             "{line}"
         );
     }
 
     let own =
-        estate.answer(&list, &pass, &json!({ "choices": [[2, 0, 2]] })).ok(200)["line"].take();
+        community.answer(&list, &pass, &json!({ "choices": [[2, 0, 2]] })).ok(200)["line"].take();
     assert_eq!((&own["choices"], &own["answers"]), (&json!([[0, 2], []]), &json!([0, null])));
 
     // The same choices in a different order do not count as a conflicting entry.
-    enter_paper(&estate, &list, 102, &json!({ "choices": [[0, 1], [1]] }));
-    enter_paper(&estate, &list, 102, &json!({ "choices": [[1, 0], [1]] }));
-    enter_paper(&estate, &list, 103, &json!({ "answers": [null, 0] }));
+    enter_paper(&community, &list, 102, &json!({ "choices": [[0, 1], [1]] }));
+    enter_paper(&community, &list, 102, &json!({ "choices": [[1, 0], [1]] }));
+    enter_paper(&community, &list, 103, &json!({ "answers": [null, 0] }));
 
-    let closed = estate.step(&list, "close").ok(200);
+    let closed = community.step(&list, "close").ok(200);
     let options = [counted(2, 13_135), counted(1, 7_325), counted(1, 5_810)];
     assert_eq!(
         closed["totals"]["questions"][0],
@@ -63,14 +63,14 @@ fn each_chosen_option_counts_the_owner_once(server: &Server) {
         (&json!(3), &json!(0))
     );
 
-    assert_eq!(estate.read(&list, "table")["rows"][1]["choices"], json!([[0, 1], [1]]));
+    assert_eq!(community.read(&list, "table")["rows"][1]["choices"], json!([[0, 1], [1]]));
     for file in ["table.csv", "sheets/table"] {
-        let table = estate.chair.get(&estate.path(&format!("{list}/{file}"))).text;
+        let table = community.chair.get(&community.path(&format!("{list}/{file}"))).text;
         assert!(table.contains("电梯；绿化") && table.contains("可多选"), "{table}");
     }
 
-    let entry = server.get(&estate.public("board")).ok(200)["items"][0]["id"].take();
-    let result = server.get(&estate.public(&format!("board/{}", entry.as_str().unwrap()))).text;
+    let entry = server.get(&community.public("board")).ok(200)["items"][0]["id"].take();
+    let result = server.get(&community.public(&format!("board/{}", entry.as_str().unwrap()))).text;
     assert!(
         result.contains("“要办哪些？（可多选）”") && result.contains("各项相加可能多于答复的人数"),
         "{result}"
@@ -78,23 +78,23 @@ fn each_chosen_option_counts_the_owner_once(server: &Server) {
 }
 
 fn a_recorded_vote_accepts_only_one_choice(server: &Server) {
-    let mut estate = Estate::new(server);
+    let mut community = Community::new(server);
     let question = json!({ "text": "装吗？", "options": ["装", "不装"], "multiple": true });
-    let list = estate.draft(&json!({
+    let list = community.draft(&json!({
         "purpose": "signed_vote",
         "title": "加装电梯",
         "text": "方案。",
         "questions": [question],
         "days": 15
     }));
-    assert_eq!(estate.step(&list, "publish").ok(200)["questions"][0].get("multiple"), None);
+    assert_eq!(community.step(&list, "publish").ok(200)["questions"][0].get("multiple"), None);
 
-    estate.wait_days(17);
+    community.wait_days(17);
     let enter = |choices: Value| {
-        estate.enter(
-            &estate.chair,
+        community.enter(
+            &community.chair,
             &list,
-            &estate.line(&list, "3", 101, &json!({ "choices": choices })),
+            &community.line(&list, "3", 101, &json!({ "choices": choices })),
         )
     };
     enter(json!([[0, 1]])).problem(422, "field_invalid");
@@ -102,21 +102,21 @@ fn a_recorded_vote_accepts_only_one_choice(server: &Server) {
 }
 
 fn a_mistyped_withdrawal_is_corrected_and_stays_readable(server: &Server) {
-    let mut estate = Estate::new(server);
-    let list = publish_survey(&estate);
-    let first_day = estate.read(&list, "households")["now"].take();
-    estate.wait_days(2);
+    let mut community = Community::new(server);
+    let list = publish_survey(&community);
+    let first_day = community.read(&list, "households")["now"].take();
+    community.wait_days(2);
     assert_eq!(
-        enter_paper(&estate, &list, 101, &json!({ "withdraw": true }))["withdrawn"],
+        enter_paper(&community, &list, 101, &json!({ "withdraw": true }))["withdrawn"],
         "paper"
     );
 
     let paper = json!({ "answers": [1], "at": first_day });
-    assert_eq!(enter_paper(&estate, &list, 101, &paper)["answered"], false);
-    let household = enter_paper(&estate, &list, 101, &merge(paper, &json!({ "corrects": true })));
+    assert_eq!(enter_paper(&community, &list, 101, &paper)["answered"], false);
+    let household = enter_paper(&community, &list, 101, &merge(paper, &json!({ "corrects": true })));
     assert_eq!((&household["answered"], household.get("withdrawn")), (&json!(true), None));
 
-    let lines = estate.read(&list, "lines")["items"].take();
+    let lines = community.read(&list, "lines")["items"].take();
     let summarize = |index: usize| {
         json!([lines[index]["withdraws"], lines[index]["mistyped"], lines[index]["status"]])
     };
@@ -124,7 +124,7 @@ fn a_mistyped_withdrawal_is_corrected_and_stays_readable(server: &Server) {
         [summarize(0), summarize(2)],
         [json!([true, true, "replaced"]), json!([false, false, "counts"])]
     );
-    assert!(estate.step(&list, "close").text.contains("有 1 户，工作人员注明是录入时写错"));
+    assert!(community.step(&list, "close").text.contains("有 1 户，工作人员注明是录入时写错"));
 }
 
 stories!(

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use crate::base::lists::rows;
 use crate::governance::issues::{Raised, assign};
 use crate::governance::meetings::plan;
-use crate::governance::named_lists::{Estate, counted, id_number, merge};
+use crate::governance::named_lists::{Community, counted, id_number, merge};
 use crate::governance::petitions::{self, with_code};
 use crate::stories;
 use crate::support::election::{Election, form};
@@ -37,20 +37,20 @@ fn encode(text: &str) -> String {
     text.bytes().map(|byte| format!("%{byte:02X}")).collect()
 }
 
-fn get_pass(estate: &Estate<'_>, owner: &Value, phone: &str) -> String {
-    let proof = with_code(estate.server, &estate.public("owner/code"), owner, phone, owner.clone());
-    estate.server.post(&estate.public("owner/pass"), &proof).ok(201)["secret"]
+fn get_pass(community: &Community<'_>, owner: &Value, phone: &str) -> String {
+    let proof = with_code(community.server, &community.public("owner/code"), owner, phone, owner.clone());
+    community.server.post(&community.public("owner/pass"), &proof).ok(201)["secret"]
         .as_str()
         .unwrap()
         .to_owned()
 }
 
-fn publish_survey(estate: &Estate<'_>, extent: &Value) -> String {
+fn publish_survey(community: &Community<'_>, extent: &Value) -> String {
     let questions = [json!({ "text": "先办哪件？", "options": ["电梯", "停车"] })];
-    let list = estate.draft(
+    let list = community.draft(
         &json!({ "purpose": "opinion", "title": "问问", "questions": questions, "extent": extent }),
     );
-    estate.step(&list, "publish").ok(200);
+    community.step(&list, "publish").ok(200);
     list
 }
 
@@ -59,15 +59,15 @@ fn list_items(answer: &Answer) -> Vec<Value> {
 }
 
 /// The path of a unit of the roll.
-fn find_unit(estate: &Estate<'_>, flat: &str) -> String {
-    let units = list_items(&estate.chair.get(&estate.path(&format!("roll/units?q={flat}"))));
-    estate.path(&format!("roll/units/{}", units[0]["id"].as_str().unwrap()))
+fn find_unit(community: &Community<'_>, flat: &str) -> String {
+    let units = list_items(&community.chair.get(&community.path(&format!("roll/units?q={flat}"))));
+    community.path(&format!("roll/units/{}", units[0]["id"].as_str().unwrap()))
 }
 
-fn list_phones(estate: &Estate<'_>, flat: &str) -> Vec<Value> {
-    let looked = estate
+fn list_phones(community: &Community<'_>, flat: &str) -> Vec<Value> {
+    let looked = community
         .chair
-        .post(&format!("{}/look", find_unit(estate, flat)), &json!({ "purpose": "call" }))
+        .post(&format!("{}/look", find_unit(community, flat)), &json!({ "purpose": "call" }))
         .ok(200);
     looked["owners"].as_array().unwrap().iter().map(|owner| owner["phones"].clone()).collect()
 }
@@ -89,66 +89,66 @@ fn assert_refused(answer: &Answer, pointer: &str) {
 }
 
 fn an_owner_gets_a_code_however_name_and_flat_are_written(server: &Server) {
-    let estate = Estate::with_roll(server, &roll());
-    let list = publish_survey(&estate, &json!([]));
+    let community = Community::with_roll(server, &roll());
+    let list = publish_survey(&community, &json!([]));
     for (flat, name, phone) in [
         ("三棟一單元一〇一", "陳國華", "19900010001"),
         ("3 1 0201", "Anna Berg", "19900010002"),
         ("3号楼1门3层1号", "阿依古丽买买提", "19900010003"),
         ("3-1-501", "宋美琴，鲁大为", COUPLES_PHONE),
     ] {
-        let pass = get_pass(&estate, &identity(flat, name), phone);
-        estate.answer(&list, &pass, &json!({ "answers": [0] })).ok(200);
+        let pass = get_pass(&community, &identity(flat, name), phone);
+        community.answer(&list, &pass, &json!({ "answers": [0] })).ok(200);
     }
 
-    let lines = estate.read(&list, "lines").to_string();
+    let lines = community.read(&list, "lines").to_string();
     assert!(lines.contains("陈国华") && !lines.contains("陳國華"), "{lines}");
 
     // A different spelling does not bypass the rate limit, whether or not the name is on the roll.
     server.wait(61);
     for (first, second) in [("陈国华", "陳 國華"), ("张国华", "張國華")] {
-        server.post(&estate.public("owner/code"), &identity("3-1-101", first)).ok(202);
+        server.post(&community.public("owner/code"), &identity("3-1-101", first)).ok(202);
         server
-            .post(&estate.public("owner/code"), &identity("3栋1单元0101", second))
+            .post(&community.public("owner/code"), &identity("3栋1单元0101", second))
             .problem(429, "code_too_soon");
     }
 }
 
 fn adding_a_prefix_to_the_name_does_not_reset_the_sms_code_limit(server: &Server) {
-    let estate = Estate::with_roll(server, &roll());
+    let community = Community::with_roll(server, &roll());
     let ask = |stranger: char| identity("3-1-101", &format!("王{stranger}、陈国华"));
 
     // Most of these codes are never sent, but each could still be guessed.
     for stranger in "甲乙丙丁戊己庚辛壬癸".chars() {
-        server.post(&estate.public("owner/code"), &ask(stranger)).ok(202);
+        server.post(&community.public("owner/code"), &ask(stranger)).ok(202);
     }
     wait_for("the first code", || count_codes(server, "19900010001") > 0);
 
     server.wait(2 * 3600);
     // Messages are sent in order, so the queue is empty once a neighbour's later code arrives.
-    get_pass(&estate, &identity("3-1-601", "杜春生"), "19900010006");
+    get_pass(&community, &identity("3-1-601", "杜春生"), "19900010006");
     let before = count_codes(server, "19900010001");
-    server.post(&estate.public("owner/code"), &ask('子')).ok(202);
-    get_pass(&estate, &identity("3-1-201", "ANNA BERG"), "19900010002");
+    server.post(&community.public("owner/code"), &ask('子')).ok(202);
+    get_pass(&community, &identity("3-1-201", "ANNA BERG"), "19900010002");
     assert_eq!(count_codes(server, "19900010001"), before);
 }
 
 fn a_co_owners_phone_gives_access_only_to_the_shared_flat(server: &Server) {
-    let estate = Estate::with_roll(server, &roll());
+    let community = Community::with_roll(server, &roll());
     let [together, alone] =
-        ["3", "5"].map(|building| publish_survey(&estate, &json!([{ "building": building }])));
+        ["3", "5"].map(|building| publish_survey(&community, &json!([{ "building": building }])));
     let wife = identity("3-1-501", "宋美琴");
-    let pass = get_pass(&estate, &wife, COUPLES_PHONE);
-    estate.answer(&together, &pass, &json!({ "answers": [0] })).ok(200);
-    estate.answer(&alone, &pass, &json!({ "answers": [0] })).problem(403, "not_on_list");
-    assert_eq!(list_phones(&estate, "5-1-501"), [json!([])]);
+    let pass = get_pass(&community, &wife, COUPLES_PHONE);
+    community.answer(&together, &pass, &json!({ "answers": [0] })).ok(200);
+    community.answer(&alone, &pass, &json!({ "answers": [0] })).problem(403, "not_on_list");
+    assert_eq!(list_phones(&community, "5-1-501"), [json!([])]);
 
     let petition = json!({ "owner": wife, "kind": "meeting", "text": "换物业" });
-    let proof = with_code(server, &estate.public("petition-code"), &wife, COUPLES_PHONE, petition);
+    let proof = with_code(server, &community.public("petition-code"), &wife, COUPLES_PHONE, petition);
     let id =
-        server.post(&estate.public("petitions"), &proof).ok(201)["id"].as_str().unwrap().to_owned();
+        server.post(&community.public("petitions"), &proof).ok(201)["id"].as_str().unwrap().to_owned();
 
-    let path = estate.public(&format!("petitions/{id}"));
+    let path = community.public(&format!("petitions/{id}"));
     let proof = with_code(
         server,
         &format!("{path}/code"),
@@ -160,14 +160,14 @@ fn a_co_owners_phone_gives_access_only_to_the_shared_flat(server: &Server) {
 
     // The wife's token is revoked when the number that she signed in with is removed.
     let owners = json!([{ "name": "鲁大为", "phone": "" }, { "name": "宋美琴" }]);
-    estate
+    community
         .chair
         .post(
-            &format!("{}/correct", find_unit(&estate, "3-1-501")),
+            &format!("{}/correct", find_unit(&community, "3-1-501")),
             &json!({ "reason": "换号", "owners": owners }),
         )
         .ok(200);
-    estate.own(&together, &pass).problem(401, "owner_pass_ended");
+    community.own(&together, &pass).problem(401, "owner_pass_ended");
 }
 
 fn a_co_owners_phone_gets_no_code_for_a_nomination(server: &Server) {
@@ -195,20 +195,20 @@ fn a_co_owners_phone_gets_no_code_for_a_nomination(server: &Server) {
 }
 
 fn a_reassigned_phone_number_is_replaced_or_removed(server: &Server) {
-    let estate = Estate::with_roll(server, &roll());
-    let pass = get_pass(&estate, &identity("3-1-601", "杜春生"), "19900010006");
+    let community = Community::with_roll(server, &roll());
+    let pass = get_pass(&community, &identity("3-1-601", "杜春生"), "19900010006");
     let correct = |owner: Value| {
         let body = json!({
             "reason": "号码已易主",
             "owners": [merge(owner, &json!({ "name": "杜春生" }))]
         });
-        estate.chair.post(&format!("{}/correct", find_unit(&estate, "3-1-601")), &body).ok(200);
-        list_phones(&estate, "3-1-601")
+        community.chair.post(&format!("{}/correct", find_unit(&community, "3-1-601")), &body).ok(200);
+        list_phones(&community, "3-1-601")
     };
 
     assert_eq!(correct(json!({})), [json!(["19900010006", "043188881234"])]);
     assert_eq!(correct(json!({ "phone": "" })), [json!(["043188881234"])]);
-    estate.own(&publish_survey(&estate, &json!([])), &pass).problem(401, "owner_pass_ended");
+    community.own(&publish_survey(&community, &json!([])), &pass).problem(401, "owner_pass_ended");
     correct(json!({ "phone": "19900010007" }));
     assert_eq!(
         correct(json!({ "phone": "199 0001 0008", "replaces_phones": true })),
@@ -217,7 +217,7 @@ fn a_reassigned_phone_number_is_replaced_or_removed(server: &Server) {
 }
 
 fn search_ignores_chinese_script_letter_case_and_numeral_style(server: &Server) {
-    let estate = Estate::with_roll(server, &roll());
+    let community = Community::with_roll(server, &roll());
     for (words, room) in [
         ("陳國", "101"),
         ("anna", "201"),
@@ -226,7 +226,7 @@ fn search_ignores_chinese_script_letter_case_and_numeral_style(server: &Server) 
         ("叁棟 1 601", "601"),
     ] {
         let found =
-            list_items(&estate.chair.get(&estate.path(&format!("roll/units?q={}", encode(words)))));
+            list_items(&community.chair.get(&community.path(&format!("roll/units?q={}", encode(words)))));
         assert_eq!(found.iter().map(|unit| &unit["room"]).collect::<Vec<_>>(), [room], "{words}");
     }
 
@@ -243,7 +243,7 @@ fn search_ignores_chinese_script_letter_case_and_numeral_style(server: &Server) 
         let found =
             list_items(&server.get(&format!("/api/v1/public/communities?q={}", encode(words))));
         assert_eq!(
-            found.iter().map(|estate| &estate["name"]).collect::<Vec<_>>(),
+            found.iter().map(|community| &community["name"]).collect::<Vec<_>>(),
             [name],
             "{words}"
         );
@@ -251,7 +251,7 @@ fn search_ignores_chinese_script_letter_case_and_numeral_style(server: &Server) 
 }
 
 fn without_a_roll_a_flat_counts_once_and_a_phone_signs_once(server: &Server) {
-    let estate = petitions::Estate::new(server);
+    let community = petitions::Community::new(server);
     let declare = |address: [&str; 3], name: &str| {
         let [building, stair, room] = address;
         json!({
@@ -265,12 +265,12 @@ fn without_a_roll_a_flat_counts_once_and_a_phone_signs_once(server: &Server) {
     let first = json!({ "kind": "first_meeting", "entitled": counted(40, 320_000) });
     let too_large = json!({ "area": 895_600 });
     assert_refused(
-        &estate.try_open(&merge(mother.clone(), &too_large), COUPLES_PHONE, &first),
+        &community.try_open(&merge(mother.clone(), &too_large), COUPLES_PHONE, &first),
         "/area",
     );
 
-    let petition = estate.open(&mother, COUPLES_PHONE, &first);
-    let count = || estate.as_initiator("GET", &petition, "").ok(200)["petition"]["signed"].clone();
+    let petition = community.open(&mother, COUPLES_PHONE, &first);
+    let count = || community.as_initiator("GET", &petition, "").ok(200)["petition"]["signed"].clone();
     for flat in [
         ["3", "2", "0501"],
         ["3", "", "2-501"],
@@ -278,38 +278,38 @@ fn without_a_roll_a_flat_counts_once_and_a_phone_signs_once(server: &Server) {
         ["", "", "3 2 501"],
         ["三棟", "二單元", "五樓一號"],
     ] {
-        estate.enter(&petition, &declare(flat, "鲁大为")).ok(200);
+        community.enter(&petition, &declare(flat, "鲁大为")).ok(200);
     }
-    estate.enter(&petition, &declare(["3", "", "501"], "宋 美琴")).ok(200);
+    community.enter(&petition, &declare(["3", "", "501"], "宋 美琴")).ok(200);
     assert_refused(
-        &estate.enter(&petition, &merge(declare(["3", "2", "502"], "杜春生"), &too_large)),
+        &community.enter(&petition, &merge(declare(["3", "2", "502"], "杜春生"), &too_large)),
         "/area",
     );
     assert_eq!(count(), counted(1, 8_956));
 
     let son = declare(["3", "2", "601"], "鲁小为");
-    let pass = estate.pass(
+    let pass = community.pass(
         &petition,
         &merge(son.clone(), &json!({ "phone": COUPLES_PHONE })),
         COUPLES_PHONE,
     );
     assert!(
-        estate
+        community
             .signature("PUT", &petition, &pass)
             .problem(409, "phone_has_signed")
             .to_string()
             .contains("纸")
     );
 
-    let status = estate.signature("GET", &petition, &pass).ok(200);
+    let status = community.signature("GET", &petition, &pass).ok(200);
     assert_eq!([&status["signed"], &status["signed_for_other_flat"]], [false, true]);
-    estate.enter(&petition, &son).ok(200);
+    community.enter(&petition, &son).ok(200);
     assert_eq!(count(), counted(2, 17_912));
 }
 
 fn household_search_excludes_addresses_that_conflict_with_the_query(server: &Server) {
-    let estate = Estate::with_roll(server, &roll());
-    let list = publish_survey(&estate, &json!([]));
+    let community = Community::with_roll(server, &roll());
+    let list = publish_survey(&community, &json!([]));
     for (words, expected) in [
         ("五栋1单元501", &["5-501"][..]),
         ("3-1-0501", &["3-501"]),
@@ -319,7 +319,7 @@ fn household_search_excludes_addresses_that_conflict_with_the_query(server: &Ser
         ("五栋1单元101", &[]),
         ("3栋2单元501", &[]),
     ] {
-        let found = estate.read(&list, &format!("households?q={}", encode(words)));
+        let found = community.read(&list, &format!("households?q={}", encode(words)));
         let to_flat = |home: &Value| {
             format!("{}-{}", home["building"].as_str().unwrap(), home["room"].as_str().unwrap())
         };
@@ -332,8 +332,8 @@ fn household_search_excludes_addresses_that_conflict_with_the_query(server: &Ser
 }
 
 fn details_withheld_by_an_issues_author_are_neither_shown_nor_published(server: &Server) {
-    let estate = Estate::with_roll(server, &roll());
-    let company = estate.chair.add_staff(&estate.community, "property_company");
+    let community = Community::with_roll(server, &roll());
+    let company = community.chair.add_staff(&community.id, "property_company");
     let rest = "101 102 201 202 四户都停水，2027-10-15 - 2027-10-18";
     let text = format!(
         "我是3栋1单元601杜春生，601室漏水，打199.0001.0002或(199)0001-0002或199　0001　0002。{rest}"
@@ -345,13 +345,13 @@ fn details_withheld_by_an_issues_author_are_neither_shown_nor_published(server: 
         "text": text,
         "shares": []
     });
-    let issue = Raised::new(server, &estate.community, &body);
+    let issue = Raised::new(server, &community.id, &body);
 
     let summarise = |issue: &Raised, summary: &str| {
         let body = json!({ "summary": summary, "party": "property_company" });
-        estate.chair.put(
+        community.chair.put(
             &format!("{}/assignment", issue.path),
-            &estate.chair.get(&issue.path).etag(),
+            &community.chair.get(&issue.path).etag(),
             &body,
         )
     };
@@ -362,22 +362,22 @@ fn details_withheld_by_an_issues_author_are_neither_shown_nor_published(server: 
         assert_refused(&summarise(&issue, summary), "/summary");
     }
 
-    assign(&estate.chair, &issue, "property_company").ok(200);
+    assign(&community.chair, &issue, "property_company").ok(200);
     assert_eq!(
         issue.look(&company).ok(200)["text"],
         format!("我是***，***漏水，打***或***或***。{rest}")
     );
 
     let replies = format!("{}/replies", issue.path);
-    assert_refused(&estate.chair.post(&replies, &json!({ "text": "已联系杜·春生" })), "/text");
-    estate.chair.post(&replies, &json!({ "text": "报修请打 0431-88881234" })).ok(200);
+    assert_refused(&community.chair.post(&replies, &json!({ "text": "已联系杜·春生" })), "/text");
+    community.chair.post(&replies, &json!({ "text": "报修请打 0431-88881234" })).ok(200);
 
     // Rejecting this reply would confirm that the company had guessed the flat.
     company.post(&replies, &json!({ "text": "已查看601室" })).ok(200);
 
     let nameless = Raised::new(
         server,
-        &estate.community,
+        &community.id,
         &merge(body, &json!({ "name": "业主", "text": "业主们都说水压低" })),
     );
     summarise(&nameless, "业主反映水压低").ok(200);
@@ -410,12 +410,12 @@ fn the_published_answer_does_not_identify_the_objector(server: &Server) {
 }
 
 fn a_comment_cannot_be_published_with_details_that_identify_its_author(server: &Server) {
-    let estate = Estate::with_roll(server, &roll());
-    let list = estate
+    let community = Community::with_roll(server, &roll());
+    let list = community
         .draft(&json!({ "purpose": "comments", "title": "管理规约", "text": "第一条 不养犬" }));
-    estate.step(&list, "publish").ok(200);
-    let pass = get_pass(&estate, &identity("3-1-601", "杜春生"), "19900010006");
-    estate
+    community.step(&list, "publish").ok(200);
+    let pass = get_pass(&community, &identity("3-1-601", "杜春生"), "19900010006");
+    community
         .answer(
             &list,
             &pass,
@@ -426,8 +426,8 @@ fn a_comment_cannot_be_published_with_details_that_identify_its_author(server: &
         .ok(200);
 
     let answer = |body: Value| {
-        estate.chair.post(
-            &estate.path(&format!("{list}/comments/1/answer")),
+        community.chair.post(
+            &community.path(&format!("{list}/comments/1/answer")),
             &merge(body, &json!({ "adopted": true })),
         )
     };
@@ -457,7 +457,7 @@ fn the_lift_installation_form_suggests_only_unambiguous_values(server: &Server) 
         "楼栋,单元,房号,专有面积,用途,权利人姓名,证件号码\n{}",
         (1..).zip(units).map(row).collect::<String>()
     );
-    let estate = Estate::with_roll(server, &roll);
+    let community = Community::with_roll(server, &roll);
 
     let load_form = |text: &str| {
         let lift = json!({
@@ -467,9 +467,9 @@ fn the_lift_installation_form_suggests_only_unambiguous_values(server: &Server) 
             "extent": [{ "building": "3" }],
             "days": 30
         });
-        let list = estate.draft(&merge(lift, &json!({ "convener": "residents_committee" })));
-        estate.step(&list, "publish").ok(200);
-        estate.read(&list, "shares")
+        let list = community.draft(&merge(lift, &json!({ "convener": "residents_committee" })));
+        community.step(&list, "publish").ok(200);
+        community.read(&list, "shares")
     };
 
     let plan = load_form("预计总费用约 48 万元。");
@@ -486,7 +486,7 @@ fn the_lift_installation_form_suggests_only_unambiguous_values(server: &Server) 
 }
 
 fn a_pasted_agenda_is_numbered_once(server: &Server) {
-    let estate = Estate::with_roll(server, &roll());
+    let community = Community::with_roll(server, &roll());
     let mut members = ["赵一", "钱二", "孙三", "李四", "周五"].map(|name| json!({ "name": name }));
     members[0]["office"] = json!("director");
     let term = json!({
@@ -495,27 +495,27 @@ fn a_pasted_agenda_is_numbered_once(server: &Server) {
         "seats": 5,
         "members": members
     });
-    estate.chair.post(&estate.path("terms"), &term).ok(201);
+    community.chair.post(&community.path("terms"), &term).ok(201);
 
     let agenda = json!({ "agenda": ["1. 门禁", "二、绿化", "（三）停车", "8.2号楼", "3、4号楼"] });
-    let meeting = estate
+    let meeting = community
         .chair
-        .post(&estate.path("meetings"), &merge(plan(&json!("2026-03-02")), &agenda))
+        .post(&community.path("meetings"), &merge(plan(&json!("2026-03-02")), &agenda))
         .ok(201);
     assert_eq!(meeting["agenda"], json!(["门禁", "绿化", "停车", "8.2号楼", "3、4号楼"]));
 }
 
 fn survey_remarks_are_exported_in_the_workbook(server: &Server) {
-    let estate = Estate::with_roll(server, &roll());
-    let list = publish_survey(&estate, &json!([]));
+    let community = Community::with_roll(server, &roll());
+    let list = publish_survey(&community, &json!([]));
     for remark in ["写错了", "先修路灯"] {
         let line =
-            estate.line(&list, "3", 101, &json!({ "answers": [0], "comment": { "text": remark } }));
-        estate.enter(&estate.chair, &list, &line).ok(200);
+            community.line(&list, "3", 101, &json!({ "answers": [0], "comment": { "text": remark } }));
+        community.enter(&community.chair, &list, &line).ok(200);
     }
 
-    estate.step(&list, "close").ok(200);
-    let download = |ending: &str| estate.chair.get(&estate.path(&format!("{list}/table.{ending}")));
+    community.step(&list, "close").ok(200);
+    let download = |ending: &str| community.chair.get(&community.path(&format!("{list}/table.{ending}")));
     let sheet = rows(&download("xlsx"));
     assert_eq!([sheet[0].last().unwrap(), sheet[1].last().unwrap()], ["意见", "先修路灯"]);
     assert!(!download("csv").text.contains("先修路灯"));

@@ -6,7 +6,7 @@ use yepiao::crypto::hash::Digest;
 
 use crate::base::privacy::assert_not_leaked;
 use crate::governance::issues::{Raised, assign, leak};
-use crate::governance::named_lists::{Estate, merge, name_of, phone_of};
+use crate::governance::named_lists::{Community, merge, name_of, phone_of};
 use crate::governance::petitions::with_code;
 use crate::governance::{meetings, terms};
 use crate::stories;
@@ -24,34 +24,34 @@ fn text(value: &Value) -> &str {
 
 /// A community with an operator and a supervisor.
 struct Fixture<'s> {
-    estate: Estate<'s>,
+    community: Community<'s>,
     operator: Person<'s>,
     supervisor: Person<'s>,
 }
 
 impl<'s> Fixture<'s> {
     fn new(server: &'s Server) -> Self {
-        let estate = Estate::new(server);
+        let community = Community::new(server);
         let operator = server.operator();
-        Self { supervisor: operator.add_staff(&estate.community, "supervisor"), estate, operator }
+        Self { supervisor: operator.add_staff(&community.id, "supervisor"), community, operator }
     }
 
     fn attach(&self, name: &str) -> Value {
-        attach(&self.estate.chair, self.estate.path("").trim_end_matches('/'), name, &pdf(name))
+        attach(&self.community.chair, self.community.path("").trim_end_matches('/'), name, &pdf(name))
     }
 
     fn post(&self, entry: &Value) -> Answer {
-        self.estate.chair.post(&self.estate.path("board"), entry)
+        self.community.chair.post(&self.community.path("board"), entry)
     }
 
     fn take_down(&self, person: &Person<'_>, request: &Value) -> Answer {
-        person.post(&self.estate.path("take-downs"), request)
+        person.post(&self.community.path("take-downs"), request)
     }
 
     /// Takes an entry down as the chair, without a reason.
     fn take_entry_down(&self, id: &Value) -> Answer {
-        self.estate.chair.post(
-            &self.estate.path(&format!("board/{}/take-down", text(id))),
+        self.community.chair.post(
+            &self.community.path(&format!("board/{}/take-down", text(id))),
             &json!({ "only_files": false }),
         )
     }
@@ -59,12 +59,12 @@ impl<'s> Fixture<'s> {
     /// Undoes the take-down that `mark` refers to.
     fn undo(&self, person: &Person<'_>, mark: &Value) -> Answer {
         person
-            .request("POST", &self.estate.path(&format!("take-downs/{}/undo", text(&mark["id"]))))
+            .request("POST", &self.community.path(&format!("take-downs/{}/undo", text(&mark["id"]))))
             .send()
     }
 
     fn public(&self, rest: &str) -> Answer {
-        self.estate.server.get(&self.estate.public(rest))
+        self.community.server.get(&self.community.public(rest))
     }
 
     fn entry(&self, id: &Value) -> Value {
@@ -77,36 +77,36 @@ impl<'s> Fixture<'s> {
 
     /// Returns the paths of the retained copies of removed text, newest first.
     fn list_copies(&self) -> Vec<String> {
-        let listed = self.supervisor.get(&self.estate.path("take-downs")).ok(200);
+        let listed = self.supervisor.get(&self.community.path("take-downs")).ok(200);
         listed["items"]
             .as_array()
             .unwrap()
             .iter()
-            .map(|item| self.estate.path(&format!("take-downs/{}", text(&item["id"]))))
+            .map(|item| self.community.path(&format!("take-downs/{}", text(&item["id"]))))
             .collect()
     }
 
     fn read_audit(&self) -> String {
-        self.estate.chair.get(&self.estate.path("audit?limit=200")).text
+        self.community.chair.get(&self.community.path("audit?limit=200")).text
     }
 
     /// Publishes a list, and returns `lists/ID` and the id.
     fn publish(&self, list: &Value) -> (String, String) {
-        let list = self.estate.draft(list);
-        let id = text(&self.estate.step(&list, "publish").ok(200)["id"]).to_owned();
+        let list = self.community.draft(list);
+        let id = text(&self.community.step(&list, "publish").ok(200)["id"]).to_owned();
         (list, id)
     }
 
     /// Closes a survey that one owner has answered.
     fn close_survey(&self, list: &str) {
-        let line = self.estate.line(list, "3", 101, &json!({ "answers": [0] }));
-        self.estate.enter(&self.estate.chair, list, &line).ok(200);
-        self.estate.step(list, "close").ok(200);
+        let line = self.community.line(list, "3", 101, &json!({ "answers": [0] }));
+        self.community.enter(&self.community.chair, list, &line).ok(200);
+        self.community.step(list, "close").ok(200);
     }
 
     fn wait_days(&mut self, days: u32) {
-        self.estate.wait_days(days);
-        wait_days(self.estate.server, &mut self.supervisor, 0);
+        self.community.wait_days(days);
+        wait_days(self.community.server, &mut self.supervisor, 0);
     }
 }
 
@@ -129,7 +129,7 @@ fn supervisors_can_read_a_removed_entry_for_three_years_and_during_a_hold(server
         "reason": "司马本人要求"
     });
     assert_eq!(
-        fixture.take_down(&fixture.estate.chair, &request).ok(200)["still_named"],
+        fixture.take_down(&fixture.community.chair, &request).ok(200)["still_named"],
         json!([])
     );
     fixture.take_entry_down(&entry["id"]).ok(200);
@@ -151,10 +151,10 @@ fn supervisors_can_read_a_removed_entry_for_three_years_and_during_a_hold(server
 
     let [copy] = <[String; 1]>::try_from(fixture.list_copies()).unwrap();
     let kept_file = format!("{copy}/annexes/{}", text(&file["sha256"]));
-    for person in [&fixture.estate.chair, &fixture.operator] {
+    for person in [&fixture.community.chair, &fixture.operator] {
         person.get(&copy).problem(403, "forbidden");
         person
-            .get(&fixture.estate.path(&format!("annexes/{}", text(&file["sha256"]))))
+            .get(&fixture.community.path(&format!("annexes/{}", text(&file["sha256"]))))
             .problem(404, "not_found");
     }
 
@@ -169,7 +169,7 @@ fn supervisors_can_read_a_removed_entry_for_three_years_and_during_a_hold(server
     );
     assert_eq!(fixture.read_audit().matches("\"looked.taken_down\"").count(), 1);
 
-    let hold = fixture.estate.path("retention/hold");
+    let hold = fixture.community.path("retention/hold");
     fixture.wait_days(3 * 365 - 5);
     // Placing or lifting a hold runs any erasure that is due.
     fixture.supervisor.post(&hold, &json!({ "reason": "业主已起诉" })).ok(204);
@@ -206,7 +206,7 @@ fn account_balances_stay_public_after_a_take_down_or_correction(server: &Server)
     assert_eq!(fixture.entry(&spring["id"])["remainder"]["accounts"]["closing"], whole);
 
     let last_accounts = || {
-        server.get(fixture.estate.public("").trim_end_matches('/')).ok(200)["last_accounts"].clone()
+        server.get(fixture.community.public("").trim_end_matches('/')).ok(200)["last_accounts"].clone()
     };
     assert_eq!(
         json!([last_accounts()["accounts"]["closing"], last_accounts()["changed"]]),
@@ -240,7 +240,7 @@ fn account_balances_stay_public_after_a_take_down_or_correction(server: &Server)
     assert_eq!(fixture.entry(&autumn["id"])["content"]["previous_closing"], whole);
 
     let done = fixture
-        .take_down(&fixture.estate.chair, &json!({ "subject": "entry", "id": autumn["id"] }))
+        .take_down(&fixture.community.chair, &json!({ "subject": "entry", "id": autumn["id"] }))
         .ok(200);
     assert_eq!(done["still_named"], json!([file]));
     assert_eq!(fixture.entry(&autumn["id"])["remainder"]["previous_closing"], whole);
@@ -289,8 +289,8 @@ fn a_result_cannot_be_taken_down_corrected_or_imitated(server: &Server) {
 
 fn a_notice_of_a_jurisdiction_change_cannot_be_taken_down(server: &Server) {
     let fixture = Fixture::new(server);
-    let chair = &fixture.estate.chair;
-    let path = fixture.estate.path("");
+    let chair = &fixture.community.chair;
+    let path = fixture.community.path("");
     let path = path.trim_end_matches('/');
     chair
         .put(
@@ -304,7 +304,7 @@ fn a_notice_of_a_jurisdiction_change_cannot_be_taken_down(server: &Server) {
 
 fn a_committee_cannot_hide_its_membership_or_its_vote_counts(server: &Server) {
     let fixture = Fixture::new(server);
-    let chair = &fixture.estate.chair;
+    let chair = &fixture.community.chair;
     let members = ["赵一", "钱二", "孙三", "李四", "周五"].map(|name| json!({ "name": name }));
     let term = json!({
         "starts_on": terms::day(server, -30),
@@ -312,7 +312,7 @@ fn a_committee_cannot_hide_its_membership_or_its_vote_counts(server: &Server) {
         "seats": 5,
         "members": members
     });
-    chair.post(&fixture.estate.path("terms"), &term).ok(201);
+    chair.post(&fixture.community.path("terms"), &term).ok(201);
 
     let notice = fixture.newest_entry();
     let correct = |entry: &Value| {
@@ -332,9 +332,9 @@ fn a_committee_cannot_hide_its_membership_or_its_vote_counts(server: &Server) {
     assert_eq!(fixture.entry(&notice["id"])["taken_down"]["by"], "supervisor");
 
     let meeting = chair
-        .post(&fixture.estate.path("meetings"), &meetings::plan(&json!(terms::day(server, 0))))
+        .post(&fixture.community.path("meetings"), &meetings::plan(&json!(terms::day(server, 0))))
         .ok(201);
-    let meeting = fixture.estate.path(&format!("meetings/{}", text(&meeting["id"])));
+    let meeting = fixture.community.path(&format!("meetings/{}", text(&meeting["id"])));
     meetings::record(chair, &meeting, 5, &[1]).ok(200);
     meetings::step(chair, &meeting, "notice").ok(200);
 
@@ -356,7 +356,7 @@ fn a_committee_cannot_hide_its_membership_or_its_vote_counts(server: &Server) {
 fn taking_down_a_consultation_hides_its_text_and_keeps_its_totals(server: &Server) {
     let fixture = Fixture::new(server);
     let file = fixture.attach("方案");
-    let chair = &fixture.estate.chair;
+    let chair = &fixture.community.chair;
     let (list, id) = fixture
         .publish(&merge(survey("司马该不该走"), &json!({ "text": ACCUSATION, "annexes": [file] })));
     let take_down = |person, scope: &str| {
@@ -431,18 +431,18 @@ fn a_comment_can_be_taken_down_after_its_authors_data_is_erased(server: &Server)
     let (list, id) = fixture
         .publish(&json!({ "purpose": "comments", "title": "管理规约", "text": "第一条 不养犬" }));
     fixture
-        .estate
+        .community
         .answer(
             &list,
-            &fixture.estate.pass("3", 201, 201),
+            &fixture.community.pass("3", 201, 201),
             &json!({ "comment": { "text": accusation } }),
         )
         .ok(200);
 
-    let answer = fixture.estate.path(&format!("{list}/comments/1/answer"));
+    let answer = fixture.community.path(&format!("{list}/comments/1/answer"));
     let comments = format!("{list}/comments");
     for reason in ["马上就改", "与草案无关"] {
-        fixture.estate.chair.post(&answer, &json!({ "adopted": false, "reason": reason })).ok(200);
+        fixture.community.chair.post(&answer, &json!({ "adopted": false, "reason": reason })).ok(200);
     }
     assert_eq!(fixture.public(&comments).ok(200)["items"][0]["taken_down"]["scope"], "replaced");
     assert!(fixture.supervisor.get(&fixture.list_copies()[0]).text.contains("马上就改"));
@@ -451,20 +451,20 @@ fn a_comment_can_be_taken_down_after_its_authors_data_is_erased(server: &Server)
     wait_for("the list closes", || fixture.public(&list).ok(200)["state"] == "closed");
     fixture.wait_days(3 * 366);
     wait_for("the erasure is announced", || {
-        fixture.estate.chair.get(&fixture.estate.path("retention")).text.contains("\"list\"")
+        fixture.community.chair.get(&fixture.community.path("retention")).text.contains("\"list\"")
     });
     fixture.wait_days(31);
     wait_for("the list is erased", || {
-        fixture.estate.chair.get(&fixture.estate.path(&format!("{list}/lines"))).status == 410
+        fixture.community.chair.get(&fixture.community.path(&format!("{list}/lines"))).status == 410
     });
     assert!(fixture.public(&comments).text.contains(accusation));
 
     fixture
-        .take_down(&fixture.estate.chair, &json!({ "subject": "comment", "id": id, "number": 2 }))
+        .take_down(&fixture.community.chair, &json!({ "subject": "comment", "id": id, "number": 2 }))
         .problem(404, "not_found");
     fixture
         .take_down(
-            &fixture.estate.chair,
+            &fixture.community.chair,
             &json!({ "subject": "comment", "id": id, "number": 1, "ground": "abuse" }),
         )
         .ok(200);
@@ -477,7 +477,7 @@ fn a_comment_can_be_taken_down_after_its_authors_data_is_erased(server: &Server)
     assert_not_leaked("the comment", &shown.to_string(), &HIDDEN);
     assert!(fixture.supervisor.get(&fixture.list_copies()[0]).text.contains(accusation));
 
-    fixture.undo(&fixture.estate.chair, &shown["taken_down"]).ok(204);
+    fixture.undo(&fixture.community.chair, &shown["taken_down"]).ok(204);
     let back = fixture.public(&comments).text;
     assert!(back.contains(accusation) && back.contains("与草案无关"), "{back}");
 }
@@ -488,17 +488,17 @@ fn taking_down_a_petition_does_not_involve_the_committee(server: &Server) {
         json!({ "unit": { "building": "3", "stair": "1", "room": "101" }, "name": name_of(101) });
     let request = json!({ "kind": "meeting", "text": ACCUSATION, "owner": owner });
     let body =
-        with_code(server, &fixture.estate.public("petition-code"), &owner, &phone_of(101), request);
-    let id = server.post(&fixture.estate.public("petitions"), &body).ok(201)["id"].clone();
+        with_code(server, &fixture.community.public("petition-code"), &owner, &phone_of(101), request);
+    let id = server.post(&fixture.community.public("petitions"), &body).ok(201)["id"].clone();
     let petition = format!("petitions/{}", text(&id));
 
     // A member who is a supervisor too counts as a member.
-    let both = fixture.operator.add_staff(&fixture.estate.community, "member");
-    let invitation = fixture.operator.invite(&fixture.estate.community, "supervisor");
+    let both = fixture.operator.add_staff(&fixture.community.id, "member");
+    let invitation = fixture.operator.invite(&fixture.community.id, "supervisor");
     assert!(both.post("/api/v1/invitations/join", &json!({ "secret": invitation })).status < 300);
     let audit = fixture.read_audit();
 
-    for person in [&fixture.estate.chair, &both] {
+    for person in [&fixture.community.chair, &both] {
         for id in [&id, &json!("none")] {
             fixture
                 .take_down(person, &json!({ "subject": "petition", "id": id }))
@@ -530,7 +530,7 @@ fn taking_down_a_petition_does_not_involve_the_committee(server: &Server) {
         (ACCUSATION, 1)
     );
 
-    assert_eq!(both.get(&fixture.estate.path("take-downs")).ok(200)["items"], json!([]));
+    assert_eq!(both.get(&fixture.community.path("take-downs")).ok(200)["items"], json!([]));
     both.get(&copy).problem(404, "not_found");
     for person in [&both, &fixture.supervisor] {
         fixture.undo(person, &shown["taken_down"]).problem(403, "undo_not_allowed");
@@ -543,12 +543,12 @@ fn taking_down_a_petition_does_not_involve_the_committee(server: &Server) {
 
 fn an_issue_retains_its_original_due_date_and_earlier_text(server: &Server) {
     let mut fixture = Fixture::new(server);
-    let issue = Raised::new(server, &fixture.estate.community, &leak());
-    let first = assign(&fixture.estate.chair, &issue, "owners_committee").ok(200);
+    let issue = Raised::new(server, &fixture.community.id, &leak());
+    let first = assign(&fixture.community.chair, &issue, "owners_committee").ok(200);
     assert!(first.get("first_due").is_none() && first.get("summary_replaced").is_none(), "{first}");
 
     fixture.wait_days(12);
-    let chair = &fixture.estate.chair;
+    let chair = &fixture.community.chair;
     for due in ["2098-01-01", "2099-01-01"] {
         let moved = json!({ "summary": "小事一桩", "party": "owners_committee", "due": due });
         chair
@@ -584,9 +584,9 @@ fn an_issue_retains_its_original_due_date_and_earlier_text(server: &Server) {
 }
 
 fn the_preview_of_an_entry_points_out_phone_numbers(server: &Server) {
-    let estate = Estate::new(server);
+    let community = Community::new(server);
     let find_numbers = |words: &str| {
-        estate.chair.post(&estate.path("board/preview"), &json!({ "text": words })).ok(200)
+        community.chair.post(&community.path("board/preview"), &json!({ "text": words })).ok(200)
     };
     assert_eq!(find_numbers(ACCUSATION)["numbers"], json!(["13904319876"]));
     assert_eq!(find_numbers("2027年1月16日清理楼道，预算 450000 元。")["numbers"], json!([]));
@@ -595,7 +595,7 @@ fn the_preview_of_an_entry_points_out_phone_numbers(server: &Server) {
 fn undoing_a_take_down_restores_the_entry_and_is_shown_publicly(server: &Server) {
     let mut fixture = Fixture::new(server);
     let file = fixture.attach("明细");
-    let chair = &fixture.estate.chair;
+    let chair = &fixture.community.chair;
     let posted = fixture
         .post(&json!({
             "kind": "notice",
@@ -633,7 +633,7 @@ fn undoing_a_take_down_restores_the_entry_and_is_shown_publicly(server: &Server)
     assert_eq!(fixture.read_audit().matches("\"text.put_back\"").count(), 1);
 
     fixture.wait_days(8);
-    let chair = &fixture.estate.chair;
+    let chair = &fixture.community.chair;
     fixture.undo(chair, &files_mark).problem(403, "undo_not_allowed");
     fixture.undo(&fixture.supervisor, &files_mark).ok(204);
     let shown = fixture.entry(id);
@@ -651,7 +651,7 @@ fn undoing_a_take_down_restores_the_entry_and_is_shown_publicly(server: &Server)
 fn staff_who_can_undo_a_take_down_can_preview_the_removed_text(server: &Server) {
     let mut fixture = Fixture::new(server);
     let file = fixture.attach("明细");
-    let chair = &fixture.estate.chair;
+    let chair = &fixture.community.chair;
     let posted = fixture
         .post(&json!({
             "kind": "notice",
@@ -663,7 +663,7 @@ fn staff_who_can_undo_a_take_down_can_preview_the_removed_text(server: &Server) 
 
     let list_rows = |fixture: &Fixture<'_>| {
         let items =
-            fixture.supervisor.get(&fixture.estate.path("take-downs")).ok(200)["items"].take();
+            fixture.supervisor.get(&fixture.community.path("take-downs")).ok(200)["items"].take();
         let summarize =
             |item: &Value| json!([item["number"], item["title"], item["mark"]["undoable_by"]]);
         items.as_array().unwrap().iter().map(summarize).collect::<Vec<_>>()
@@ -684,7 +684,7 @@ fn staff_who_can_undo_a_take_down_can_preview_the_removed_text(server: &Server) 
     // Reading the list is not logged, so it must not reveal a title that was taken down.
     assert_eq!(list_rows(&fixture), [json!([1, "", everybody]), json!([1, "", []])]);
 
-    let copy = fixture.estate.path(&format!("take-downs/{}", text(&mark["id"])));
+    let copy = fixture.community.path(&format!("take-downs/{}", text(&mark["id"])));
     let text_path = format!("{copy}/text");
     assert!(text(&chair.get(&text_path).ok(200)["text"]).contains(ACCUSATION));
     fixture.operator.get(&text_path).problem(403, "undo_not_allowed");
@@ -693,7 +693,7 @@ fn staff_who_can_undo_a_take_down_can_preview_the_removed_text(server: &Server) 
 
     fixture.wait_days(8);
     assert_eq!(fixture.entry(&posted["id"])["taken_down"]["undoable_by"], json!(["supervisor"]));
-    fixture.estate.chair.get(&text_path).problem(403, "undo_not_allowed");
+    fixture.community.chair.get(&text_path).problem(403, "undo_not_allowed");
     fixture.undo(&fixture.supervisor, &mark).ok(204);
     fixture.supervisor.get(&text_path).problem(409, "take_down_stays");
 }

@@ -46,16 +46,16 @@ fn duties(term: &Value) -> Vec<&str> {
 }
 
 /// A community whose committee was entered manually.
-pub(super) struct Estate<'s> {
+pub(super) struct Community<'s> {
     server: &'s Server,
-    pub(super) community: String,
+    pub(super) id: String,
     pub(super) path: String,
     /// The term as it was first entered.
     pub(super) first: Value,
     pub(super) term: String,
 }
 
-impl<'s> Estate<'s> {
+impl<'s> Community<'s> {
     /// The first of `members` is the director. The term ends in `days_left` days.
     pub(super) fn new(
         server: &'s Server,
@@ -73,22 +73,22 @@ impl<'s> Estate<'s> {
         let path = format!("/api/v1/communities/{community}");
         let first = chair.post(&format!("{path}/terms"), &body).ok(201);
         let term = format!("{path}/terms/{}", first["id"].as_str().unwrap());
-        Self { server, community: community.to_owned(), path, first, term }
+        Self { server, id: community.to_owned(), path, first, term }
     }
 
-    pub(super) fn id(&self, name: &str) -> Value {
+    pub(super) fn member_id(&self, name: &str) -> Value {
         member(&self.first, name)["id"].clone()
     }
 
     pub(super) fn invite(&self, by: &Person<'_>, name: &str) -> String {
         let made = by
-            .post(&format!("{}/invitations", self.term), &json!({ "member": self.id(name) }))
+            .post(&format!("{}/invitations", self.term), &json!({ "member": self.member_id(name) }))
             .ok(201);
         secret(made["link"].as_str().unwrap())
     }
 
     pub(super) fn record(&self, by: &Person<'_>, kind: &str, name: &str) -> Answer {
-        by.post(&format!("{}/events", self.term), &json!({ "kind": kind, "member": self.id(name) }))
+        by.post(&format!("{}/events", self.term), &json!({ "kind": kind, "member": self.member_id(name) }))
     }
 
     pub(super) fn hand_over(&self, by: &Person<'_>) -> Answer {
@@ -117,7 +117,7 @@ impl<'s> Estate<'s> {
 
     pub(super) fn public(&self, rest: &str) -> String {
         let answer =
-            self.server.get(&format!("/api/v1/public/communities/{}/{rest}", self.community));
+            self.server.get(&format!("/api/v1/public/communities/{}/{rest}", self.id));
         answer.ok(200).to_string()
     }
 }
@@ -148,13 +148,13 @@ pub(super) fn file(replaced: &[(u32, &str)]) -> String {
 
 fn staff_access_follows_the_handover_and_later_membership_changes(server: &Server) {
     let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let leader = operator.add_staff(&community, "chair");
-    let helper = leader.add_staff(&community, "member");
-    let teller = leader.add_staff(&community, "teller");
-    leader.import_roll(&community, file(&[]).as_bytes());
+    let community_id = operator.create_community("湖光小区");
+    let leader = operator.add_staff(&community_id, "chair");
+    let helper = leader.add_staff(&community_id, "member");
+    let teller = leader.add_staff(&community_id, "teller");
+    leader.import_roll(&community_id, file(&[]).as_bytes());
 
-    let terms = format!("/api/v1/communities/{community}/terms");
+    let terms = format!("/api/v1/communities/{community_id}/terms");
     let typed = json!({
         "starts_on": "2026-01-31",
         "ends_on": "2031-01-31",
@@ -180,56 +180,56 @@ fn staff_access_follows_the_handover_and_later_membership_changes(server: &Serve
         );
     }
 
-    let estate = Estate::new(server, &leader, &community, &SEVEN, &["冯十", "褚林"], 1000);
-    let now = |reader: &Person<'_>| current(reader, &community);
+    let community = Community::new(server, &leader, &community_id, &SEVEN, &["冯十", "褚林"], 1000);
+    let now = |reader: &Person<'_>| current(reader, &community_id);
     assert_eq!(
-        duties(&estate.first),
+        duties(&community.first),
         ["begin_renewal"],
         "it took office last year, so no hand-over is due"
     );
-    assert!(estate.public("board").contains("业主委员会成员和分工公告"));
+    assert!(community.public("board").contains("业主委员会成员和分工公告"));
     assert!(
-        estate.public("terms/current").contains("褚林")
-            && !estate.public("terms/current").contains("109")
+        community.public("terms/current").contains("褚林")
+            && !community.public("terms/current").contains("109")
     );
 
     // To prevent a lockout, the handover requires the director to have joined, and invitations stay
     // valid after their creator leaves.
-    let links = ["张三", "王小明", "赵六", "孙七"].map(|name| estate.invite(&leader, name));
-    estate.hand_over(&leader).problem(409, "no_successor");
+    let links = ["张三", "王小明", "赵六", "孙七"].map(|name| community.invite(&leader, name));
+    community.hand_over(&leader).problem(409, "no_successor");
     let director = server.accept_invitation(&links[0]);
     let leaves = |person: &Person<'_>| {
-        current(person, &estate.community)["outlook"]["caller_leaves"] == true
+        current(person, &community.id)["outlook"]["caller_leaves"] == true
     };
     assert_eq!([&leader, &director].map(leaves), [true, false]);
 
-    estate.hand_over(&leader).ok(204);
+    community.hand_over(&leader).ok(204);
     assert_eq!(
-        [&leader, &helper, &teller, &director].map(|person| estate.has_access(person)),
+        [&leader, &helper, &teller, &director].map(|person| community.has_access(person)),
         [false, false, true, true]
     );
 
     let wang = server.accept_invitation(&links[1]);
     let zhao = server.accept_invitation(&links[2]);
-    estate.record(&wang, "resigned", "赵六").problem(403, "forbidden");
+    community.record(&wang, "resigned", "赵六").problem(403, "forbidden");
 
     // Respelling a name does not unseat a member. Without an ID number, staff must confirm that it
     // is the same person.
-    estate.correct_owner(&director, "103", &json!({ "name": "王晓明", "id_number": number(103) }));
+    community.correct_owner(&director, "103", &json!({ "name": "王晓明", "id_number": number(103) }));
     assert_eq!(member(&now(&wang), "王小明")["in_doubt"], false);
-    estate.correct_owner(&director, "103", &json!({ "name": "汪晓明" }));
+    community.correct_owner(&director, "103", &json!({ "name": "汪晓明" }));
     assert_eq!(
         (names(&now(&wang), "sitting").len(), &member(&now(&wang), "王小明")["in_doubt"]),
         (7, &json!(true))
     );
     assert!(director.get("/api/v1/work").text.contains("members_in_doubt"));
 
-    let corrected = format!("{}/members/{}", estate.term, estate.id("王小明").as_str().unwrap());
+    let corrected = format!("{}/members/{}", community.term, community.member_id("王小明").as_str().unwrap());
     director.request("PUT", &corrected).json(&json!({ "name": "汪晓明" })).send().ok(200);
     assert!(!director.get("/api/v1/work").text.contains("members_in_doubt"));
 
     // A member's correction does not unseat the chair.
-    estate.correct_owner(&wang, "101", &json!({ "name": "郑一", "id_number": number(201) }));
+    community.correct_owner(&wang, "101", &json!({ "name": "郑一", "id_number": number(201) }));
     assert_eq!(
         (names(&now(&wang), "sitting").len(), &member(&now(&wang), "张三")["in_doubt"]),
         (7, &json!(true))
@@ -238,24 +238,24 @@ fn staff_access_follows_the_handover_and_later_membership_changes(server: &Serve
     // Importing the wrong file flags members for review, and the correct file clears the flags. 李四
     // sells one of two flats.
     director
-        .import_roll(&community, file(&[(103, "汪晓明"), (105, "甲一"), (106, "乙二")]).as_bytes());
+        .import_roll(&community_id, file(&[(103, "汪晓明"), (105, "甲一"), (106, "乙二")]).as_bytes());
     assert_eq!(
         (names(&now(&wang), "left").len(), &member(&now(&wang), "孙七")["in_doubt"]),
         (0, &json!(true))
     );
 
     let right =
-        director.import_roll(&community, file(&[(102, "周五"), (103, "汪晓明")]).as_bytes());
+        director.import_roll(&community_id, file(&[(102, "周五"), (103, "汪晓明")]).as_bytes());
     assert!(!now(&wang).to_string().contains("\"in_doubt\":true"));
     assert_eq!(member(&now(&wang), "李四")["unit"]["room"], "110");
 
     // The buyer of 赵六's flat registers.
     crate::owners::claims::submit(
         server,
-        &community,
+        &community_id,
         &crate::owners::claims::of("1-1-104", "吴兰", "13904310001"),
     );
-    let claims = format!("{}/claims", estate.path);
+    let claims = format!("{}/claims", community.path);
     let claim =
         format!("{claims}/{}", director.get(&claims).ok(200)["items"][0]["id"].as_str().unwrap());
     let etag = director.request("POST", &format!("{claim}/look")).send().etag();
@@ -273,8 +273,8 @@ fn staff_access_follows_the_handover_and_later_membership_changes(server: &Serve
         (vec!["赵六"], &json!("sold_flat"))
     );
     assert!(
-        !estate.has_access(&zhao)
-            && estate.public("board").contains("业主委员会成员变动公告（赵六）")
+        !community.has_access(&zhao)
+            && community.public("board").contains("业主委员会成员变动公告（赵六）")
     );
 
     let papers = term["outlook"]["duties"]
@@ -287,77 +287,77 @@ fn staff_access_follows_the_handover_and_later_membership_changes(server: &Serve
     assert!(papers["citation"]["source"].as_str().unwrap().contains("53"), "{papers}");
     assert_eq!(
         (duties(&term), &term["outlook"]["next_alternate"]),
-        (vec!["fill_seat", "begin_renewal"], &estate.id("冯十"))
+        (vec!["fill_seat", "begin_renewal"], &community.member_id("冯十"))
     );
 
     // Undoing the departure restores the member's access. It is then recorded manually.
-    let event = format!("{}/events/{}", estate.term, term["events"][0]["id"].as_str().unwrap());
+    let event = format!("{}/events/{}", community.term, term["events"][0]["id"].as_str().unwrap());
     director.request("DELETE", &event).send().ok(204);
-    assert!(estate.has_access(&zhao) && estate.public("board").contains("更正"));
-    estate.begin(&director, &json!({ "purpose": "by_election" })).problem(409, "no_vacancy");
+    assert!(community.has_access(&zhao) && community.public("board").contains("更正"));
+    community.begin(&director, &json!({ "purpose": "by_election" })).problem(409, "no_vacancy");
 
-    estate.record(&director, "sold_flat", "赵六").ok(201);
-    estate.record(&director, "stepped_in", "褚林").problem(409, "not_next_alternate");
-    assert_eq!(duties(&estate.record(&director, "stepped_in", "冯十").ok(201)), ["begin_renewal"]);
+    community.record(&director, "sold_flat", "赵六").ok(201);
+    community.record(&director, "stepped_in", "褚林").problem(409, "not_next_alternate");
+    assert_eq!(duties(&community.record(&director, "stepped_in", "冯十").ok(201)), ["begin_renewal"]);
 
     // Losing a seat revokes its invitation. When the director leaves, the next in rank becomes
     // chair.
-    estate.record(&director, "incapacity", "孙七").ok(201);
+    community.record(&director, "incapacity", "孙七").ok(201);
     assert_eq!(
         server.post("/api/v1/invitations/look", &json!({ "secret": links[3] })).ok(200)["state"],
         "withdrawn"
     );
 
-    let way_back = json!({ "secret": estate.invite(&director, "陈九") });
-    estate.record(&director, "resigned", "张三").ok(201);
+    let way_back = json!({ "secret": community.invite(&director, "陈九") });
+    community.record(&director, "resigned", "张三").ok(201);
     assert_eq!(server.post("/api/v1/invitations/look", &way_back).ok(200)["state"], "withdrawn");
-    assert!(!estate.has_access(&director));
+    assert!(!community.has_access(&director));
 
-    let four = estate.record(&wang, "resigned", "钱八").ok(201);
+    let four = community.record(&wang, "resigned", "钱八").ok(201);
     assert_eq!(duties(&four), ["first_meeting", "fill_seat", "begin_renewal"]);
-    let draft = estate.begin(&wang, &json!({ "purpose": "by_election" })).ok(201);
+    let draft = community.begin(&wang, &json!({ "purpose": "by_election" })).ok(201);
     assert_eq!(
         (&draft["items"][0]["scope"], &draft["items"][0]["seats"]),
         (&json!("vacancies"), &json!(3))
     );
     assert_eq!(draft["convener"], "owners_committee");
-    estate.begin(&wang, &json!({ "purpose": "by_election" })).problem(409, "term_poll_runs");
+    community.begin(&wang, &json!({ "purpose": "by_election" })).problem(409, "term_poll_runs");
     assert_eq!(
-        duties(&estate.record(&wang, "resigned", "陈九").ok(201)),
+        duties(&community.record(&wang, "resigned", "陈九").ok(201)),
         ["first_meeting", "elect_anew", "begin_renewal"]
     );
-    assert!(estate.public("terms/current").contains("\"has_too_few\":true"));
+    assert!(community.public("terms/current").contains("\"has_too_few\":true"));
 }
 
 fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(server: &Server) {
     let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let leader = operator.add_staff(&community, "chair");
-    let supervisor = operator.add_staff(&community, "supervisor");
-    let version = leader.import_roll(&community, roll(3).as_bytes())["id"].clone();
-    let estate = Estate::new(server, &leader, &community, &SEVEN[..5], &[], 1000);
+    let community_id = operator.create_community("湖光小区");
+    let leader = operator.add_staff(&community_id, "chair");
+    let supervisor = operator.add_staff(&community_id, "supervisor");
+    let version = leader.import_roll(&community_id, roll(3).as_bytes())["id"].clone();
+    let community = Community::new(server, &leader, &community_id, &SEVEN[..5], &[], 1000);
     let [director, deputy] =
-        ["张三", "李四"].map(|name| server.accept_invitation(&estate.invite(&leader, name)));
-    estate.hand_over(&director).ok(204);
+        ["张三", "李四"].map(|name| server.accept_invitation(&community.invite(&leader, name)));
+    community.hand_over(&director).ok(204);
 
-    let invitations = format!("{}/invitations", estate.term);
+    let invitations = format!("{}/invitations", community.term);
     supervisor.post(&invitations, &json!({})).problem(403, "no_caretaker_needed");
     supervisor
-        .post(&invitations, &json!({ "member": estate.id("张三") }))
+        .post(&invitations, &json!({ "member": community.member_id("张三") }))
         .problem(403, "no_caretaker_needed");
-    let term = current(&supervisor, &community);
+    let term = current(&supervisor, &community_id);
     let offices = json!({
         "starts_on": term["starts_on"],
         "ends_on": term["ends_on"],
-        "director": estate.id("李四")
+        "director": community.member_id("李四")
     });
     supervisor
-        .put(&estate.term, &format!("\"{}\"", term["version"]), &offices)
+        .put(&community.term, &format!("\"{}\"", term["version"]), &offices)
         .problem(403, "no_caretaker_needed");
 
     // A seat is linked to one account, and only a chair can reassign it.
-    let [earlier, successor] = ["member"; 2].map(|role| director.add_staff(&community, role));
-    let seat = format!("{}/members/{}", estate.term, estate.id("孙七").as_str().unwrap());
+    let [earlier, successor] = ["member"; 2].map(|role| director.add_staff(&community_id, role));
+    let seat = format!("{}/members/{}", community.term, community.member_id("孙七").as_str().unwrap());
     let give_seat = |by: &Person<'_>, to: &Person<'_>| {
         let body = json!({ "name": "孙七", "account": to.get("/api/v1/me").ok(200)["id"] });
         by.request("PUT", &seat).json(&body).send()
@@ -365,23 +365,23 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
     give_seat(&director, &earlier).ok(200);
     give_seat(&supervisor, &successor).problem(403, "no_caretaker_needed");
     give_seat(&director, &successor).ok(200);
-    assert!(!estate.has_access(&earlier) && estate.has_access(&successor));
+    assert!(!community.has_access(&earlier) && community.has_access(&successor));
 
     // A supervisor's invitation is revoked when they lose the role.
-    let dismissed = operator.add_staff(&community, "supervisor");
-    let link = json!({ "secret": estate.invite(&dismissed, SEVEN[2]) });
+    let dismissed = operator.add_staff(&community_id, "supervisor");
+    let link = json!({ "secret": community.invite(&dismissed, SEVEN[2]) });
     let state = || server.post("/api/v1/invitations/look", &link).ok(200)["state"].take();
     assert_eq!(state(), "good");
     let account = dismissed.get("/api/v1/me").ok(200)["id"].take();
-    let role = format!("{}/staff/{}/roles/supervisor", estate.path, account.as_str().unwrap());
+    let role = format!("{}/staff/{}/roles/supervisor", community.path, account.as_str().unwrap());
     operator.request("DELETE", &role).header("If-Match", "\"1\"").send().ok(204);
     assert_eq!(state(), "withdrawn");
 
     // The same applies to an invitation from a subdistrict office employee.
     let street = crate::accounts::offices::create(&operator, "street", "湖滨街道", None);
-    crate::accounts::offices::assign(&operator, &community, &street);
+    crate::accounts::offices::assign(&operator, &community_id, &street);
     let employee = server.accept_invitation(&crate::accounts::offices::invite(&operator, &street));
-    let link = json!({ "secret": estate.invite(&employee, SEVEN[2]) });
+    let link = json!({ "secret": community.invite(&employee, SEVEN[2]) });
     let state = || server.post("/api/v1/invitations/look", &link).ok(200)["state"].take();
     assert_eq!(state(), "good");
     operator
@@ -394,46 +394,46 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
         "title": "罢免",
         "items": [{ "type": "matter", "subject": "committee", "title": "是否罢免周五" }]
     });
-    deputy.post(&format!("{}/polls", estate.path), &stranger).problem(422, "field_invalid");
+    deputy.post(&format!("{}/polls", community.path), &stranger).problem(422, "field_invalid");
 
     let defence =
-        crate::voting::annexes::attach(&deputy, &estate.path, "张三的申辩", PAPER.as_bytes());
+        crate::voting::annexes::attach(&deputy, &community.path, "张三的申辩", PAPER.as_bytes());
     let recall = json!({
-        "member": estate.id("张三"),
+        "member": community.member_id("张三"),
         "grounds": "一年内缺席会议过半。",
         "annexes": [defence]
     });
     let body = json!({ "purpose": "recall", "recalls": [recall] });
-    estate.begin(&director, &body).problem(403, "own_recall");
-    let draft = estate.begin(&deputy, &body).ok(201);
+    community.begin(&director, &body).problem(403, "own_recall");
+    let draft = community.begin(&deputy, &body).ok(201);
     assert_eq!(
         (&draft["convener"], &draft["items"][0]["annexes"][0]["title"]),
         (&json!("residents_committee"), &json!("张三的申辩"))
     );
 
     let id = draft["id"].as_str().unwrap().to_owned();
-    let path = format!("{}/polls/{id}", estate.path);
+    let path = format!("{}/polls/{id}", community.path);
     step(&director, &path, "cancel", &json!({ "reason": "不必表决" })).problem(403, "own_recall");
     director.get(&format!("{path}/objections")).problem(403, "own_recall");
-    estate.record(&director, "resigned", "李四").problem(403, "own_recall");
+    community.record(&director, "resigned", "李四").problem(403, "own_recall");
 
     let link = supervisor.post(&invitations, &json!({})).ok(201);
-    let links = director.get(&format!("{}/invitations", estate.path)).ok(200);
+    let links = director.get(&format!("{}/invitations", community.path)).ok(200);
     let offer = links["items"]
         .as_array()
         .unwrap()
         .iter()
         .find(|one| one["role"] == "chair" && one["state"] == "open")
         .unwrap();
-    let open_link = format!("{}/invitations/{}", estate.path, offer["id"].as_str().unwrap());
+    let open_link = format!("{}/invitations/{}", community.path, offer["id"].as_str().unwrap());
     director.request("DELETE", &open_link).send().problem(403, "own_recall");
     director
-        .post(&format!("{}/invitations", estate.path), &json!({ "role": "member" }))
+        .post(&format!("{}/invitations", community.path), &json!({ "role": "member" }))
         .problem(403, "own_recall");
 
     let opponent = format!(
         "{}/staff/{}",
-        estate.path,
+        community.path,
         deputy.get("/api/v1/me").ok(200)["id"].as_str().unwrap()
     );
     director.request("POST", &format!("{opponent}/reset")).send().problem(403, "own_recall");
@@ -444,7 +444,7 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
         .problem(403, "own_recall");
 
     let chair = server.accept_invitation(&secret(link["link"].as_str().unwrap()));
-    let mut poll = Announced { chair, community: community.clone(), poll: id, path, waited: 0 };
+    let mut poll = Announced { chair, community: community_id.clone(), poll: id, path, waited: 0 };
     poll.step("publish-roll", &json!({ "roll_version": version }));
     poll.wait(server, 13 * DAY);
     poll.step(
@@ -462,29 +462,29 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
     open.opens();
     open.step("publish-result").ok(200);
     assert_eq!(
-        names(&current(&open.poll.chair, &community), "sitting").len(),
+        names(&current(&open.poll.chair, &community_id), "sitting").len(),
         5,
         "until it is final"
     );
 
     open.poll.step("make-final", &json!({ "override_reason": "全体业主都已确认结果" }));
-    let term = current(&open.poll.chair, &community);
+    let term = current(&open.poll.chair, &community_id);
     assert_eq!(
         (names(&term, "left"), &term["events"][0]["kind"]),
         (vec!["张三"], &json!("recalled"))
     );
-    assert!(!estate.has_access(&server.sign_in(&director.login, PASSWORD)));
-    let event = format!("{}/events/{}", estate.term, term["events"][0]["id"].as_str().unwrap());
+    assert!(!community.has_access(&server.sign_in(&director.login, PASSWORD)));
+    let event = format!("{}/events/{}", community.term, term["events"][0]["id"].as_str().unwrap());
     open.poll.chair.request("DELETE", &event).send().problem(409, "event_stands");
 
     // A court's order returns the seat, but not the access. Revoking it takes the seat again.
     let panel =
         [&server.sign_in(&deputy.login, PASSWORD), &server.sign_in(&supervisor.login, PASSWORD)];
     let order = open.rule(panel, &rulings::order(0));
-    assert_eq!(names(&current(&open.poll.chair, &community), "sitting").len(), 5);
-    assert!(!estate.has_access(&server.sign_in(&director.login, PASSWORD)));
+    assert_eq!(names(&current(&open.poll.chair, &community_id), "sitting").len(), 5);
+    assert!(!community.has_access(&server.sign_in(&director.login, PASSWORD)));
     open.rule(panel, &rulings::revoke(order));
-    let term = current(&open.poll.chair, &community);
+    let term = current(&open.poll.chair, &community_id);
     assert_eq!(names(&term, "left"), ["张三"]);
 
     assert_eq!(
@@ -496,23 +496,23 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
     let offices = json!({
         "starts_on": term["starts_on"],
         "ends_on": term["ends_on"],
-        "director": estate.id("李四")
+        "director": community.member_id("李四")
     });
-    open.poll.chair.put(&estate.term, &format!("\"{}\"", term["version"]), &offices).ok(200);
-    estate.hand_over(&server.sign_in(&deputy.login, PASSWORD)).ok(204);
-    assert!(!estate.has_access(&open.poll.chair));
+    open.poll.chair.put(&community.term, &format!("\"{}\"", term["version"]), &offices).ok(200);
+    community.hand_over(&server.sign_in(&deputy.login, PASSWORD)).ok(204);
+    assert!(!community.has_access(&open.poll.chair));
 }
 
 fn major_matters_need_a_reason_during_re_election_and_are_refused_after_the_term_ends(
     server: &Server,
 ) {
     let operator = server.operator();
-    let community = operator.create_community_with_rules("湖光小区", "shanghai");
-    let chair = operator.add_staff(&community, "chair");
-    let supervisor = operator.add_staff(&community, "supervisor");
+    let community_id = operator.create_community_with_rules("湖光小区", "shanghai");
+    let chair = operator.add_staff(&community_id, "chair");
+    let supervisor = operator.add_staff(&community_id, "supervisor");
     let version =
-        json!({ "roll_version": chair.import_roll(&community, file(&[]).as_bytes())["id"] });
-    let estate = Estate::new(server, &chair, &community, &SEVEN[..6], &[], 20);
+        json!({ "roll_version": chair.import_roll(&community_id, file(&[]).as_bytes())["id"] });
+    let community = Community::new(server, &chair, &community_id, &SEVEN[..6], &[], 20);
 
     let [first, second] = ["续聘", "再议续聘"].map(|title| {
         let item =
@@ -520,8 +520,8 @@ fn major_matters_need_a_reason_during_re_election_and_are_refused_after_the_term
         let body = json!({ "title": title, "convener": "owners_committee", "items": [item] });
         format!(
             "{}/polls/{}",
-            estate.path,
-            chair.post(&format!("{}/polls", estate.path), &body).ok(201)["id"].as_str().unwrap()
+            community.path,
+            chair.post(&format!("{}/polls", community.path), &body).ok(201)["id"].as_str().unwrap()
         )
     });
 
@@ -542,25 +542,25 @@ fn major_matters_need_a_reason_during_re_election_and_are_refused_after_the_term
         [chair, supervisor].map(|person| server.sign_in(&person.login, PASSWORD));
     step(&chair, &second, "publish-roll", &version).problem(409, "term_ended");
     assert_eq!(chair.get(&format!("{first}/next")).ok(200)["convener"], "residents_committee");
-    let longer = json!({ "starts_on": estate.first["starts_on"], "ends_on": day(server, 100) });
-    chair.put(&estate.term, "\"1\"", &longer).problem(409, "term_ended");
+    let longer = json!({ "starts_on": community.first["starts_on"], "ends_on": day(server, 100) });
+    chair.put(&community.term, "\"1\"", &longer).problem(409, "term_ended");
     let another = json!({
         "starts_on": day(server, 0),
         "ends_on": day(server, 100),
         "seats": 5,
         "members": [{ "name": "张三" }]
     });
-    chair.post(&format!("{}/terms", estate.path), &another).problem(409, "term_ended");
+    chair.post(&format!("{}/terms", community.path), &another).problem(409, "term_ended");
 
-    let invitations = format!("{}/invitations", estate.term);
+    let invitations = format!("{}/invitations", community.term);
     chair.post(&invitations, &json!({})).problem(403, "no_caretaker_needed");
     let link = supervisor.post(&invitations, &json!({})).ok(201);
-    estate.hand_over(&supervisor).problem(409, "no_successor");
+    community.hand_over(&supervisor).problem(409, "no_successor");
     let caretaker = server.accept_invitation(&secret(link["link"].as_str().unwrap()));
-    estate.hand_over(&supervisor).ok(204);
-    assert!(!estate.has_access(&chair));
+    community.hand_over(&supervisor).ok(204);
+    assert!(!community.has_access(&chair));
 
-    let renewal = estate.begin(&caretaker, &json!({ "purpose": "renewal" })).ok(201);
+    let renewal = community.begin(&caretaker, &json!({ "purpose": "renewal" })).ok(201);
     let item = &renewal["items"][0];
     assert_eq!(
         (&renewal["convener"], &item["scope"], &item["seats"]),
@@ -568,34 +568,34 @@ fn major_matters_need_a_reason_during_re_election_and_are_refused_after_the_term
     );
     step(
         &caretaker,
-        &format!("{}/polls/{}", estate.path, renewal["id"].as_str().unwrap()),
+        &format!("{}/polls/{}", community.path, renewal["id"].as_str().unwrap()),
         "publish-roll",
         &version,
     )
     .ok(200);
-    assert!(duties(&current(&caretaker, &community)).is_empty());
+    assert!(duties(&current(&caretaker, &community_id)).is_empty());
 
     // Once the next committee is recorded, the previous members' flats are erased.
     let has_flats = |position: usize| {
-        caretaker.get(&format!("{}/terms", estate.path)).ok(200)["items"][position]
+        caretaker.get(&format!("{}/terms", community.path)).ok(200)["items"][position]
             .to_string()
             .contains("\"room\"")
     };
     assert!(has_flats(0));
-    Estate::new(server, &caretaker, &community, &["冯十"], &[], 1000);
+    Community::new(server, &caretaker, &community_id, &["冯十"], &[], 1000);
     assert!(has_flats(0) && !has_flats(1));
-    estate.record(&caretaker, "resigned", "张三").problem(409, "term_replaced");
+    community.record(&caretaker, "resigned", "张三").problem(409, "term_replaced");
 }
 
 fn two_polls_of_one_kind_in_a_year_get_different_titles(server: &Server) {
     let operator = server.operator();
-    let community = operator.create_community("湖光小区");
-    let chair = operator.add_staff(&community, "chair");
-    let estate = Estate::new(server, &chair, &community, &SEVEN, &[], 1000);
+    let community_id = operator.create_community("湖光小区");
+    let chair = operator.add_staff(&community_id, "chair");
+    let community = Community::new(server, &chair, &community_id, &SEVEN, &[], 1000);
 
     let [first, second] = ["李四", "赵六"].map(|name| {
-        let recall = json!({ "purpose": "recall", "recalls": [{ "member": estate.id(name) }] });
-        estate.begin(&chair, &recall).ok(201)["title"].as_str().unwrap().to_owned()
+        let recall = json!({ "purpose": "recall", "recalls": [{ "member": community.member_id(name) }] });
+        community.begin(&chair, &recall).ok(201)["title"].as_str().unwrap().to_owned()
     });
     assert_eq!(second, format!("{first}（第2次）"));
 }

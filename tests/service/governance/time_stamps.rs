@@ -4,18 +4,18 @@ use std::io::{Cursor, Read as _};
 
 use serde_json::{Value, json};
 
-use crate::governance::named_lists::Estate;
+use crate::governance::named_lists::Community;
 use crate::support::cluster::Database;
 use crate::support::server::{PASSWORD, Server, program};
 use crate::support::stamp_authority::{Behavior, StampAuthority};
 use crate::support::wait::wait_for;
 use crate::voting::time_stamps::{find_commands, find_doctors_line};
 
-fn post_notice(estate: &Estate<'_>, title: &str) -> Value {
-    estate
+fn post_notice(community: &Community<'_>, title: &str) -> Value {
+    community
         .chair
         .post(
-            &estate.path("board"),
+            &community.path("board"),
             &json!({ "kind": "notice", "title": title, "text": "请储水。" }),
         )
         .ok(201)
@@ -24,13 +24,13 @@ fn post_notice(estate: &Estate<'_>, title: &str) -> Value {
 /// Saves an entry's evidence file and timestamps next to the authority's root certificate. Returns
 /// the file's path and the timestamps' file names.
 fn save_evidence(
-    estate: &Estate<'_>,
+    community: &Community<'_>,
     authority: &StampAuthority,
     entry: &Value,
 ) -> (String, Vec<String>) {
-    let bytes = estate
+    let bytes = community
         .server
-        .get(&estate.public(&format!("board/{}/evidence", entry["id"].as_str().unwrap())))
+        .get(&community.public(&format!("board/{}/evidence", entry["id"].as_str().unwrap())))
         .bytes;
 
     let mut zip = zip::ZipArchive::new(Cursor::new(&bytes)).unwrap();
@@ -51,16 +51,16 @@ fn save_evidence(
 /// Waits until an entry's evidence has `count` timestamps, then checks them with the verifier and
 /// with the commands that it prints.
 fn await_stamps(
-    estate: &Estate<'_>,
+    community: &Community<'_>,
     authority: &StampAuthority,
     entry: &Value,
     count: usize,
 ) -> Vec<String> {
     wait_for("the file has its stamps", || {
-        save_evidence(estate, authority, entry).1.len() == count
+        save_evidence(community, authority, entry).1.len() == count
     });
 
-    let (file, names) = save_evidence(estate, authority, entry);
+    let (file, names) = save_evidence(community, authority, entry);
     let printed = program(&["verify", &file]).ok();
     let commands = find_commands(&printed);
     assert!(
@@ -74,8 +74,8 @@ fn boards_and_lists_are_timestamped_and_invalid_replies_are_discarded(postgres: 
     let authority = StampAuthority::new();
     authority.set_behavior(Behavior::IsDown);
     let server = Server::spawn_with(postgres, &["--tsa-url", &authority.url]);
-    let mut estate = Estate::new(&server);
-    let first = post_notice(&estate, "停水");
+    let mut community = Community::new(&server);
+    let first = post_notice(&community, "停水");
 
     let wait_for_failure = |failure: &str| {
         wait_for(failure, || {
@@ -92,33 +92,33 @@ fn boards_and_lists_are_timestamped_and_invalid_replies_are_discarded(postgres: 
         server.wait(301);
         wait_for_failure(failure);
     }
-    assert!(save_evidence(&estate, &authority, &first).1.is_empty());
+    assert!(save_evidence(&community, &authority, &first).1.is_empty());
 
     authority.set_behavior(Behavior::Grants);
     server.wait(301);
-    let first_stamps = await_stamps(&estate, &authority, &first, 1);
+    let first_stamps = await_stamps(&community, &authority, &first, 1);
     assert_eq!(authority.asked().len(), 5);
 
     // Entries posted within ten minutes share a timestamp. Each entry uses the earliest one that
     // covers it.
-    estate.chair = server.sign_in(&estate.chair.login, PASSWORD);
-    let second = post_notice(&estate, "停电");
+    community.chair = server.sign_in(&community.chair.login, PASSWORD);
+    let second = post_notice(&community, "停电");
     let questions = json!([{ "text": "先办哪件？", "options": ["电梯", "停车"] }]);
-    let list = estate
+    let list = community
         .draft(&json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions }));
     for step in ["publish", "close"] {
-        estate.step(&list, step).ok(200);
+        community.step(&list, step).ok(200);
     }
-    let result = estate.chair.get(&estate.path("board")).ok(200)["items"][0].clone();
-    assert_eq!(await_stamps(&estate, &authority, &result, 1), ["stamps/end.tsr"]);
+    let result = community.chair.get(&community.path("board")).ok(200)["items"][0].clone();
+    assert_eq!(await_stamps(&community, &authority, &result, 1), ["stamps/end.tsr"]);
 
     server.wait(601);
-    let second_stamps = await_stamps(&estate, &authority, &second, 1);
+    let second_stamps = await_stamps(&community, &authority, &second, 1);
     assert!(
         second_stamps != first_stamps
-            && await_stamps(&estate, &authority, &result, 2).contains(&second_stamps[0])
+            && await_stamps(&community, &authority, &result, 2).contains(&second_stamps[0])
     );
-    assert_eq!(save_evidence(&estate, &authority, &first).1, first_stamps);
+    assert_eq!(save_evidence(&community, &authority, &first).1, first_stamps);
     assert_eq!(authority.asked().len(), 7);
 }
 

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 
 use super::issues::leak;
 use super::list_evidence::assert_evidence_passes;
-use super::named_lists::{Estate, id_number, name_of, phone_of};
+use super::named_lists::{Community, id_number, name_of, phone_of};
 use super::petitions::with_code;
 use crate::owners::namesakes::import_without_ids;
 use crate::stories;
@@ -103,19 +103,19 @@ fn a_witness_cannot_nominate_an_owner_through_a_check(server: &Server) {
 }
 
 fn a_check_is_fresh_for_an_hour_and_can_sign_out_everywhere(server: &Server) {
-    let estate = Estate::new(server);
-    let teller = Witness::invite(&estate.chair, &estate.community, "teller");
-    let phone = Browser::new(server, &estate.community);
+    let community = Community::new(server);
+    let teller = Witness::invite(&community.chair, &community.id, "teller");
+    let phone = Browser::new(server, &community.id);
     let leave = |pass: &str| {
-        post(server, &estate.public("owner/leave"), pass, &json!({ "everywhere": true }))
+        post(server, &community.public("owner/leave"), pass, &json!({ "everywhere": true }))
     };
 
-    let lost_pass = estate.pass("3", 101, 101);
+    let lost_pass = community.pass("3", 101, 101);
     let fresh_pass = teller.check(&phone, &resident(101));
     leave(&phone.resume()).problem(403, "owner_code_needed");
     leave(&fresh_pass).ok(204);
     for pass in [&lost_pass, &fresh_pass] {
-        get(server, &estate.public("owner/home"), pass).problem(401, "owner_pass_ended");
+        get(server, &community.public("owner/home"), pass).problem(401, "owner_pass_ended");
     }
 
     let request = phone.request_check(&resident(101));
@@ -123,18 +123,18 @@ fn a_check_is_fresh_for_an_hour_and_can_sign_out_everywhere(server: &Server) {
     server.wait(3_600);
     let collected_late = phone.collect_check(&request).ok(200);
     leave(collected_late["pass"].as_str().unwrap()).problem(401, "owner_pass_ended");
-    get(server, &estate.public("owner/home"), &phone.resume()).ok(200);
+    get(server, &community.public("owner/home"), &phone.resume()).ok(200);
 }
 
 #[test]
 fn a_number_that_is_removed_after_a_check_is_notified() {
     let server = Server::spawn_with(None, &["--sms-templates", "4"]);
     server.wait_until(12);
-    let estate = Estate::new(&server);
-    let teller = Witness::invite(&estate.chair, &estate.community, "teller");
-    let phone = Browser::new(&server, &estate.community);
+    let community = Community::new(&server);
+    let teller = Witness::invite(&community.chair, &community.id, "teller");
+    let phone = Browser::new(&server, &community.id);
     let remove = |pass: &str| phone.request("DELETE", "phone").header("Yepiao-Secret", pass).send();
-    let open_home = || get(&server, &estate.public("owner/home"), &phone.resume()).ok(200);
+    let open_home = || get(&server, &community.public("owner/home"), &phone.resume()).ok(200);
 
     let pass = teller.check(&phone, &resident(101));
     remove(&phone.resume()).problem(403, "owner_code_needed");
@@ -146,72 +146,72 @@ fn a_number_that_is_removed_after_a_check_is_notified() {
 }
 
 fn a_checked_owner_reads_and_answers_a_recorded_vote_and_the_result_says_so(server: &Server) {
-    let mut estate = Estate::new(server);
-    let vote = estate.draft(&json!({
+    let mut community = Community::new(server);
+    let vote = community.draft(&json!({
         "purpose": "signed_vote",
         "title": "加装电梯",
         "text": "见方案",
         "extent": [{ "building": "3" }],
         "days": 30
     }));
-    estate.step(&vote, "publish").ok(200);
-    estate.wait_days(27);
+    community.step(&vote, "publish").ok(200);
+    community.wait_days(27);
 
-    let teller = Witness::invite(&estate.chair, &estate.community, "teller");
-    let [phone, tellers_phone] = [(); 2].map(|()| Browser::new(server, &estate.community));
+    let teller = Witness::invite(&community.chair, &community.id, "teller");
+    let [phone, tellers_phone] = [(); 2].map(|()| Browser::new(server, &community.id));
     let [yes, no] = [0, 1].map(|option| json!({ "answers": [option] }));
-    estate.enter(&estate.chair, &vote, &estate.line(&vote, "3", 101, &yes)).ok(200);
-    estate.answer(&vote, &estate.pass("3", 102, 102), &no).ok(200);
+    community.enter(&community.chair, &vote, &community.line(&vote, "3", 101, &yes)).ok(200);
+    community.answer(&vote, &community.pass("3", 102, 102), &no).ok(200);
 
     let pass = teller.check(&phone, &resident(101));
-    estate.own(&vote, &phone.resume()).problem(403, "owner_code_needed");
-    estate.answer(&vote, &phone.resume(), &no).problem(403, "owner_code_needed");
-    assert_eq!(estate.own(&vote, &pass).ok(200)["line"]["answers"], yes["answers"]);
-    estate.answer(&vote, &pass, &json!({ "answers": [2] })).ok(200);
-    estate.answer(&vote, &teller.check(&phone, &resident(101)), &no).ok(200);
+    community.own(&vote, &phone.resume()).problem(403, "owner_code_needed");
+    community.answer(&vote, &phone.resume(), &no).problem(403, "owner_code_needed");
+    assert_eq!(community.own(&vote, &pass).ok(200)["line"]["answers"], yes["answers"]);
+    community.answer(&vote, &pass, &json!({ "answers": [2] })).ok(200);
+    community.answer(&vote, &teller.check(&phone, &resident(101)), &no).ok(200);
 
     for room in [101, 102] {
         let forged = teller.check(&tellers_phone, &resident(room));
         for response in [&yes, &json!({ "withdraw": true })] {
-            estate.answer(&vote, &forged, response).problem(409, "answered_on_other_phone");
+            community.answer(&vote, &forged, response).problem(409, "answered_on_other_phone");
         }
     }
 
-    estate.wait_days(31);
-    estate.step(&vote, "close").ok(200);
-    let download = |file: &str| estate.chair.get(&estate.path(&format!("{vote}/{file}"))).text;
+    community.wait_days(31);
+    community.step(&vote, "close").ok(200);
+    let download = |file: &str| community.chair.get(&community.path(&format!("{vote}/{file}"))).text;
     for text in [
-        server.get(&estate.public(&vote)).text,
+        server.get(&community.public(&vote)).text,
         download("sheets/notice"),
         download("sheets/table"),
     ] {
         assert!(text.contains("有 1 户经工作人员当面核验") && text.contains("其中 1 户"), "{text}");
     }
     assert_eq!(download("table.csv").matches("未另收验证码").count(), 1);
-    assert_evidence_passes(&estate, &vote);
+    assert_evidence_passes(&community, &vote);
 }
 
 fn a_checked_owner_starts_a_petition_that_no_witness_can_take_over(server: &Server) {
-    let estate = Estate::new(server);
-    let supervisor = Witness::invite(&server.operator(), &estate.community, "supervisor");
-    let [phone, other_phone] = [(); 2].map(|()| Browser::new(server, &estate.community));
+    let community = Community::new(server);
+    let supervisor = Witness::invite(&server.operator(), &community.id, "supervisor");
+    let [phone, other_phone] = [(); 2].map(|()| Browser::new(server, &community.id));
     let who = resident(101);
 
     // The pass decides who signs, whoever the body names.
     let petition = json!({ "kind": "meeting", "text": "公布账目", "owner": resident(102) });
-    let start = |pass: &str| post(server, &estate.public("petitions"), pass, &petition);
+    let start = |pass: &str| post(server, &community.public("petitions"), pass, &petition);
     let pass = supervisor.check(&phone, &who);
     start(&phone.resume()).problem(403, "owner_code_needed");
-    start(&estate.pass("3", 103, 103)).problem(403, "owner_code_needed");
+    start(&community.pass("3", 103, 103)).problem(403, "owner_code_needed");
     let id = start(&pass).ok(201)["id"].as_str().unwrap().to_owned();
 
-    let signature = estate.public(&format!("petitions/{id}/signature"));
+    let signature = community.public(&format!("petitions/{id}/signature"));
     get(server, &signature, &pass).problem(401, "owner_pass_ended");
 
     let open_after_check = |browser: &Browser<'_>, rest: &str| {
         let pass = supervisor.check(browser, &who);
-        let resumed = get(server, &estate.public("initiator/resume"), &pass).ok(200);
-        let path = estate.public(&format!("initiator/petitions/{id}{rest}"));
+        let resumed = get(server, &community.public("initiator/resume"), &pass).ok(200);
+        let path = community.public(&format!("initiator/petitions/{id}{rest}"));
         get(server, &path, resumed["pass"]["secret"].as_str().unwrap())
     };
     open_after_check(&other_phone, "").problem(404, "not_found");
@@ -221,13 +221,13 @@ fn a_checked_owner_starts_a_petition_that_no_witness_can_take_over(server: &Serv
     assert!(open_after_check(&phone, "/table").text.contains("当面核验"));
 
     // A forged check cannot sign out an initiator who used a code either.
-    let code_path = estate.public("petition-code");
+    let code_path = community.public("petition-code");
     let body = with_code(server, &code_path, &resident(102), &phone_of(102), petition.clone());
-    let opened = server.post(&estate.public("petitions"), &body).ok(201);
+    let opened = server.post(&community.public("petitions"), &body).ok(201);
     let forged = supervisor.check(&other_phone, &resident(102));
-    post(server, &estate.public("owner/leave"), &forged, &json!({ "everywhere": true })).ok(204);
+    post(server, &community.public("owner/leave"), &forged, &json!({ "everywhere": true })).ok(204);
     let initiators_pass = opened["pass"]["secret"].as_str().unwrap();
-    get(server, &estate.public("initiator/petitions"), initiators_pass).ok(200);
+    get(server, &community.public("initiator/petitions"), initiators_pass).ok(200);
 }
 
 fn a_new_teller_can_check_owners_once_voting_has_ended(server: &Server) {

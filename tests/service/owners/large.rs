@@ -11,7 +11,7 @@ use crate::stories;
 use crate::support::server::{PASSWORD, Person, Server};
 use crate::support::sqlite::connect_sqlite;
 use crate::support::wait::wait_for_some;
-use crate::voting::casting::size::estate;
+use crate::voting::casting::size::large_roll;
 use crate::voting::opening::Announced;
 
 /// Runs SQL statements directly on the service's database.
@@ -43,8 +43,8 @@ fn a_large_roll_is_imported_atomically(server: &Server) {
     let community = operator.create_community("湖光小区");
     let chair = operator.add_staff(&community, "chair");
     let member = operator.add_staff(&community, "member");
-    chair.import_roll(&community, estate(10).as_bytes());
-    let import = chair.upload_roll(&community, estate(3000).as_bytes());
+    chair.import_roll(&community, large_roll(10).as_bytes());
+    let import = chair.upload_roll(&community, large_roll(3000).as_bytes());
 
     let done = AtomicBool::new(false);
     std::thread::scope(|scope| {
@@ -90,7 +90,7 @@ fn a_partly_written_roll_is_rolled_back(server: &Server) {
     let operator = server.operator();
     let community = operator.create_community("湖光小区");
     let chair = operator.add_staff(&community, "chair");
-    let before = chair.import_roll(&community, estate(300).as_bytes());
+    let before = chair.import_roll(&community, large_roll(300).as_bytes());
 
     // Simulate a power cut by leaving an incomplete version that removes some flats and adds one.
     let columns = "community_id, 2, origin, reason, parking_as_area, totals, salt, digest, masked_digest, made_by, 0";
@@ -102,7 +102,7 @@ fn a_partly_written_roll_is_rolled_back(server: &Server) {
                 SELECT 'new', community_id, 'zz', building, stair, 'zz', 2, NULL, content FROM roll_units WHERE community_id = '{community}' LIMIT 1;"));
     assert_eq!(count_flats(&chair, &community), 300);
 
-    let import = chair.upload_roll(&community, estate(301).as_bytes());
+    let import = chair.upload_roll(&community, large_roll(301).as_bytes());
     let take = || {
         chair
             .request("POST", &format!("{import}/take"))
@@ -130,7 +130,7 @@ fn a_partly_written_roll_is_rolled_back(server: &Server) {
 fn a_large_voter_list_is_frozen_in_one_request(server: &Server) {
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);
-    let poll = Announced::asking(server, &estate(1500), &items);
+    let poll = Announced::asking(server, &large_roll(1500), &items);
 
     let made = json!({ "made_by": "authority" });
     let freeze = || {
@@ -201,7 +201,7 @@ fn publishing_the_roll_fails_when_there_are_too_many_voters_for_a_record() {
     let chair = operator.add_staff(&community, "chair");
 
     // Five flats have four owners.
-    let version = chair.import_roll(&community, estate(62_505).as_bytes())["id"].clone();
+    let version = chair.import_roll(&community, large_roll(62_505).as_bytes())["id"].clone();
     let polls = format!("/api/v1/communities/{community}/polls");
     let items =
         json!([{ "type": "matter", "subject": "property_company", "title": "是否选聘绿园物业" }]);

@@ -288,14 +288,14 @@ fn the_defaults_let_thirty_thousand_flats_vote_in_one_day() {
     let server = Server::spawn(None);
     let operator = server.operator();
     let defaults = operator.get(USAGE).ok(200);
-    let per_estate = defaults["sms_per_estate"].as_i64().unwrap();
+    let per_community = defaults["sms_per_estate"].as_i64().unwrap();
     assert!(
-        defaults["sms_per_day"].as_i64().unwrap() >= 5 * per_estate,
+        defaults["sms_per_day"].as_i64().unwrap() >= 5 * per_community,
         "no estate alone spends the service's day"
     );
 
     // A community's daily quota is allocated in the same proportions as the service's.
-    set_limit(&operator, "sms_per_day", None, Some(per_estate));
+    set_limit(&operator, "sms_per_day", None, Some(per_community));
     let parts = operator.get(USAGE).ok(200)["today"].clone();
     let limits = || {
         parts
@@ -316,7 +316,7 @@ fn the_defaults_let_thirty_thousand_flats_vote_in_one_day() {
         "everybody gets the reminder they asked for, and that of their stair"
     );
     assert!(part("petitions") >= 2 * FLATS / 5, "a fifth sign a petition, with two codes each");
-    assert_eq!(limits().map(|(_, limit)| limit).sum::<i64>(), per_estate);
+    assert_eq!(limits().map(|(_, limit)| limit).sum::<i64>(), per_community);
 }
 
 #[test]

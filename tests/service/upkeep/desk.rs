@@ -29,10 +29,10 @@ fn all_invalid_fields_are_reported_together(server: &Server) {
     };
 
     let operator = server.operator();
-    let estate =
+    let new_community =
         json!({ "name": " ", "address": "", "rules": "national", "group_formed_on": "2026-02-30" });
     assert_eq!(
-        pointers(operator.post("/api/v1/communities", &estate)),
+        pointers(operator.post("/api/v1/communities", &new_community)),
         "/group_formed_on/name/address"
     );
 
@@ -59,13 +59,13 @@ fn all_invalid_fields_are_reported_together(server: &Server) {
 fn the_preparatory_group_notice_includes_its_formation_date(server: &Server) {
     let stage = Stage::new(server, &[matter("是否换电梯")]);
     let (community, _) = stage.poll.split_once("/polls/").unwrap();
-    let estate = json!({
+    let details = json!({
         "name": "湖光小区",
         "address": "湖光路1号",
         "rules": "national",
         "group_formed_on": "2026-02-03"
     });
-    stage.chair.put(community, &stage.chair.get(community).etag(), &estate).ok(200);
+    stage.chair.put(community, &stage.chair.get(community).etag(), &details).ok(200);
 
     let (_, draft) = crate::voting::notices::begun(
         &stage.chair,

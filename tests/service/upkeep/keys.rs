@@ -8,7 +8,7 @@ use diesel::connection::SimpleConnection as _;
 use serde_json::Value;
 
 use crate::governance::issues::{Raised, leak};
-use crate::governance::named_lists::Estate;
+use crate::governance::named_lists::Community;
 use crate::support::cluster::Database;
 use crate::support::server::{CommandOutput, PASSWORD, Server, program};
 use crate::support::sqlite::connect_sqlite;
@@ -170,7 +170,7 @@ fn a_missing_old_key_is_reported_but_does_not_prevent_startup() {
 fn a_changed_lookup_key_is_reported() {
     let server = Server::spawn(None);
     let login = server.operator().login;
-    Estate::new(&server);
+    Community::new(&server);
 
     let file = server.folder().join("secrets.toml");
     let other = server.folder().join("other.toml");

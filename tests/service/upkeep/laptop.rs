@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::governance::named_lists::Estate;
+use crate::governance::named_lists::Community;
 use crate::owners::large::execute;
 use crate::owners::namesakes::import_without_ids;
 use crate::support::election::Election;
@@ -208,18 +208,18 @@ fn consultations_offer_phone_responses_only_when_available() {
 
     for (missing, is_online) in [("sms", true), ("sms,public-url", false)] {
         let server = Server::spawn_with(None, &["--test-without", missing]);
-        let estate = Estate::new(&server);
+        let community = Community::new(&server);
 
         for body in [&survey, &vote] {
-            let list = estate.draft(body);
-            assert_eq!(estate.step(&list, "publish").ok(200)["takes_phone"], is_online);
+            let list = community.draft(body);
+            assert_eq!(community.step(&list, "publish").ok(200)["takes_phone"], is_online);
 
-            let notice = estate.chair.get(&estate.path(&format!("{list}/sheets/notice")));
+            let notice = community.chair.get(&community.path(&format!("{list}/sheets/notice")));
             assert_omits(&notice, &["验证码", "短信"]);
             assert_eq!(notice.text.contains('扫'), is_online, "{}", notice.text);
         }
 
-        let poster = estate.chair.get(&estate.path("board/poster"));
+        let poster = community.chair.get(&community.path("board/poster"));
         assert_eq!(poster.text.contains("<svg"), is_online, "{}", poster.text);
     }
 }

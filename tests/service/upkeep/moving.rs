@@ -199,7 +199,7 @@ fn an_interrupted_move_loses_nothing_and_can_be_retried() {
     );
 
     let server = server.restarted_on(target.url());
-    let estate =
+    let community_view =
         server.sign_in(&login, PASSWORD).get(&format!("/api/v1/communities/{community}")).ok(200);
-    assert_eq!(estate["name"], "湖光小区 \"北区\\\"");
+    assert_eq!(community_view["name"], "湖光小区 \"北区\\\"");
 }

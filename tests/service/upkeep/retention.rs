@@ -335,8 +335,8 @@ fn erases_only_the_named_community(server: &Server) {
 
     let office = offices::create(&operator, "street", "湖滨街道", None);
     let clerk = server.accept_invitation(&offices::invite(&operator, &office));
-    for estate in [&leaving, &staying] {
-        offices::assign(&operator, estate, &office);
+    for community in [&leaving, &staying] {
+        offices::assign(&operator, community, &office);
     }
 
     let counts = || {

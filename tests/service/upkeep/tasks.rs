@@ -469,9 +469,9 @@ fn a_vote_that_never_began_can_only_be_cancelled(server: &Server) {
     let public = format!("/api/v1/public/polls/{}", poll.poll);
     let others = format!("/api/v1/public/communities/{community}");
     let read_marks = || {
-        let [listed, estate] =
+        let [listed, community_page] =
             [format!("{others}/polls"), others.clone()].map(|path| server.get(&path).ok(200));
-        [&server.get(&public).ok(200), &listed["items"][0], &estate["polls"][0]]
+        [&server.get(&public).ok(200), &listed["items"][0], &community_page["polls"][0]]
             .map(|view| view["never_began"] == true)
     };
 

@@ -100,13 +100,13 @@ fn the_first_task_warns_if_the_preparation_deadline_will_be_missed(server: &Serv
     stage.chair.import_roll(path.rsplit('/').next().unwrap(), ROLL.as_bytes());
     let is_warned = |days_ago: i64| {
         let formed = &rfc3339(stage.now() - days_ago * DAY)[..10];
-        let estate = json!({
+        let community = json!({
             "name": "湖光小区",
             "address": "湖光路1号",
             "rules": "jilin-changchun",
             "group_formed_on": formed
         });
-        stage.chair.put(path, &stage.chair.get(path).etag(), &estate).ok(200);
+        stage.chair.put(path, &stage.chair.get(path).etag(), &community).ok(200);
         find_task(&read_list(&stage.chair, &stage.community), "publish_roll")["details"]
             .to_string()
             .contains("筹备期限")
@@ -148,10 +148,10 @@ fn warnings_about_a_missed_notice_and_an_overlap_remain_until_filing(server: &Se
         ];
         let (community, poll) =
             stage.poll.trim_start_matches("/api/v1/").split_once("/polls/").unwrap();
-        let [estate, public] = [community, &format!("polls/{poll}")]
+        let [community_page, public] = [community, &format!("polls/{poll}")]
             .map(|path| server.get(&format!("/api/v1/public/{path}")).ok(200));
         let marks =
-            [&road(stage), &estate["polls"][0], &public].map(|view| view["start_delayed"] == true);
+            [&road(stage), &community_page["polls"][0], &public].map(|view| view["start_delayed"] == true);
         (texts.map(|text| text.to_string().contains("没有按时贴好")), marks)
     };
 

@@ -98,20 +98,20 @@ fn every_rehearsal_printout_is_marked_once(server: &Server) {
     let chair = &stage.chair;
     chair.import_roll(stage.community.rsplit('/').next().unwrap(), roll(3).as_bytes());
     let rehearsal = chair.post(&format!("{}/rehearsal", stage.community), &json!({})).ok(201);
-    let estate = format!("/api/v1/communities/{}", rehearsal["id"].as_str().unwrap());
+    let community = format!("/api/v1/communities/{}", rehearsal["id"].as_str().unwrap());
     let poll = chair
         .post(
-            &format!("{estate}/polls"),
+            &format!("{community}/polls"),
             &json!({ "title": "业主大会", "items": [matter("换物业")] }),
         )
         .ok(201);
-    let poll = format!("{estate}/polls/{}", poll["id"].as_str().unwrap());
+    let poll = format!("{community}/polls/{}", poll["id"].as_str().unwrap());
 
     let forms = list_sheet_names()
         .into_iter()
         .filter(|name| name.ends_with("_form"))
         .map(|name| format!("{poll}/sheets/{name}"));
-    for path in forms.chain([format!("{estate}/board/poster")]) {
+    for path in forms.chain([format!("{community}/board/poster")]) {
         let page = chair.get(&path).text;
         let (style, body) = page.split_once("<body>").unwrap();
         assert!(

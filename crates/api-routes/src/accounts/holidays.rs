@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::{Body, Call, PendingAnswer, Router, add_routes};
 use yepiao_flows::accounts::access;
-use yepiao_flows::accounts::estate_rules::holidays::{self, DaysOff, KnownYears, YearDays};
+use yepiao_flows::accounts::community_rules::holidays::{self, DaysOff, KnownYears, YearDays};
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, show_holidays, enter_holidays);

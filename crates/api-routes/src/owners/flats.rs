@@ -19,7 +19,8 @@ struct FlatsQuery {
 
 /// Addresses on the newest roll, without any information about the owners.
 #[derive(Serialize, ToSchema)]
-struct EstateFlats {
+#[schema(as = EstateFlats)]
+struct CommunityFlats {
     /// The building names. Empty if there is no roll.
     buildings: Vec<String>,
     /// The first 2,000 units of the requested building.
@@ -37,7 +38,7 @@ pub(crate) fn routes(router: &mut Router) {
     tag = "public",
     security(()),
     params(CommunityPath, FlatsQuery),
-    responses((status = 200, description = "The addresses", body = EstateFlats))
+    responses((status = 200, description = "The addresses", body = CommunityFlats))
 )]
 fn list_flats(
     call: Call,
@@ -50,6 +51,6 @@ fn list_flats(
             Some(building) => convert_all(flats::list_flats(ctx, &path.community, building)?),
             None => Vec::new(),
         };
-        Ok(reply::with_no_cache(reply::json(200, &EstateFlats { buildings, flats })?))
+        Ok(reply::with_no_cache(reply::json(200, &CommunityFlats { buildings, flats })?))
     })
 }

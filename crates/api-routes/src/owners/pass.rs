@@ -234,7 +234,7 @@ async fn request_owner_code(
     body: Body<OwnerCodeRequest>,
 ) -> Answer {
     call.check_attempt_limit()?;
-    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Estate).await?;
+    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Community).await?;
     let cookie = VisitorCookie::of_owner(&call);
 
     call.write_anonymous(body.raw_bytes(), move |ctx| {
@@ -269,7 +269,7 @@ async fn request_owner_code_again(
     body: Body<OwnerResendRequest>,
 ) -> Answer {
     call.check_attempt_limit()?;
-    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Estate).await?;
+    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Community).await?;
     let cookie = VisitorCookie::of_owner(&call);
 
     call.write_anonymous(body.raw_bytes(), move |ctx| {

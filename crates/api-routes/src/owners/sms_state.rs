@@ -42,7 +42,7 @@ fn show_sms_state(call: Call) -> PendingAnswer {
         let state = SmsState {
             voting_codes_out: is_affected(CodeUse::Voting),
             nomination_codes_out: is_affected(CodeUse::Nomination),
-            estate_codes_out: is_affected(CodeUse::Estate),
+            estate_codes_out: is_affected(CodeUse::Community),
             signature_unfiled: outage.is_signature_unfiled,
         };
         reply::json(200, &state)

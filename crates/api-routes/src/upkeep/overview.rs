@@ -6,7 +6,7 @@ use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::views::PeopleAndArea;
 use yepiao_api::views::polls::BilingualText;
-use yepiao_api::views::tasks::EstateTask;
+use yepiao_api::views::tasks::CommunityTask;
 use yepiao_api::{Call, OfficePath, PathParams, PendingAnswer, QueryParams, Router, add_routes};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::search::Search;
@@ -80,7 +80,7 @@ struct OverviewRow {
     /// The community's main tasks, most urgent first. They cover legal duties, anything that blocks
     /// a poll's opening or result, objections, issues, and a missing chair or roll. For the full
     /// list, use `GET /api/v1/communities/{community}/tasks`.
-    tasks: Vec<EstateTask>,
+    tasks: Vec<CommunityTask>,
 }
 
 /// A poll in the overview.
@@ -246,7 +246,7 @@ impl From<CommunityOverview> for OverviewRow {
             objections: row.objection_count,
             objected_poll: row.poll_with_objections.map(String::from),
             term_ends_on: row.term_ends_on.map(|day| day.to_string()),
-            tasks: row.tasks.into_iter().map(|task| EstateTask::new(task, row.today)).collect(),
+            tasks: row.tasks.into_iter().map(|task| CommunityTask::new(task, row.today)).collect(),
         }
     }
 }
@@ -437,14 +437,14 @@ fn show_summary(
         let access = access::authorize_office(ctx, caller, &path.office)?;
         access.require_staff()?;
 
-        let estates = offices::count_communities(ctx, &access)?;
-        let includes_figures = query.complete || estates <= MAX_COMMUNITIES_FOR_DEFAULT_FIGURES;
+        let community_count = offices::count_communities(ctx, &access)?;
+        let includes_figures = query.complete || community_count <= MAX_COMMUNITIES_FOR_DEFAULT_FIGURES;
         let rows = includes_figures
             .then(|| overview::page(ctx, &access, None, "", i64::MAX))
             .transpose()?;
         reply::json(
             200,
-            &OverviewSummary { estates, figures: rows.as_deref().map(compute_figures) },
+            &OverviewSummary { estates: community_count, figures: rows.as_deref().map(compute_figures) },
         )
     })
 }

@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::PeopleAndArea;
 use yepiao_api::views::polls::BilingualText;
-use yepiao_api::views::tasks::EstateTask;
+use yepiao_api::views::tasks::CommunityTask;
 use yepiao_api::{Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::Purpose;
@@ -16,12 +16,13 @@ use yepiao_store::TextEnum as _;
 
 /// A community's pending tasks and ongoing activities.
 #[derive(Serialize, ToSchema)]
-struct EstateTasks {
+#[schema(as = EstateTasks)]
+struct CommunityTasks {
     /// Today's date in the community's time zone.
     #[schema(format = Date)]
     today: String,
     /// The caller's own tasks, most urgent first, and then those of others in the same order.
-    tasks: Vec<EstateTask>,
+    tasks: Vec<CommunityTask>,
     /// The polls that are neither filed nor cancelled. Polls in voting or counting come first,
     /// followed by the rest, oldest first.
     polls: Vec<RunningPoll>,
@@ -150,9 +151,9 @@ impl From<tasks::RunningPoll> for RunningPoll {
     }
 }
 
-impl From<tasks::EstateTasks> for EstateTasks {
+impl From<tasks::CommunityTasks> for CommunityTasks {
     fn from(
-        tasks::EstateTasks {
+        tasks::CommunityTasks {
             today,
             tasks,
             polls,
@@ -161,7 +162,7 @@ impl From<tasks::EstateTasks> for EstateTasks {
             done,
             term,
             voting_years
-        }: tasks::EstateTasks,
+        }: tasks::CommunityTasks,
     ) -> Self {
         let to_meeting = |tasks::RunningMeeting { id, title, tag, note }| RunningMeeting {
             id: id.into(),
@@ -184,7 +185,7 @@ impl From<tasks::EstateTasks> for EstateTasks {
 
         Self {
             today: today.to_string(),
-            tasks: tasks.into_iter().map(|task| EstateTask::new(task, today)).collect(),
+            tasks: tasks.into_iter().map(|task| CommunityTask::new(task, today)).collect(),
             polls: polls.into_iter().map(RunningPoll::from).collect(),
             lists: lists.into_iter().map(to_list).collect(),
             meetings: meetings.into_iter().map(to_meeting).collect(),
@@ -213,11 +214,11 @@ pub(crate) fn routes(router: &mut Router) {
     path = "/api/v1/communities/{community}/tasks",
     tag = "communities",
     params(CommunityPath),
-    responses((status = 200, description = "The tasks, and what is under way", body = EstateTasks))
+    responses((status = 200, description = "The tasks, and what is under way", body = CommunityTasks))
 )]
 fn list_tasks(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
-        reply::json(200, &EstateTasks::from(tasks::load(ctx, &access)?))
+        reply::json(200, &CommunityTasks::from(tasks::load(ctx, &access)?))
     })
 }

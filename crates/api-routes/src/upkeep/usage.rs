@@ -76,7 +76,7 @@ struct ShareUsage {
 
 /// Resource usage for a community and its rehearsal, excluding petition messages.
 #[derive(Serialize, ToSchema)]
-struct EstateUsage {
+struct CommunityUsageView {
     /// The community's id.
     id: String,
     name: String,
@@ -112,15 +112,15 @@ struct UsageRow {
     month: Month,
     sent_in_month: i64,
     /// `None` for the total.
-    estate: Option<CommunityUsage>,
+    community: Option<CommunityUsage>,
 }
 
 impl UsageRow {
     fn number_cell(&self, number: fn(&CommunityUsage) -> i64) -> Cell {
-        Cell::from_option(self.estate.as_ref().map(number), Cell::Number)
+        Cell::from_option(self.community.as_ref().map(number), Cell::Number)
     }
 
-    fn into_view(self) -> Option<EstateUsage> {
+    fn into_view(self) -> Option<CommunityUsageView> {
         let CommunityUsage {
             id,
             name,
@@ -129,10 +129,10 @@ impl UsageRow {
             sms_per_day,
             storage,
             own_limits,
-        } = self.estate?;
+        } = self.community?;
         let stored_bytes = storage.used_bytes;
         let quota_bytes = storage.quota_bytes;
-        Some(EstateUsage {
+        Some(CommunityUsageView {
             id: id.into(),
             name,
             sent_in_month,
@@ -153,14 +153,14 @@ impl ListRow for UsageRow {
         Order::Desc("messages", |row| pad_for_sorting(row.sent_in_month)),
         Order::Desc("storage", |row| {
             pad_for_sorting(
-                row.estate.as_ref().map_or(i64::MAX, |estate| estate.storage.used_bytes),
+                row.community.as_ref().map_or(i64::MAX, |community| community.storage.used_bytes),
             )
         }),
     ];
     const FILTERS: &'static [&'static str] = &["month"];
     const COLUMNS: &'static [Column<Self>] = &[
-        Column(["小区", "Community"], |row| match &row.estate {
-            Some(estate) => Cell::text(&estate.name),
+        Column(["小区", "Community"], |row| match &row.community {
+            Some(community) => Cell::text(&community.name),
             None => Cell::Label([
                 "整个系统（含联名、登录和报警的短信）",
                 "The whole service, including petitions, sign-ins and alerts",
@@ -169,18 +169,18 @@ impl ListRow for UsageRow {
         Column(["月份", "Month"], |row| Cell::Text(row.month.to_string())),
         Column(["短信（条）", "Messages"], |row| Cell::Number(row.sent_in_month)),
         Column(["每天的短信额度", "Daily SMS limit"], |row| {
-            row.number_cell(|estate| estate.sms_per_day)
+            row.number_cell(|community| community.sms_per_day)
         }),
         Column(["现有文件（MB）", "Storage used (MiB)"], |row| {
-            row.number_cell(|estate| estate.storage.used_bytes >> 20)
+            row.number_cell(|community| community.storage.used_bytes >> 20)
         }),
         Column(["文件额度（MB）", "Storage limit (MiB)"], |row| {
-            row.number_cell(|estate| estate.storage.quota_bytes >> 20)
+            row.number_cell(|community| community.storage.quota_bytes >> 20)
         }),
     ];
 
     fn key(&self) -> Vec<String> {
-        vec![self.estate.as_ref().map_or(TOTAL_KEY, |estate| estate.id.as_str()).to_owned()]
+        vec![self.community.as_ref().map_or(TOTAL_KEY, |community| community.id.as_str()).to_owned()]
     }
 
     /// Always true, because the database query has already applied the search.
@@ -190,7 +190,7 @@ impl ListRow for UsageRow {
 }
 
 pub(crate) fn routes(router: &mut Router) {
-    add_routes!(router, show_usage, list_estate_usage, set_limit);
+    add_routes!(router, show_usage, list_community_usage, set_limit);
 }
 
 /// Get the service's SMS and disk usage and limits.
@@ -239,14 +239,15 @@ fn show_usage(call: Call, query: QueryParams<MonthQuery>) -> PendingAnswer {
     get,
     path = "/api/v1/system/usage/communities",
     tag = "system",
+    operation_id = "list_estate_usage",
     params(MonthQuery, ListQuery<UsageRow>),
     responses((
         status = 200,
         description = "A page of communities",
-        body = inline(ListPage<EstateUsage>)
+        body = inline(ListPage<CommunityUsageView>)
     ))
 )]
-fn list_estate_usage(
+fn list_community_usage(
     call: Call,
     options: QueryParams<MonthQuery>,
     query: QueryParams<ListQuery<UsageRow>>,
@@ -259,14 +260,14 @@ fn list_estate_usage(
         move |ctx, caller, reader| {
             access::require_operator(caller)?;
             let month = Month::parse(options.month.as_deref(), ctx.now)?;
-            let estate_count = usize::try_from(usage::count_communities(ctx)?).ok();
+            let community_count = usize::try_from(usage::count_communities(ctx)?).ok();
 
-            reader.read_rows_with_total(ctx, estate_count, |ctx, [after], limit| {
+            reader.read_rows_with_total(ctx, community_count, |ctx, [after], limit| {
                 if after == TOTAL_KEY {
                     return Ok(Vec::new());
                 }
 
-                let estates = usage::list_community_usage(
+                let communities = usage::list_community_usage(
                     ctx,
                     caller,
                     month,
@@ -274,18 +275,18 @@ fn list_estate_usage(
                     &after,
                     limit,
                 )?;
-                let to_row = |estate: CommunityUsage| UsageRow {
+                let to_row = |community: CommunityUsage| UsageRow {
                     month,
-                    sent_in_month: estate.sent_in_month,
-                    estate: Some(estate),
+                    sent_in_month: community.sent_in_month,
+                    community: Some(community),
                 };
-                let mut rows: Vec<UsageRow> = estates.into_iter().map(to_row).collect();
+                let mut rows: Vec<UsageRow> = communities.into_iter().map(to_row).collect();
 
                 if has_total && i64::try_from(rows.len()).is_ok_and(|count| count < limit) {
                     rows.push(UsageRow {
                         month,
                         sent_in_month: usage::load_service_usage(ctx, caller, month)?.sent_in_month,
-                        estate: None,
+                        community: None,
                     });
                 }
                 Ok(rows)

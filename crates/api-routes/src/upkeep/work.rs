@@ -305,11 +305,11 @@ fn list_work(call: Call, query: QueryParams<WorkQuery>) -> PendingAnswer {
             office: None,
         };
         let rows = communities::page(ctx, caller, &search, &after, limit)?;
-        let (estates, next_cursor) =
+        let (rows, next_cursor) =
             Page::new(rows, limit, |row| [row.id.to_string()], |row| row).into_parts();
 
         let communities =
-            backlogs::list(ctx, caller, estates)?.into_iter().map(CommunityWork::from).collect();
+            backlogs::list(ctx, caller, rows)?.into_iter().map(CommunityWork::from).collect();
         reply::json(200, &PendingWork { communities, next: next_cursor })
     })
 }

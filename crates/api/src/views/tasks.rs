@@ -13,7 +13,8 @@ use crate::views::polls::BilingualText;
 
 /// A task that can be done now in a community.
 #[derive(Serialize, ToSchema)]
-pub struct EstateTask {
+#[schema(as = EstateTask)]
+pub struct CommunityTask {
     /// A stable key that is unique within the community. It is the same for every caller and in the
     /// office's overview.
     key: String,
@@ -93,7 +94,7 @@ pub struct EstateTask {
     only_tick: bool,
 }
 
-impl EstateTask {
+impl CommunityTask {
     pub fn new(task: Task, today: Date) -> Self {
         Self {
             key: task.key(),

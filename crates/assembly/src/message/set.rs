@@ -11,7 +11,7 @@ use zeroize::Zeroizing;
 
 use super::kind::Kind;
 use super::template::Template;
-use super::text::{Category, ESTATE_PURPOSE, Text, Values};
+use super::text::{Category, COMMUNITY_PURPOSE, Text, Values};
 
 /// The templates that the operator has registered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -71,7 +71,7 @@ pub enum CodeUse {
     /// A nomination, or the download of a record.
     Nomination,
     /// Consultations, petitions and issues.
-    Estate,
+    Community,
 }
 
 /// A template in the form submitted for carrier review.
@@ -97,7 +97,7 @@ const OWNER_CODE: Text = Text::new(
     Category::Code,
     "验证码 {code}，用于候选人报名或下载选举档案，10 分钟内有效。请不要告诉任何人，工作人员不会向您要验证码。",
 );
-const ESTATE_CODE: Text = Text::new(
+const COMMUNITY_CODE: Text = Text::new(
     "otp_estate",
     Category::Code,
     "验证码 {code}，用于业主签名、表决或提意见，10 分钟内有效。请不要告诉任何人，工作人员不会向您要验证码。",
@@ -355,13 +355,13 @@ impl TemplateSet {
                 .collect(),
             Self::Second => Text::ALL
                 .into_iter()
-                .chain([Text::RECORD_CODE, Text::REMINDER, Text::ESTATE_CODE])
+                .chain([Text::RECORD_CODE, Text::REMINDER, Text::COMMUNITY_CODE])
                 .map(register_text)
                 .collect(),
             Self::Third | Self::ThirdWithoutLink | Self::Fourth | Self::FourthWithoutLink => [
                 VOTING_CODE,
                 OWNER_CODE,
-                ESTATE_CODE,
+                COMMUNITY_CODE,
                 self.slip(),
                 SLIP_VOID,
                 BALLOT_RECORDED,
@@ -405,10 +405,10 @@ impl TemplateSet {
             (Self::Second, CodeUse::Nomination) => {
                 &["code_nomination", "code_consent", "code_record"]
             }
-            (Self::Second, CodeUse::Estate) => &[Text::ESTATE_CODE.name],
+            (Self::Second, CodeUse::Community) => &[Text::COMMUNITY_CODE.name],
             (_, CodeUse::Voting) => &[VOTING_CODE.name],
             (_, CodeUse::Nomination) => &[OWNER_CODE.name],
-            (_, CodeUse::Estate) => &[ESTATE_CODE.name],
+            (_, CodeUse::Community) => &[COMMUNITY_CODE.name],
         }
     }
 
@@ -445,8 +445,8 @@ impl TemplateSet {
             Kind::Code if VOTING_PURPOSES.contains(&value("purpose")?) => {
                 (VOTING_CODE, vec![("code", value("code")?)])
             }
-            Kind::Code if value("purpose")? == ESTATE_PURPOSE => {
-                (ESTATE_CODE, vec![("code", value("code")?)])
+            Kind::Code if value("purpose")? == COMMUNITY_PURPOSE => {
+                (COMMUNITY_CODE, vec![("code", value("code")?)])
             }
             Kind::Code => (OWNER_CODE, vec![("code", value("code")?)]),
             Kind::SlipSent => (self.slip(), halves()?),
@@ -585,7 +585,7 @@ mod tests {
             }
 
             assert!(names.contains(&set.reminder().name));
-            for code_use in [CodeUse::Voting, CodeUse::Nomination, CodeUse::Estate] {
+            for code_use in [CodeUse::Voting, CodeUse::Nomination, CodeUse::Community] {
                 assert!(
                     set.code_templates(code_use).iter().all(|name| names.contains(name)),
                     "{set:?} {code_use:?}"

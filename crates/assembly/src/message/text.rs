@@ -20,7 +20,7 @@ pub type Values = BTreeMap<String, Zeroizing<String>>;
 
 /// The purpose shown in codes for actions on the community's page.
 #[doc(hidden)]
-pub const ESTATE_PURPOSE: &str = "业主签名、表决或提意见";
+pub const COMMUNITY_PURPOSE: &str = "业主签名、表决或提意见";
 
 /// The category under which a template is registered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -108,7 +108,7 @@ impl Text {
 
     /// The code of an owner who signs, answers or raises a matter.
     #[doc(hidden)]
-    pub const ESTATE_CODE: Self = code("code_estate", ESTATE_PURPOSE);
+    pub const COMMUNITY_CODE: Self = code("code_estate", COMMUNITY_PURPOSE);
 
     /// The texts for every [`Kind`].
     pub const ALL: [Self; 10] = [
@@ -160,7 +160,7 @@ impl Text {
         let value = |name: &str| values.get(name).map_or("", |value| value.as_str());
         let text = Self::ALL
             .into_iter()
-            .chain([Self::RECORD_CODE, Self::ESTATE_CODE])
+            .chain([Self::RECORD_CODE, Self::COMMUNITY_CODE])
             .find(|text| text.kind == Some(kind) && text.purpose == value("purpose"))?;
 
         let pairs: Vec<(&str, &str)> = match text.category {
@@ -221,7 +221,7 @@ mod tests {
     #[test]
     fn every_template_follows_its_categorys_rules() {
         for text in
-            Text::ALL.into_iter().chain([Text::REMINDER, Text::RECORD_CODE, Text::ESTATE_CODE])
+            Text::ALL.into_iter().chain([Text::REMINDER, Text::RECORD_CODE, Text::COMMUNITY_CODE])
         {
             let words = text.words(SIGNATURE, HOST);
             let template = text.template(SIGNATURE, HOST).unwrap();
@@ -248,7 +248,7 @@ mod tests {
             assert_eq!(
                 Text::ALL
                     .iter()
-                    .chain(&[Text::REMINDER, Text::RECORD_CODE, Text::ESTATE_CODE])
+                    .chain(&[Text::REMINDER, Text::RECORD_CODE, Text::COMMUNITY_CODE])
                     .filter(|other| other.name == text.name)
                     .count(),
                 1,

@@ -60,11 +60,11 @@ pub(crate) fn in_title(title: &str) -> String {
     .fold(title, |front, word| front.split(word).next().unwrap_or(front));
 
     let part = at_end(front);
-    let is_estate = LOCATION_SUFFIXES.iter().any(|end| part.ends_with(end))
+    let is_community = LOCATION_SUFFIXES.iter().any(|end| part.ends_with(end))
         || part.ends_with("日期")
         || part.contains(':');
     let is_certain = part.ends_with(['期', '区', '团', '块', '苑']) || part == title;
-    if is_certain && !is_estate { part } else { String::new() }
+    if is_certain && !is_community { part } else { String::new() }
 }
 
 /// Parses a zone column's value. For example, `2` under `期数` is `二期`.

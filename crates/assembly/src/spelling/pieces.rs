@@ -218,7 +218,7 @@ fn translate_english_labels(folded: &str) -> String {
 /// Like [`split`], but skips any leading street and community name.
 fn split_without_community(text: &str) -> Vec<Piece> {
     let text = translate_english_labels(&fold(text));
-    let rests = place::ESTATE
+    let rests = place::COMMUNITY_SUFFIXES
         .iter()
         .filter(|end| **end != "苑")
         .filter_map(|end| text.rsplit_once(end))

@@ -35,7 +35,7 @@ const ROOM: [&str; 5] = ["号房", "室", "号", "房", "户"];
 
 /// Suffixes of community names, which precede the building. 期 and 区 are excluded because they
 /// distinguish buildings with the same number.
-pub(super) const ESTATE: [&str; 7] = ["小区", "花园", "家园", "新村", "社区", "公馆", "苑"];
+pub(super) const COMMUNITY_SUFFIXES: [&str; 7] = ["小区", "花园", "家园", "新村", "社区", "公馆", "苑"];
 
 /// The room of a unit that is a whole building.
 pub(crate) const WHOLE_BUILDING: &str = "整栋";
@@ -72,7 +72,7 @@ pub(crate) fn building(text: &str) -> String {
         return String::new();
     }
 
-    let tail = ESTATE
+    let tail = COMMUNITY_SUFFIXES
         .iter()
         .filter_map(|end| text.rsplit_once(end))
         .map(|(_, rest)| rest)

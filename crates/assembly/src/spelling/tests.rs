@@ -405,7 +405,7 @@ proptest! {
     fn each_spelling_finds_its_flat_and_no_other(
         flat in select(list_flats()),
         styles in proptest::array::uniform3(0..5_usize),
-        estate in select(vec!["", "湖光小区", "湖光路88号湖光花园"]),
+        community in select(vec!["", "湖光小区", "湖光路88号湖光花园"]),
         building_mark in select(vec![
             "栋",
             "幢",
@@ -430,7 +430,7 @@ proptest! {
         let [building, stair, room] = [building_mark, stair_mark, room_mark].map(
             |mark| format!("{}{mark}", numbers.next().unwrap())
         );
-        let text = format!("{estate}{building}{stair}{room}");
+        let text = format!("{community}{building}{stair}{room}");
         let typed = if is_one_field { unit("", "", &text) } else { unit(&building, &stair, &room) };
 
         let on_roll = list_flats();

@@ -9,7 +9,7 @@ use yepiao_store::accounts::office::{self, OfficeKind};
 
 use crate::accounts::access::{self, Caller, CommunityAccess, OfficeAccess};
 use crate::accounts::audit::{self, Action};
-use crate::accounts::{estate_search, offices, rehearsal};
+use crate::accounts::{community_search, offices, rehearsal};
 use crate::base::fields;
 use crate::{Context, Error, Fault, FieldFault, Refusal, Result, reactions};
 
@@ -225,7 +225,7 @@ pub fn page(
         ..Filter::default()
     };
 
-    let filter = estate_search::narrow_filter(ctx, filter, search.words)?;
+    let filter = community_search::narrow_filter(ctx, filter, search.words)?;
     Ok(community::page(ctx.conn, &filter, after, limit)?)
 }
 
@@ -248,7 +248,7 @@ pub fn public_page(
     after: &str,
     limit: i64,
 ) -> Result<Vec<Community>> {
-    let filter = estate_search::build_public_filter(ctx, words)?;
+    let filter = community_search::build_public_filter(ctx, words)?;
     Ok(community::page(ctx.conn, &filter, after, limit)?)
 }
 

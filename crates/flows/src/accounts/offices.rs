@@ -188,23 +188,23 @@ pub fn list_supervising_offices(
 }
 
 /// Whether a community's subdistrict office or its district has any staff.
-pub(crate) fn has_supervising_staff(ctx: &mut Context<'_>, estate: &CommunityId) -> Result<bool> {
-    has_other_supervising_staff(ctx, estate, None)
+pub(crate) fn has_supervising_staff(ctx: &mut Context<'_>, community: &CommunityId) -> Result<bool> {
+    has_other_supervising_staff(ctx, community, None)
 }
 
 /// Like [`has_supervising_staff`], but does not count the account `except`.
 pub(crate) fn has_other_supervising_staff(
     ctx: &mut Context<'_>,
-    estate: &CommunityId,
+    community: &CommunityId,
     except: Option<&AccountId>,
 ) -> Result<bool> {
-    Ok(list_supervising_staff(ctx, estate)?.iter().any(|account| Some(account) != except))
+    Ok(list_supervising_staff(ctx, community)?.iter().any(|account| Some(account) != except))
 }
 
 /// Lists the accounts of a community's subdistrict office and of its district.
-pub(crate) fn list_supervising_staff(ctx: &mut Context<'_>, estate: &CommunityId) -> Result<Vec<AccountId>> {
+pub(crate) fn list_supervising_staff(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<AccountId>> {
     let mut accounts = Vec::new();
-    let mut above = community::by_id(ctx.conn, estate)?.and_then(|row| row.office_id);
+    let mut above = community::by_id(ctx.conn, community)?.and_then(|row| row.office_id);
     while let Some(id) = above {
         accounts
             .extend(office::staff_page(ctx.conn, &id, "", i64::MAX)?.into_iter().map(|row| row.id));
@@ -220,9 +220,9 @@ pub fn assign_community(
     street: Option<&OfficeId>,
 ) -> Result<()> {
     access::require_operator(access.caller())?;
-    let estate = communities::get(ctx, access)?;
+    let community = communities::get(ctx, access)?;
     if let Some(id) = street {
-        if estate.rehearsal_of.is_some() {
+        if community.rehearsal_of.is_some() {
             return Err(fields::invalid_field(
                 "office",
                 "unknown",
@@ -234,16 +234,16 @@ pub fn assign_community(
         }
     }
 
-    if estate.office_id.as_ref() == street {
+    if community.office_id.as_ref() == street {
         return Ok(());
     }
 
-    community::set_office(ctx.conn, &estate.id, street)?;
+    community::set_office(ctx.conn, &community.id, street)?;
     audit::record_in_community(
         ctx,
         access,
         Action::OfficeAssigned,
-        &estate.id,
+        &community.id,
         &[("office", street.map(OfficeId::as_str).into())],
     )
 }

@@ -98,13 +98,13 @@ fn is_in_office(ctx: &mut Context<'_>, current: &StoredTerm) -> Result<bool> {
 /// office, that office signs with its actual name.
 pub fn resolve_signer_name(
     ctx: &mut Context<'_>,
-    estate: &Community,
+    community: &Community,
     signer: Convener,
 ) -> Result<String> {
-    let street = estate.office_id.as_ref().filter(|_| signer == Convener::StreetOffice);
+    let street = community.office_id.as_ref().filter(|_| signer == Convener::StreetOffice);
     Ok(match street.map(|id| office::by_id(ctx.conn, id)).transpose()?.flatten() {
         Some(street) if street.name.ends_with("街道") => format!("{}办事处", street.name),
         Some(street) => street.name,
-        None => signer.signature(&estate.name),
+        None => signer.signature(&community.name),
     })
 }

@@ -95,17 +95,17 @@ fn list_staff_past_term(ctx: &mut Context<'_>, community_id: &CommunityId) -> Re
         .map(|stored| stored.term);
     let Some(current) = terms.next() else { return Ok(Vec::new()) };
 
-    let estate = community::by_id(ctx.conn, community_id)?.ok_or(Error::NotFound)?;
+    let community = community::by_id(ctx.conn, community_id)?.ok_or(Error::NotFound)?;
     let mut staff = membership::page(ctx.conn, community_id, StaffCursor::START, i64::MAX)?;
     staff.retain(|row| matches!(row.membership.role, Role::Chair | Role::Member));
     staff.retain(|row| !current.is_caretaker(&row.membership.account_id));
 
     let mut outlived = BTreeSet::new();
-    if current.has_ended(communities::local_date(&estate, ctx.now)?) {
+    if current.has_ended(communities::local_date(&community, ctx.now)?) {
         staff.sort_by_key(|row| row.membership.granted_at);
         for held in staff.iter().map(|row| &row.membership) {
             let is_from_term =
-                !current.has_ended(communities::local_date(&estate, held.granted_at)?);
+                !current.has_ended(communities::local_date(&community, held.granted_at)?);
             if is_from_term || held.granted_by.as_ref().is_some_and(|by| outlived.contains(by)) {
                 outlived.insert(held.account_id.clone());
             }

@@ -34,8 +34,8 @@ impl Limits {
     };
 
     /// Applies the overrides in `stored` for a community, or for [`SERVICE_SCOPE`].
-    pub(crate) fn with_stored(mut self, stored: &[StoredLimit], estate: &str) -> Self {
-        for scope in [SERVICE_SCOPE, estate] {
+    pub(crate) fn with_stored(mut self, stored: &[StoredLimit], community: &str) -> Self {
+        for scope in [SERVICE_SCOPE, community] {
             for limit in stored.iter().filter(|limit| limit.scope == scope) {
                 match limit.name {
                     LimitName::SmsPerDay => self.sms_per_day = limit.amount,
@@ -49,8 +49,8 @@ impl Limits {
     }
 
     /// Like [`Self::with_stored`], and reads the stored limits itself.
-    pub fn load_for(self, conn: &mut Connection, estate: &str) -> Result<Self, StoreError> {
-        Ok(self.with_stored(&budget_limit::list_for(conn, estate)?, estate))
+    pub fn load_for(self, conn: &mut Connection, community: &str) -> Result<Self, StoreError> {
+        Ok(self.with_stored(&budget_limit::list_for(conn, community)?, community))
     }
 }
 

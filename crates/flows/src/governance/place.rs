@@ -7,7 +7,7 @@
 use yepiao_assembly::board::{EntryKind, Origin};
 
 use crate::accounts::communities::Jurisdiction;
-use crate::accounts::{committee, estate_rules};
+use crate::accounts::{committee, community_rules};
 use crate::governance::board::{self, NewEntry};
 use crate::owners::rolls;
 use crate::{CommunityAccess, Context, Result};
@@ -45,7 +45,7 @@ pub(crate) fn announce_change(
 fn find_name(jurisdiction: &Jurisdiction) -> Result<String> {
     match jurisdiction {
         Jurisdiction::Supported(id) => {
-            Ok(estate_rules::parse_rules(estate_rules::built_in_rules(id)?)?.rules().name.clone())
+            Ok(community_rules::parse_rules(community_rules::built_in_rules(id)?)?.rules().name.clone())
         }
         Jurisdiction::Unsupported(place) => {
             let [name, _] = place.names();

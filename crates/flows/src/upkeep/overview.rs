@@ -22,7 +22,7 @@ use yepiao_store::upkeep::overview::{self, Preparations, TurnoutRow};
 use crate::accounts::access::OfficeAccess;
 use crate::accounts::committee::StoredTerm;
 use crate::accounts::roles::Role;
-use crate::accounts::{communities, estate_search};
+use crate::accounts::{communities, community_search};
 use crate::base::column;
 use crate::governance::duties::{self, CommunityOverviewData};
 use crate::owners::rolls;
@@ -196,7 +196,7 @@ pub fn page(
         .map(|street| (street.id, street.name))
         .collect();
     let filter = Filter { offices: Some(streets.keys().cloned().collect()), ..Filter::default() };
-    let filter = estate_search::narrow_filter(ctx, filter, search)?;
+    let filter = community_search::narrow_filter(ctx, filter, search)?;
 
     let mut rows = Vec::new();
     for batch in community::page(ctx.conn, &filter, after, limit)?.chunks(BATCH_SIZE) {
@@ -215,8 +215,8 @@ fn group_by<K: Clone + Eq + Hash, T>(rows: Vec<T>, key: impl Fn(&T) -> &K) -> Ha
 
 /// Loads the active polls of these communities, including each poll's scope, first round, petition,
 /// decisions and meeting notice.
-fn load_polls(ctx: &mut Context<'_>, estates: &[&CommunityId]) -> Result<Vec<Poll>> {
-    let mut rows = overview::active_polls(ctx.conn, estates)?;
+fn load_polls(ctx: &mut Context<'_>, communities: &[&CommunityId]) -> Result<Vec<Poll>> {
+    let mut rows = overview::active_polls(ctx.conn, communities)?;
     rows.sort_by(|one, other| (one.created_at, &one.id).cmp(&(other.created_at, &other.id)));
     let ids: Vec<&PollId> = rows.iter().map(|row| &row.id).collect();
     let mut agendas = group_by(overview::list_agendas(ctx.conn, &ids)?, |agenda| &agenda.poll_id);
@@ -293,15 +293,15 @@ fn load_community_data(
 
 fn load_batch(
     ctx: &mut Context<'_>,
-    estates: &[Community],
+    communities: &[Community],
     streets: &HashMap<OfficeId, String>,
 ) -> Result<Vec<CommunityOverview>> {
-    let ids: Vec<&CommunityId> = estates.iter().map(|estate| &estate.id).collect();
+    let ids: Vec<&CommunityId> = communities.iter().map(|community| &community.id).collect();
     let all_polls = load_polls(ctx, &ids)?;
     let counts = load_poll_counts(ctx, &all_polls)?;
     let all_data = load_community_data(ctx, &ids, all_polls)?;
     let with_data: Vec<(&Community, &CommunityOverviewData)> =
-        estates.iter().zip(&all_data).collect();
+        communities.iter().zip(&all_data).collect();
     let all_duties = duties::list_for_overview(ctx, &with_data)?;
 
     let mut all_issues = group_by(overview::count_issues(ctx.conn, &ids)?, |row| &row.community_id);
@@ -311,9 +311,9 @@ fn load_batch(
         overview::list_communities_inviting(ctx.conn, &ids, Role::Chair, ctx.now)?;
 
     let mut rows = Vec::new();
-    for ((estate, data), open_duties) in with_data.into_iter().zip(&all_duties) {
-        let id = &estate.id;
-        let today = communities::local_date(estate, ctx.now)?;
+    for ((community, data), open_duties) in with_data.into_iter().zip(&all_duties) {
+        let id = &community.id;
+        let today = communities::local_date(community, ctx.now)?;
 
         let mut sorted_polls: Vec<&Poll> = data.polls.iter().collect();
         sorted_polls.sort_by_key(|poll| poll.phase() == Phase::Open);
@@ -321,11 +321,11 @@ fn load_batch(
 
         let chair_account = chairs
             .iter()
-            .find(|(community, _)| community == id)
+            .find(|(community_id, _)| community_id == id)
             .map(|(_, account)| account.clone());
         let chair = if chair_account.is_some() {
             ChairState::Joined
-        } else if with_invited_chair.iter().flatten().any(|invited_estate| invited_estate == id) {
+        } else if with_invited_chair.iter().flatten().any(|invited_community| invited_community == id) {
             ChairState::Invited
         } else {
             ChairState::Missing
@@ -348,7 +348,7 @@ fn load_batch(
             chair,
             chairs: chairs
                 .iter()
-                .filter(|(community, _)| community == id)
+                .filter(|(community_id, _)| community_id == id)
                 .map(|(_, account)| account)
                 .collect(),
             has_roll: roll_total.is_some(),
@@ -359,14 +359,14 @@ fn load_batch(
             duties: open_duties,
             issues: &issues,
         };
-        let tasks = tasks::summarize_tasks(ctx, estate, &facts)?;
+        let tasks = tasks::summarize_tasks(ctx, community, &facts)?;
 
         let poll_ids = data.polls.iter().map(|poll| &poll.row.id);
         let describe = |poll: &Poll| to_poll_overview(poll, &counts.turnouts);
         rows.push(CommunityOverview {
             id: id.clone(),
-            name: estate.name.clone(),
-            street: estate
+            name: community.name.clone(),
+            street: community
                 .office_id
                 .as_ref()
                 .and_then(|office| streets.get(office))

@@ -139,8 +139,8 @@ pub fn list_community_usage(
         without_rehearsals: true,
         ..Filter::default()
     };
-    let estates = community::page(ctx.conn, &filter, after, limit)?;
-    let ids: Vec<&CommunityId> = estates.iter().map(|estate| &estate.id).collect();
+    let communities = community::page(ctx.conn, &filter, after, limit)?;
+    let ids: Vec<&CommunityId> = communities.iter().map(|community| &community.id).collect();
 
     let today = sms_budget::to_day(ctx.now);
     let (first_day, last_day) = month.days();
@@ -155,7 +155,7 @@ pub fn list_community_usage(
     let describe = |community::Community { id, name, .. }| {
         let import_bytes = imports
             .iter()
-            .filter(|(estate, _)| *estate == id)
+            .filter(|(community, _)| *community == id)
             .map(|(_, bytes)| *bytes)
             .fold(0, i64::saturating_add);
         CommunityUsage {
@@ -175,7 +175,7 @@ pub fn list_community_usage(
         }
     };
 
-    Ok(estates.into_iter().map(describe).collect())
+    Ok(communities.into_iter().map(describe).collect())
 }
 
 /// Sets a limit for one community or for the service. An `amount` of `None` restores the
@@ -183,7 +183,7 @@ pub fn list_community_usage(
 pub fn set_limit(
     ctx: &mut Context<'_>,
     caller: &Caller,
-    estate: Option<&CommunityId>,
+    community: Option<&CommunityId>,
     name: LimitName,
     amount: Option<i64>,
 ) -> Result<()> {
@@ -195,7 +195,7 @@ pub fn set_limit(
         ];
         return Err(Error::field("/amount", "unknown", messages));
     }
-    if let Some(estate) = estate {
+    if let Some(community) = community {
         if matches!(name, LimitName::SmsPerDay | LimitName::DatabaseMib) {
             let messages = [
                 "这是整个系统的额度，请不要填小区",
@@ -203,12 +203,12 @@ pub fn set_limit(
             ];
             return Err(Error::field("/community", "unknown", messages));
         }
-        community::by_id(ctx.conn, estate)?
+        community::by_id(ctx.conn, community)?
             .filter(|row| row.rehearsal_of.is_none())
             .ok_or(Error::NotFound)?;
     }
 
-    let scope = estate.map_or(SERVICE_SCOPE, CommunityId::as_str);
+    let scope = community.map_or(SERVICE_SCOPE, CommunityId::as_str);
     budget_limit::set(ctx.conn, scope, name, amount)?;
     if matches!(name, LimitName::SmsPerDay | LimitName::SmsPerEstate) {
         let send_at = quiet::send_at(quiet::Purpose::Notice, ctx.now, UTC_OFFSET);
@@ -234,11 +234,11 @@ pub fn set_limit(
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum QuotaOwner {
     Service,
-    Estate {
+    Community {
         name: String,
     },
     /// A community whose name is withheld, because the messages were for petitions.
-    SomeEstate,
+    SomeCommunity,
 }
 
 /// A limit that is at least 80% used.
@@ -248,9 +248,9 @@ pub struct Shortage {
     pub limit: i64,
 }
 
-fn load_quota_owner(conn: &mut Connection, estate: &CommunityId) -> Result<QuotaOwner, StoreError> {
-    Ok(community::by_id(conn, estate)?
-        .map_or(QuotaOwner::SomeEstate, |row| QuotaOwner::Estate { name: row.name }))
+fn load_quota_owner(conn: &mut Connection, community: &CommunityId) -> Result<QuotaOwner, StoreError> {
+    Ok(community::by_id(conn, community)?
+        .map_or(QuotaOwner::SomeCommunity, |row| QuotaOwner::Community { name: row.name }))
 }
 
 /// Returns the lowest value of a limit in any scope, so that counts far below it can be skipped.
@@ -294,7 +294,7 @@ pub fn list_sms_shortages(
         let spender = if is_service {
             QuotaOwner::Service
         } else if sms_count::PETITION_SHARES.contains(&count.share) {
-            QuotaOwner::SomeEstate
+            QuotaOwner::SomeCommunity
         } else {
             load_quota_owner(conn, &CommunityId::new(&count.scope))?
         };

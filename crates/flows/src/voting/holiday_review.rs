@@ -6,7 +6,7 @@ use yepiao_assembly::finding::{Activity, Finding};
 use yepiao_assembly::plan::{History, Planner, Stage, find_long_holiday};
 use yepiao_election::rules::{Calendar, Rules};
 
-use crate::accounts::estate_rules::parse_rules;
+use crate::accounts::community_rules::parse_rules;
 use crate::voting::polls::{Meeting, Poll, add_missing_holidays};
 use crate::voting::review::{Concern, WarnedStep};
 use crate::{Context, Result};

@@ -13,7 +13,7 @@ use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::upkeep::erasure;
 use yepiao_store::voting::trustee;
 
-use crate::accounts::estate_rules::{self, StartingRules};
+use crate::accounts::community_rules::{self, StartingRules};
 use crate::accounts::roles::Role;
 use crate::accounts::{committee, communities};
 use crate::owners::rolls;
@@ -68,7 +68,7 @@ pub fn load_handover(
     Ok(Handover {
         convener: propose_convener(ctx, last)?,
         roll: compare_rolls(ctx, access, last)?,
-        rules: estate_rules::load_starting_rules(ctx, &community, Some(&last.row.rules))?,
+        rules: community_rules::load_starting_rules(ctx, &community, Some(&last.row.rules))?,
         notice_places: notices::find_latest_places(ctx, last)?
             .filter(|_| last.extent.is_empty())
             .unwrap_or_default(),

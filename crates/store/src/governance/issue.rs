@@ -75,7 +75,7 @@ pub enum IssueScope<'s> {
     /// Issues and objections to lists.
     All,
     /// Issues, without objections to lists.
-    Estate,
+    Community,
     /// The objections to this list.
     List(&'s NamedListId),
     /// The issues that are assigned to this party.
@@ -133,7 +133,7 @@ pub fn page(
         .select(Issue::as_select());
     Ok(match scope {
         IssueScope::All => rows.load(conn)?,
-        IssueScope::Estate => rows.filter(issues::list_id.is_null()).load(conn)?,
+        IssueScope::Community => rows.filter(issues::list_id.is_null()).load(conn)?,
         IssueScope::List(list) => rows.filter(issues::list_id.eq(list)).load(conn)?,
         IssueScope::Party(party) => rows.filter(issues::party.eq(party.as_str())).load(conn)?,
     })
@@ -151,7 +151,7 @@ pub fn load_backlog(
     let figures = (count_star(), min(issues::at));
     Ok(match scope {
         IssueScope::All => rows.select(figures).first(conn)?,
-        IssueScope::Estate => rows.filter(issues::list_id.is_null()).select(figures).first(conn)?,
+        IssueScope::Community => rows.filter(issues::list_id.is_null()).select(figures).first(conn)?,
         IssueScope::List(list) => {
             rows.filter(issues::list_id.eq(list)).select(figures).first(conn)?
         }

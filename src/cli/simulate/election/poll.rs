@@ -17,7 +17,7 @@ use yepiao_election::time::DAY_MS;
 use yepiao_election::{jcs, roll};
 use zeroize::Zeroizing;
 
-use super::{NAME, Plan, Source, estate, json};
+use super::{NAME, Plan, Source, community, json};
 use crate::cli::simulate::failure::Failure;
 use crate::cli::simulate::trustees::{self, TrusteeKeys};
 
@@ -65,15 +65,15 @@ impl Poll {
         let uuid: String = (0..22).map(|_| char::from(base58_character(&mut rng))).collect();
         let origin = format!("vote.example.cn/{uuid}");
 
-        let rules_text = estate::rules(plan);
+        let rules_text = community::rules(plan);
         let rules = RuleSet::parse(rules_text.as_bytes())
             .map_err(|faults| Failure::own(format!("{faults:?}")))?;
         let counting = Counting { parking_as_area: rules.rules().parking_as_area.value };
-        let full = estate::roll(plan.voters, source, counting)
+        let full = community::roll(plan.voters, source, counting)
             .map_err(|faults| Failure::own(format!("{faults:?}")))?;
         let roll = full.masked();
         let salted = full.digest(&source.bytes("salt"))?;
-        let package = estate::package(plan, &rules, salted);
+        let package = community::package(plan, &rules, salted);
 
         let voters = voters(&full, source, &uuid);
         let trustees = trustees::make(plan, source)?;

@@ -36,8 +36,8 @@ pub(super) fn assert_no_duplicates(list: &Value) {
 }
 
 /// Compares the list with the other routes that screens use.
-pub(super) fn assert_same_dates(estate: &Simulation<'_>, list: &Value) {
-    let chair = &estate.chair;
+pub(super) fn assert_same_dates(community: &Simulation<'_>, list: &Value) {
+    let chair = &community.chair;
     let tasks = items(&list["tasks"]);
 
     // If a route gives no subject, its date must match any one task of this kind.
@@ -59,12 +59,12 @@ pub(super) fn assert_same_dates(estate: &Simulation<'_>, list: &Value) {
         );
     }
 
-    for duty in items(&estate.term()["outlook"]["duties"]) {
+    for duty in items(&community.term()["outlook"]["duties"]) {
         assert_ne!(duty["duty"], "enter_offices", "programs for 0.3.0 do not know it here");
         compare("terms", &duty["duty"], &duty["event"], &duty["due"]);
     }
 
-    let row = estate.clerk.get(&estate.overview).ok(200)["items"][0].take();
+    let row = community.clerk.get(&community.overview).ok(200)["items"][0].take();
     for other in items(&row["tasks"]) {
         let own = tasks.iter().find(|task| task["key"] == other["key"]);
         // The overview keeps showing a duty after a draft poll's tasks have replaced it in the
@@ -92,7 +92,7 @@ pub(super) fn assert_same_dates(estate: &Simulation<'_>, list: &Value) {
     for task in tasks {
         if task["area"] == "meeting" && task["kind"] != "regular_meeting" {
             let meeting =
-                chair.get(&format!("{}/meetings/{}", estate.path, text(&task["subject"]))).ok(200);
+                chair.get(&format!("{}/meetings/{}", community.path, text(&task["subject"]))).ok(200);
             let deadline = items(&meeting["deadlines"])
                 .iter()
                 .find(|deadline| deadline["duty"] == task["kind"])
@@ -100,7 +100,7 @@ pub(super) fn assert_same_dates(estate: &Simulation<'_>, list: &Value) {
             assert_eq!(deadline["due"], task["due"], "{task}");
         } else if STAGES[1].contains(&text(&task["kind"])) {
             let road =
-                chair.get(&format!("{}/polls/{}/road", estate.path, text(&task["poll"]))).ok(200);
+                chair.get(&format!("{}/polls/{}/road", community.path, text(&task["poll"]))).ok(200);
             let filing =
                 items(&road["plan"]).iter().find(|stage| stage["state"] == "filed").unwrap();
             assert_eq!(filing["until"], task["due"], "the road and {task}");

@@ -243,26 +243,26 @@ impl<'s> Simulation<'s> {
 }
 
 fn following_the_first_task_completes_a_five_year_term(server: &Server) {
-    let mut estate = Simulation::new(server);
+    let mut community = Simulation::new(server);
     let mut events = EVENTS.into_iter().peekable();
     loop {
         let today = day(server, 0);
         assert!(today.as_str() < "2031-07", "the term ended without a successor");
         if let Some((_, event)) = events.next_if(|(from, _)| *from <= today.as_str()) {
-            estate.apply_event(event);
+            community.apply_event(event);
         }
-        estate.resign_after_recall();
-        let list = estate.work();
-        if estate.stand_for_election(&list) {
-            estate.work();
+        community.resign_after_recall();
+        let list = community.work();
+        if community.stand_for_election(&list) {
+            community.work();
         }
-        if estate.term()["number"] == 2 {
+        if community.term()["number"] == 2 {
             break;
         }
-        estate.wait();
+        community.wait();
     }
 
-    assert!(day(server, 0).starts_with("2031") && estate.successor.is_none());
+    assert!(day(server, 0).starts_with("2031") && community.successor.is_none());
     for kind in [
         "first_meeting",
         "enter_offices",
@@ -282,12 +282,12 @@ fn following_the_first_task_completes_a_five_year_term(server: &Server) {
         "fill_seat",
         "begin_renewal",
     ] {
-        assert!(estate.done.contains(kind), "{kind} never came first: {:?}", estate.done);
+        assert!(community.done.contains(kind), "{kind} never came first: {:?}", community.done);
     }
 }
 
 fn the_term_length_follows_the_adopted_rules_of_procedure(server: &Server) {
-    let mut estate = Simulation::new(server);
+    let mut community = Simulation::new(server);
     let rules = include_str!("../../../../src/web/src/desk/items/models/rules_of_procedure.txt");
     let article = rules.lines().find(|line| line.contains("每届任期三年")).unwrap();
     let items_of_poll = json!([
@@ -306,21 +306,21 @@ fn the_term_length_follows_the_adopted_rules_of_procedure(server: &Server) {
         },
     ]);
     let poll = json!({ "title": "首次业主大会", "items": items_of_poll });
-    estate.chair.post(&format!("{}/polls", estate.path), &poll).ok(201);
+    community.chair.post(&format!("{}/polls", community.path), &poll).ok(201);
 
     let list = loop {
-        let list = estate.work();
-        if estate.done.contains("hand_over") {
+        let list = community.work();
+        if community.done.contains("hand_over") {
             break list;
         }
         assert!(day(server, 0).as_str() < "2027-06", "no committee took over: {list}");
-        if estate.stand_for_election(&list) {
-            estate.work();
+        if community.stand_for_election(&list) {
+            community.work();
         }
-        estate.wait();
+        community.wait();
     };
 
-    let term = estate.term();
+    let term = community.term();
     let [starts_on, ends_on] =
         ["starts_on", "ends_on"].map(|end| text(&term[end]).parse::<jiff::civil::Date>().unwrap());
     assert_eq!(ends_on, starts_on + jiff::Span::new().years(3));
@@ -333,27 +333,27 @@ fn the_term_length_follows_the_adopted_rules_of_procedure(server: &Server) {
 }
 
 fn a_failed_by_election_is_repeated_with_the_vacancy_deadline(server: &Server) {
-    let mut estate = Simulation::new(server);
-    while !estate.done.contains("elect_again") {
+    let mut community = Simulation::new(server);
+    while !community.done.contains("elect_again") {
         assert!(
             day(server, 0).as_str() < "2027-09",
             "no task led back to the election: {:?}",
-            estate.done
+            community.done
         );
-        if estate.done.contains("hand_over") && !estate.is_divided {
-            estate.is_divided = true;
+        if community.done.contains("hand_over") && !community.is_divided {
+            community.is_divided = true;
             let event =
-                json!({ "kind": "resigned", "member": member(&estate.term(), OWNERS[4])["id"] });
-            estate.chair.post(&estate.term_path("/events"), &event).ok(201);
+                json!({ "kind": "resigned", "member": member(&community.term(), OWNERS[4])["id"] });
+            community.chair.post(&community.term_path("/events"), &event).ok(201);
         }
-        let list = estate.work();
-        if !estate.done.contains("elect_again") && estate.stand_for_election(&list) {
-            estate.work();
+        let list = community.work();
+        if !community.done.contains("elect_again") && community.stand_for_election(&list) {
+            community.work();
         }
-        estate.wait();
+        community.wait();
     }
 
-    let list = estate.chair.get(&format!("{}/tasks", estate.path)).ok(200);
+    let list = community.chair.get(&format!("{}/tasks", community.path)).ok(200);
     assert!(
         items(&list["tasks"])
             .iter()

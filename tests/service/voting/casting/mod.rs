@@ -11,7 +11,7 @@ mod doors;
 mod failover;
 mod faults;
 mod full_disk;
-mod large_estate;
+mod large_community;
 mod log;
 mod lone_insider;
 mod many_polls;

@@ -18,7 +18,7 @@ const SAMPLES: u32 = 20;
 
 /// Builds a roll with 60 flats per stairwell and 4 stairwells per building. Every fifth flat has
 /// the same owner as the previous one.
-pub(crate) fn estate(flats: u32) -> String {
+pub(crate) fn large_roll(flats: u32) -> String {
     let mut file = String::from("楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号\n");
     for flat in 0..flats {
         let owner = flat - flat / 5 - u32::from(flat % 5 == 4);
@@ -150,7 +150,7 @@ fn measure_poll(costs: &mut Costs, flats: u32) {
     let chair = operator.add_staff(&community, "chair");
     let begun = Instant::now();
     let version =
-        chair.import_roll(&community, estate(flats).as_bytes())["id"].as_str().unwrap().to_owned();
+        chair.import_roll(&community, large_roll(flats).as_bytes())["id"].as_str().unwrap().to_owned();
     eprintln!("{flats} flats: on the roll after {:.1?}", begun.elapsed());
 
     let polls = format!("/api/v1/communities/{community}/polls");
@@ -228,7 +228,7 @@ fn staff_console_lists_load_quickly() {
         let community = operator.create_community(&format!("小区{at}"));
         let chair = operator.add_staff(&community, "chair");
         let begun = Instant::now();
-        let import = chair.upload_roll(&community, estate(flats).as_bytes());
+        let import = chair.upload_roll(&community, large_roll(flats).as_bytes());
         let uploaded = begun.elapsed();
         let looked = slowest_response(&chair, &import);
         let listed = slowest_response(&chair, &format!("{import}/rows?state=waiting&limit=50"));
@@ -303,7 +303,7 @@ fn measures_write_latency_during_a_roll_import() {
         let operator = server.operator();
         let community = operator.create_community("湖光小区");
         let chair = operator.add_staff(&community, "chair");
-        let file = estate(env_numbers("FLATS", &[60_000])[0]);
+        let file = large_roll(env_numbers("FLATS", &[60_000])[0]);
 
         let begun = Instant::now();
         let mut waits = Vec::new();

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::estate::{Estate, Owner};
+use super::community::{Community, Owner};
 use super::road::{NOMINEES, announce_draft};
 use super::votes::{Choice, Voting};
 use super::{BACKERS_OF_TIED, DAY, owner, voter_of};
@@ -15,22 +15,22 @@ use crate::voting::casting::world::Open;
 /// term.
 fn elect<'s>(
     server: &'s Server,
-    estate: &Estate<'s>,
+    community: &Community<'s>,
     purpose: &str,
     nominees: &[&str],
     winners: &[&str],
     waited: &mut u32,
 ) -> Value {
-    let chair = server.sign_in(&estate.chair.login, PASSWORD);
-    let term = current(&chair, &estate.community);
+    let chair = server.sign_in(&community.chair.login, PASSWORD);
+    let term = current(&chair, &community.id);
     let path = format!(
         "/api/v1/communities/{}/terms/{}/polls",
-        estate.community,
+        community.id,
         term["id"].as_str().unwrap()
     );
     let draft = chair.post(&path, &json!({ "purpose": purpose })).ok(201);
     let (poll, candidates) =
-        announce_draft(server, estate, draft["id"].as_str().unwrap().to_owned(), nominees, *waited);
+        announce_draft(server, community, draft["id"].as_str().unwrap().to_owned(), nominees, *waited);
 
     let mut voting = Voting::new(Open::with_plan(server, poll, &json!({})), candidates);
     let teller = voting.open.poll.appoints("teller");
@@ -49,12 +49,12 @@ fn elect<'s>(
     voting.open.step("publish-result").ok(200);
     voting.open.poll.step("make-final", &json!({ "override_reason": "全体业主都已确认结果" }));
     *waited = voting.open.poll.waited;
-    current(&voting.open.poll.chair, &estate.community)
+    current(&voting.open.poll.chair, &community.id)
 }
 
 fn a_by_election_fills_the_seat_and_a_full_election_begins_the_next_term(server: &Server) {
-    let estate = Estate::new(server);
-    let terms = format!("/api/v1/communities/{}/terms", estate.community);
+    let community = Community::new(server);
+    let terms = format!("/api/v1/communities/{}/terms", community.id);
     let members = ["张三", "李四", "王小明", "欧阳春"].map(|name| json!({ "name": name }));
     let typed = json!({
         "starts_on": day(server, -400),
@@ -62,17 +62,17 @@ fn a_by_election_fills_the_seat_and_a_full_election_begins_the_next_term(server:
         "seats": 5,
         "members": members
     });
-    let first = estate.chair.post(&terms, &typed).ok(201);
+    let first = community.chair.post(&terms, &typed).ok(201);
 
     let mut waited = 0;
-    let filled = elect(server, &estate, "by_election", &["钱八", "冯十"], &["冯十"], &mut waited);
+    let filled = elect(server, &community, "by_election", &["钱八", "冯十"], &["冯十"], &mut waited);
     assert_eq!(names(&filled, "sitting"), ["张三", "李四", "王小明", "欧阳春", "冯十"]);
     assert_eq!((&filled["id"], &filled["ends_on"]), (&first["id"], &first["ends_on"]));
 
     // Shift the dates so that no period is extended by a weekend or the May holidays.
     server.wait(3 * DAY);
     waited += 3 * DAY;
-    let next = elect(server, &estate, "renewal", &NOMINEES, &NOMINEES[1..], &mut waited);
+    let next = elect(server, &community, "renewal", &NOMINEES, &NOMINEES[1..], &mut waited);
     let mut sitting = names(&next, "sitting");
     let mut winners = NOMINEES[1..].to_vec();
     sitting.sort_unstable();
@@ -83,11 +83,11 @@ fn a_by_election_fills_the_seat_and_a_full_election_begins_the_next_term(server:
     );
 
     // The list of elected members shows flats and phone numbers, and officers once they are chosen.
-    let chair = server.sign_in(&estate.chair.login, PASSWORD);
-    let community = format!("/api/v1/communities/{}", estate.community);
+    let chair = server.sign_in(&community.chair.login, PASSWORD);
+    let community_path = format!("/api/v1/communities/{}", community.id);
     let print = || {
         chair
-            .get(&format!("{community}/polls/{}/sheets/members", next["poll"].as_str().unwrap()))
+            .get(&format!("{community_path}/polls/{}/sheets/members", next["poll"].as_str().unwrap()))
             .text
     };
     let director = &next["members"][0];

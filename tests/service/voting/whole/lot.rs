@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
-use super::estate::Estate;
+use super::community::Community;
 use super::road::announce_election;
 use super::votes::Voting;
 use super::{BACKERS_OF_TIED, OTHERS_CHOICE, TIED, choice, owner, voter_of};
@@ -20,7 +20,7 @@ const SEED: &str = "03 08 11 19 25 31 + 07";
 fn tied_poll(server: &Server) -> Open<'_> {
     let rule =
         json!({ "key": "tie", "value": "lot", "basis": "S", "source": "业主大会议事规则 9" });
-    let (poll, candidates) = announce_election(server, Estate::new(server), &[rule]);
+    let (poll, candidates) = announce_election(server, Community::new(server), &[rule]);
     let voting = Voting::new(Open::with_plan(server, poll, &json!({})), candidates);
     let teller = voting.open.poll.appoints("teller");
 

@@ -2,7 +2,7 @@
 
 mod again;
 mod committee;
-mod estate;
+mod community;
 mod lot;
 mod papers;
 mod quorum;
@@ -23,7 +23,7 @@ use crate::upkeep::rehearsal::assert_fully_erased;
 use crate::voting::casting::world::Open;
 use crate::voting::counting::falsify_share;
 use crate::voting::opening::{TRUSTEES, later};
-use estate::{Estate, LANDLORD, OWNERS, Owner, UNSOLD, area};
+use community::{Community, LANDLORD, OWNERS, Owner, UNSOLD, area};
 use papers::Desk;
 use road::announce_election;
 use votes::{Choice, Voting};
@@ -159,9 +159,9 @@ fn assert_participants(server: &Server, open: &Open<'_>, took_part: &[&Owner]) {
 }
 
 fn an_election_runs_from_a_messy_roll_file_to_a_final_result(server: &Server) {
-    let estate = Estate::new(server);
-    let version = json!(estate.version);
-    let (poll, candidates) = announce_election(server, estate, &[]);
+    let community = Community::new(server);
+    let version = json!(community.version);
+    let (poll, candidates) = announce_election(server, community, &[]);
     let plan = json!({ "extend_until": later(poll.waited, 41) });
     let open = Open::with_plan(server, poll, &plan);
     assert_eq!(open.voters.len(), 13);

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::estate::Owner;
+use super::community::Owner;
 use super::votes::{Choice, Voting};
 use crate::support::pictures::photo;
 use crate::support::server::{PASSWORD, Person};

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::estate::Owner;
+use super::community::Owner;
 use super::papers::Desk;
 use super::votes::{Choice, Voting};
 use super::weight;

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::estate::{Estate, OWNERS, Owner};
+use super::community::{Community, OWNERS, Owner};
 use crate::support::election::{Election, Nominee, codes, form, next_code, unit};
 use crate::support::pictures::photo;
 use crate::support::server::{PASSWORD, Person, Server};
@@ -63,11 +63,11 @@ fn items() -> Value {
 /// ballot order.
 pub(super) fn announce_election<'s>(
     server: &'s Server,
-    estate: Estate<'s>,
+    community: Community<'s>,
     rules: &[Value],
 ) -> (Announced<'s>, Vec<String>) {
-    let polls = format!("/api/v1/communities/{}/polls", estate.community);
-    let chair = &estate.chair;
+    let polls = format!("/api/v1/communities/{}/polls", community.id);
+    let chair = &community.chair;
     let made = chair.post(&polls, &json!({ "title": "首次业主大会", "items": items() })).ok(201);
     let poll = made["id"].as_str().unwrap().to_owned();
     if !rules.is_empty() {
@@ -76,23 +76,23 @@ pub(super) fn announce_election<'s>(
             .put(&format!("{path}/rules"), &chair.get(&path).etag(), &json!({ "changes": rules }))
             .ok(200);
     }
-    announce_draft(server, &estate, poll, &NOMINEES, 0)
+    announce_draft(server, &community, poll, &NOMINEES, 0)
 }
 
 /// Takes an existing draft to its announcement. The clock is already `waited` seconds ahead.
 pub(super) fn announce_draft<'s>(
     server: &'s Server,
-    estate: &Estate<'s>,
+    community: &Community<'s>,
     poll: String,
     nominees: &[&str],
     mut waited: u32,
 ) -> (Announced<'s>, Vec<String>) {
     let sign_in_again = |person: &Person<'_>| server.sign_in(&person.login, PASSWORD);
-    let chair = sign_in_again(&estate.chair);
-    let members = estate.members.each_ref().map(sign_in_again);
-    let version = &estate.version;
+    let chair = sign_in_again(&community.chair);
+    let members = community.members.each_ref().map(sign_in_again);
+    let version = &community.version;
     let mut election =
-        Election { server, community: estate.community.clone(), chair, members, poll };
+        Election { server, community: community.id.clone(), chair, members, poll };
     let mut wait = |election: &mut Election<'s>, days: u32| {
         server.wait(days * DAY);
         waited += days * DAY;

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::estate::{Estate, LANDLORD, OWNERS, Owner};
+use super::community::{Community, LANDLORD, OWNERS, Owner};
 use super::papers::Desk;
 use super::road::{NOMINEES, announce_election};
 use super::votes::{Choice, Voting};
@@ -25,9 +25,9 @@ fn elect_after_recount<'s>(
     wrong_winners: &'static [&'static str],
     after_publication: impl FnOnce(&Open<'_>),
 ) -> (Open<'s>, [Person<'s>; 2]) {
-    let estate = Estate::new(server);
-    let logins = estate.members.each_ref().map(|member| member.login.clone());
-    let (poll, candidates) = announce_election(server, estate, &[]);
+    let community = Community::new(server);
+    let logins = community.members.each_ref().map(|member| member.login.clone());
+    let (poll, candidates) = announce_election(server, community, &[]);
     let mut voting = Voting::new(Open::of(server, poll), candidates);
     let mut desk = Desk::new(&voting, 12);
     let voters: Vec<&Owner> = OWNERS.iter().chain([&LANDLORD]).collect();

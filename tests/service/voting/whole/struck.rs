@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use super::estate::Estate;
+use super::community::Community;
 use super::road::announce_election;
 use super::votes::Voting;
 use super::{BACKERS_OF_TIED, OTHERS_CHOICE, choice, owner, voter_of};
@@ -20,7 +20,7 @@ fn strike_off(chair: &Person<'_>, poll: &str, place: usize, body: &Value) -> Ans
 }
 
 fn a_disqualified_candidates_seat_goes_to_the_next_in_line(server: &Server) {
-    let (poll, candidates) = announce_election(server, Estate::new(server), &[]);
+    let (poll, candidates) = announce_election(server, Community::new(server), &[]);
     let place = |name: &str| candidates.iter().position(|known| known == name).unwrap();
 
     // Striking a candidate off requires a reason, and their name as a guard against mistakes.

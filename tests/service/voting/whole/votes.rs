@@ -5,7 +5,7 @@ use yepiao::crypto::seed::Seed;
 use yepiao::election::ballot::make::{Sealer, Selection};
 use yepiao::election::json::to_canonical;
 
-use super::estate::Owner;
+use super::community::Owner;
 use crate::support::election::codes;
 use crate::support::server::{Answer, Person, Server};
 use crate::support::wait::wait_for_some;

@@ -348,11 +348,11 @@ fn show_board_defaults(call: Call, path: PathParams<CommunityPath>) -> PendingAn
         }
 
         let signer = board::suggest_signer(ctx, access.community())?;
-        let estate = communities::get(ctx, &access)?;
+        let community = communities::get(ctx, &access)?;
         let last_accounts = LastAccounts::find(ctx, access.community())?;
-        let street_signature = relay::resolve_signer_name(ctx, &estate, Convener::StreetOffice)?;
-        let due_accounts = duties::find_due_accounts(ctx, &estate)?.map(BoardPeriod::from);
-        let adopted_rules = duties::find_unposted_rules(ctx, &estate.id)?
+        let street_signature = relay::resolve_signer_name(ctx, &community, Convener::StreetOffice)?;
+        let due_accounts = duties::find_due_accounts(ctx, &community)?.map(BoardPeriod::from);
+        let adopted_rules = duties::find_unposted_rules(ctx, &community.id)?
             .map(|(title, text)| AdoptedRules { title, text });
 
         reply::json(

@@ -29,8 +29,8 @@ use crate::governance::board::views::{
 pub(super) fn routes(router: &mut Router) {
     add_routes!(
         router,
-        list_estates,
-        show_estate,
+        list_communities,
+        show_community,
         list_public_board,
         show_public_entry,
         download_frozen_entry
@@ -53,7 +53,7 @@ struct EntryAnnexPath {
 
 /// A community in the public list of communities.
 #[derive(Serialize, ToSchema)]
-struct EstateInList {
+struct CommunityInList {
     id: String,
     name: String,
     address: String,
@@ -61,7 +61,8 @@ struct EstateInList {
 
 /// The overview at the top of a community's public page.
 #[derive(Serialize, ToSchema)]
-struct PublicEstate {
+#[schema(as = PublicEstate)]
+struct PublicCommunity {
     id: String,
     name: String,
     address: String,
@@ -74,7 +75,7 @@ struct PublicEstate {
     #[schema(nullable = false)]
     buildings: Option<usize>,
     /// The community's public polls, newest first.
-    polls: Vec<EstatePoll>,
+    polls: Vec<CommunityPoll>,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     last_accounts: Option<LastAccounts>,
@@ -113,7 +114,8 @@ impl From<lost_periods::LostPeriod> for LostPeriod {
 
 /// A public poll of a community.
 #[derive(Serialize, ToSchema)]
-struct EstatePoll {
+#[schema(as = EstatePoll)]
+struct CommunityPoll {
     id: String,
     /// The poll's title. If only some buildings or stairwells vote, their names follow.
     title: String,
@@ -156,23 +158,24 @@ struct EstatePoll {
     get,
     path = "/api/v1/public/communities",
     tag = "public",
+    operation_id = "list_estates",
     security(()),
     params(SearchQuery),
     responses((
         status = 200,
         description = "A page, oldest first",
-        body = inline(Page<EstateInList>)
+        body = inline(Page<CommunityInList>)
     ))
 )]
-fn list_estates(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
+fn list_communities(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let page = query.page();
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
 
-        let to_view = |Community { id, name, address, .. }| EstateInList { id: id.into(), name, address };
+        let to_view = |Community { id, name, address, .. }| CommunityInList { id: id.into(), name, address };
         let rows = communities::public_page(ctx, query.q.as_deref(), &after, limit)?;
-        let page = Page::new(rows, limit, |estate| [estate.id.to_string()], to_view);
+        let page = Page::new(rows, limit, |community| [community.id.to_string()], to_view);
         Ok(reply::with_one_minute_cache(reply::json(200, &page)?))
     })
 }
@@ -182,18 +185,19 @@ fn list_estates(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswer {
     get,
     path = "/api/v1/public/communities/{community}",
     tag = "public",
+    operation_id = "show_estate",
     security(()),
     params(CommunityPath),
-    responses((status = 200, description = "The community", body = PublicEstate))
+    responses((status = 200, description = "The community", body = PublicCommunity))
 )]
-fn show_estate(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
+fn show_community(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_anonymous(move |ctx| {
         let Community { id, name, address, created_at, .. } =
             communities::load_public(ctx, &path.community)?;
         let (owners, buildings) = rolls::count_owners_and_buildings(ctx, &id)?.unzip();
 
         let now = ctx.now;
-        let to_view = |poll: &polls::Poll| EstatePoll {
+        let to_view = |poll: &polls::Poll| CommunityPoll {
             id: poll.row.id.to_string(),
             title: poll.title_with_extent(),
             state: poll.phase(),
@@ -216,7 +220,7 @@ fn show_estate(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
         let lost_periods = Some(periods).filter(|periods| !periods.is_empty());
         let phone_change_due = claims::to_due_day(now).map(|day| day.to_string());
 
-        let estate = PublicEstate {
+        let community = PublicCommunity {
             id: id.into(),
             name,
             address,
@@ -227,7 +231,7 @@ fn show_estate(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
             lost_periods,
             phone_change_due,
         };
-        reply::json(200, &estate)
+        reply::json(200, &community)
     })
 }
 

@@ -157,9 +157,9 @@ pub(crate) fn routes(router: &mut Router) {
 async fn close_due_lists(call: &Call, community: &CommunityId) {
     let due =
         call.query_anonymous_value(|ctx| Ok(ending::list_due(ctx)?)).await.unwrap_or_default();
-    for (estate, id) in due.into_iter().filter(|(estate, _)| estate == community) {
+    for (community_id, id) in due.into_iter().filter(|(community_id, _)| community_id == community) {
         if call
-            .write_anonymous_value(move |ctx| Ok(ending::close_due_list(ctx, &estate, &id)?))
+            .write_anonymous_value(move |ctx| Ok(ending::close_due_list(ctx, &community_id, &id)?))
             .await
             .is_err()
         {

@@ -433,10 +433,10 @@ fn print_meeting_minutes(call: Call, path: PathParams<MeetingPath>) -> PendingAn
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
-        let estate = communities::get(ctx, &access)?;
+        let community = communities::get(ctx, &access)?;
         let meeting = meetings::load_meeting(ctx, &access, &path.meeting)?;
         let minutes = meeting.minutes.as_ref().ok_or(Error::Refused(Refusal::MeetingState))?;
-        Ok(reply::page(&render_minutes(&service, &estate, &meeting, minutes).to_html()))
+        Ok(reply::page(&render_minutes(&service, &community, &meeting, minutes).to_html()))
     })
 }
 

@@ -139,7 +139,7 @@ async fn request_initiator_code(
     body: Body<InitiatorPhone>,
 ) -> Answer {
     call.check_attempt_limit()?;
-    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Estate).await?;
+    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Community).await?;
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let challenge = initiator::send_code(ctx, &path.community, &body.read()?.phone)?;
         Ok(Ok(reply::json(202, &PetitionChallenge { challenge, sms_unavailable })?))

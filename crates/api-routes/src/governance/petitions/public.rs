@@ -267,7 +267,7 @@ async fn request_opening_code(
     body: Body<Petitioner>,
 ) -> Answer {
     call.check_attempt_limit()?;
-    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Estate).await?;
+    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Community).await?;
     let address = call.client_network();
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let challenge = opening::send_code(ctx, &path.community, &body.read()?.into(), address)?;
@@ -411,7 +411,7 @@ async fn request_signer_code(
     body: Body<Petitioner>,
 ) -> Answer {
     call.check_attempt_limit()?;
-    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Estate).await?;
+    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Community).await?;
     let address = call.client_network();
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let claimant = Claimant::from(body.read()?);

@@ -94,8 +94,8 @@ fn list_own_hand_overs(call: Call) -> PendingAnswer {
     call.query_signed_in(|ctx, caller| {
         let hand_overs =
             terms::list_own_hand_overs(ctx, caller)?.into_iter().map(|own| OwnHandOver {
-                community: own.estate.id.into(),
-                community_name: own.estate.name,
+                community: own.community.id.into(),
+                community_name: own.community.name,
                 day: own.day.to_string(),
                 taken_by: own.taker,
             });

@@ -78,7 +78,7 @@ async fn request_claimant_code(
     body: Body<ClaimantPhone>,
 ) -> Answer {
     call.check_attempt_limit()?;
-    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Estate).await?;
+    let sms_unavailable = SmsUnavailable::detect(&call, CodeUse::Community).await?;
     let address = call.client_network();
     call.write_anonymous(body.raw_bytes(), move |ctx| {
         let sent = claims::send_code(ctx, &path.community, &body.read()?.phone, address)?;

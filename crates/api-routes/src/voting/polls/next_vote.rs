@@ -13,7 +13,7 @@ use yepiao_flows::voting::{next_vote, polls};
 use yepiao_flows::{Context, Right};
 
 use crate::voting::polls::PollBody;
-use crate::voting::polls::rules::EstateRules;
+use crate::voting::polls::rules::CommunityRules;
 
 /// The settings that a new poll inherits from an earlier one.
 #[derive(Serialize, ToSchema)]
@@ -27,7 +27,7 @@ struct Handover {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     roll: Option<HandoverRoll>,
-    rules: EstateRules,
+    rules: CommunityRules,
     #[serde(skip_serializing_if = "Option::is_none")]
     #[schema(nullable = false)]
     contact: Option<PollContact>,

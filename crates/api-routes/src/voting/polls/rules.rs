@@ -11,7 +11,7 @@ use yepiao_api::{
 };
 use yepiao_assembly::pasted::clean_text;
 use yepiao_election::rules::{Adjustment, Basis, Cited, cited};
-use yepiao_flows::accounts::{access, communities, estate_rules};
+use yepiao_flows::accounts::{access, communities, community_rules};
 use yepiao_flows::voting::polls;
 use yepiao_flows::{Error, Fault, Right};
 
@@ -99,7 +99,8 @@ impl From<RuleOverride> for Adjustment {
 
 /// The community's overrides of its regional rule set, which apply to new polls.
 #[derive(Serialize, ToSchema)]
-pub(super) struct EstateRules {
+#[schema(as = EstateRules)]
+pub(super) struct CommunityRules {
     /// Whether the community has saved rules of its own.
     saved: bool,
     changes: Vec<Rule>,
@@ -107,8 +108,8 @@ pub(super) struct EstateRules {
     dropped: Vec<Rule>,
 }
 
-impl From<estate_rules::StartingRules> for EstateRules {
-    fn from(rules: estate_rules::StartingRules) -> Self {
+impl From<community_rules::StartingRules> for CommunityRules {
+    fn from(rules: community_rules::StartingRules) -> Self {
         let to_rule = |Adjustment { key, value, basis, source }: Adjustment| Rule {
             key,
             value,
@@ -147,8 +148,8 @@ pub(super) fn routes(router: &mut Router) {
         choose_rules,
         show_public_rules,
         download_rules,
-        show_estate_rules,
-        save_estate_rules
+        show_community_rules,
+        save_community_rules
     );
 }
 
@@ -157,16 +158,17 @@ pub(super) fn routes(router: &mut Router) {
     get,
     path = "/api/v1/communities/{community}/rules",
     tag = "polls",
+    operation_id = "show_estate_rules",
     params(CommunityPath),
-    responses((status = 200, description = "The saved changes", body = EstateRules))
+    responses((status = 200, description = "The saved changes", body = CommunityRules))
 )]
-fn show_estate_rules(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
+fn show_community_rules(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::See)?;
         let community = communities::get(ctx, &access)?;
         reply::json(
             200,
-            &EstateRules::from(estate_rules::load_starting_rules(ctx, &community, None)?),
+            &CommunityRules::from(community_rules::load_starting_rules(ctx, &community, None)?),
         )
     })
 }
@@ -180,18 +182,19 @@ fn show_estate_rules(call: Call, path: PathParams<CommunityPath>) -> PendingAnsw
     put,
     path = "/api/v1/communities/{community}/rules",
     tag = "polls",
+    operation_id = "save_estate_rules",
     params(CommunityPath),
     request_body = RuleOverridesBody,
-    responses((status = 200, description = "Saved", body = EstateRules))
+    responses((status = 200, description = "Saved", body = CommunityRules))
 )]
-fn save_estate_rules(
+fn save_community_rules(
     call: Call,
     path: PathParams<CommunityPath>,
     body: Body<RuleOverridesBody>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
-        estate_rules::save_estate_rules(
+        community_rules::save_community_rules(
             ctx,
             &access,
             body.read()?.changes.into_iter().map(Adjustment::from).collect(),
@@ -200,7 +203,7 @@ fn save_estate_rules(
         let community = communities::get(ctx, &access)?;
         reply::json(
             200,
-            &EstateRules::from(estate_rules::load_starting_rules(ctx, &community, None)?),
+            &CommunityRules::from(community_rules::load_starting_rules(ctx, &community, None)?),
         )
     })
 }

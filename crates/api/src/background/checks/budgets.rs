@@ -78,8 +78,8 @@ fn summarize(subject: Subject<'_>, lines: &[Text<String>], advice: Text<&str>) -
 fn quota_owner_name(spender: &QuotaOwner) -> Text<&str> {
     match spender {
         QuotaOwner::Service => ["整个系统", "the service"],
-        QuotaOwner::Estate { name } => [name.as_str(); 2],
-        QuotaOwner::SomeEstate => ["有一个小区", "an estate"],
+        QuotaOwner::Community { name } => [name.as_str(); 2],
+        QuotaOwner::SomeCommunity => ["有一个小区", "an estate"],
     }
 }
 

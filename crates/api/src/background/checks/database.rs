@@ -1,7 +1,7 @@
 //! Checks the database, and what is stored in it.
 
 use yepiao_election::language::Text;
-use yepiao_flows::accounts::estate_rules::holidays;
+use yepiao_flows::accounts::community_rules::holidays;
 use yepiao_flows::base::clock;
 use yepiao_flows::upkeep::{moving, restoring};
 use yepiao_flows::voting::log::continuity::Replication;

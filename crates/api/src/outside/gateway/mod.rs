@@ -115,7 +115,7 @@ impl Sms {
         let host = host(public_url);
         Text::ALL
             .into_iter()
-            .chain([Text::RECORD_CODE, Text::REMINDER, Text::ESTATE_CODE])
+            .chain([Text::RECORD_CODE, Text::REMINDER, Text::COMMUNITY_CODE])
             .map(|text| (text.name, text.words(&self.signature, host), text.category.rule()))
             .collect()
     }

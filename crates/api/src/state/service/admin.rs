@@ -3,7 +3,7 @@
 use yepiao_store::ids::CommunityId;
 use yepiao_flows::accounts::invite;
 use yepiao_flows::accounts::roles::Role;
-use yepiao_flows::upkeep::retention::estate;
+use yepiao_flows::upkeep::retention::community;
 use yepiao_flows::{self as flows, Context, Error, Fault};
 use yepiao_store::{self as store, StoreError, TextEnum};
 use zeroize::Zeroizing;
@@ -101,8 +101,8 @@ impl Service {
         &self,
         id: &CommunityId,
         confirmed_name: Option<&str>,
-    ) -> Result<estate::EraseOutcome, StartFault> {
-        self.run_flow(|ctx| estate::erase(ctx, id, confirmed_name))
+    ) -> Result<community::EraseOutcome, StartFault> {
+        self.run_flow(|ctx| community::erase(ctx, id, confirmed_name))
     }
 
     /// Re-encrypts all personal data that was encrypted with older keys. Returns the number of

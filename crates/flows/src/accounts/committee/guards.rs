@@ -223,11 +223,11 @@ pub(crate) fn check_may_convene(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     convener: Convener,
-    is_whole_estate: bool,
+    is_whole_community: bool,
 ) -> Result<()> {
     let Some(stored_term) = find_ended_term(ctx, access.community())? else { return Ok(()) };
     if convener == Convener::OwnersCommittee
-        || (is_whole_estate && !sides::acts_as_caretaker(ctx, access, &stored_term)?)
+        || (is_whole_community && !sides::acts_as_caretaker(ctx, access, &stored_term)?)
     {
         return Err(Refusal::TermEnded.into());
     }

@@ -48,7 +48,7 @@ impl Storage {
     pub fn new(
         options: Limits,
         stored: &[StoredLimit],
-        estate: &CommunityId,
+        community: &CommunityId,
         count: Option<&StoredBytes>,
         import_bytes: i64,
     ) -> Self {
@@ -56,10 +56,10 @@ impl Storage {
         let initial_bytes = count.map_or(0, |count| count.initial_bytes);
 
         let has_own_quota =
-            stored.iter().any(|limit| limit.scope == estate.as_str() && limit.name == LimitName::EstateMib);
+            stored.iter().any(|limit| limit.scope == community.as_str() && limit.name == LimitName::EstateMib);
         let min_quota = if has_own_quota { 0 } else { initial_bytes.saturating_mul(2) };
         let quota_bytes =
-            mib_to_bytes(options.with_stored(stored, estate).estate_mib).max(min_quota);
+            mib_to_bytes(options.with_stored(stored, community).estate_mib).max(min_quota);
         Self { used_bytes: bytes.saturating_add(import_bytes), quota_bytes }
     }
 }
@@ -147,13 +147,13 @@ pub fn check(
 ) -> Result<()> {
     check_reserve(ctx, bytes, if allowance == Allowance::Essential { ESSENTIAL_BYTES } else { 0 })?;
 
-    let estate = stored_bytes::find_payer(ctx.conn, community)?;
-    let stored = budget_limit::list_for(ctx.conn, &estate)?;
-    let count = stored_bytes::list(ctx.conn, &[&estate])?.pop();
-    let imports = stored_bytes::list_import_bytes(ctx.conn, &[community, &estate])?;
+    let payer = stored_bytes::find_payer(ctx.conn, community)?;
+    let stored = budget_limit::list_for(ctx.conn, &payer)?;
+    let count = stored_bytes::list(ctx.conn, &[&payer])?.pop();
+    let imports = stored_bytes::list_import_bytes(ctx.conn, &[community, &payer])?;
     let import_bytes = imports.iter().map(|(_, bytes)| *bytes).fold(0, i64::saturating_add);
     let Storage { used_bytes, quota_bytes } =
-        Storage::new(ctx.budgets, &stored, &estate, count.as_ref(), import_bytes);
+        Storage::new(ctx.budgets, &stored, &payer, count.as_ref(), import_bytes);
 
     let max_bytes = match allowance {
         Allowance::Visitor => quota_bytes.saturating_sub(quota_bytes.div_euclid(10)),

@@ -94,7 +94,7 @@ impl NewEntry {
 /// `account` is used for the audit log and the "entered on behalf of" remark (代录).
 pub fn post_entry(
     ctx: &mut Context<'_>,
-    community: &CommunityId,
+    community_id: &CommunityId,
     account: Option<&AccountId>,
     mut entry: NewEntry,
 ) -> Result<PostedEntry> {
@@ -116,41 +116,41 @@ pub fn post_entry(
         ));
     }
 
-    community::lock(ctx.conn, community)?;
-    let estate = community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
-    let today = communities::local_date(&estate, ctx.now)?;
+    community::lock(ctx.conn, community_id)?;
+    let community = community::by_id(ctx.conn, community_id)?.ok_or(Error::NotFound)?;
+    let today = communities::local_date(&community, ctx.now)?;
 
     let corrects = entry
         .corrects
         .as_ref()
-        .map(|id| check_correction(ctx, community, id, &entry))
+        .map(|id| check_correction(ctx, community_id, id, &entry))
         .transpose()?;
-    check_accounts(ctx, community, &entry, today)?;
+    check_accounts(ctx, community_id, &entry, today)?;
     let settlement = entry
         .final_sum
         .as_ref()
-        .map(|sum| build_settlement(ctx, community, &entry, sum))
+        .map(|sum| build_settlement(ctx, community_id, &entry, sum))
         .transpose()?;
-    annexes::validate_attachments(ctx, community, &entry.annexes, "/annexes")?;
+    annexes::validate_attachments(ctx, community_id, &entry.annexes, "/annexes")?;
 
-    let number = number_floor::last_entry(ctx.conn, community)?
-        .max(board::last_number(ctx.conn, community)?)
+    let number = number_floor::last_entry(ctx.conn, community_id)?
+        .max(board::last_number(ctx.conn, community_id)?)
         .saturating_add(1);
     let relayed_by = match account.filter(|_| entry.origin != Origin::Result) {
-        Some(account) => relay::find(ctx, community, account, entry.signer.into())?,
+        Some(account) => relay::find(ctx, community_id, account, entry.signer.into())?,
         None => entry.relayed_by,
     };
 
     let content = Content {
         version: 1,
-        community: community.to_string(),
+        community: community_id.to_string(),
         number: u32::try_from(number)?,
         kind: entry.kind,
         title: title.clone(),
         text: clean_document(&text),
         signature: format!(
             "{}{}",
-            relay::resolve_signer_name(ctx, &estate, entry.signer)?,
+            relay::resolve_signer_name(ctx, &community, entry.signer)?,
             Enterer::remark(relayed_by)
         ),
         date: spoken(today),
@@ -166,7 +166,7 @@ pub fn post_entry(
     let content_json = column::to_jcs(CONTENT_COLUMN, &content)?;
     let row = BoardEntryRow {
         id: ctx.new_id(),
-        community_id: community.to_owned(),
+        community_id: community_id.to_owned(),
         number,
         kind: entry.kind,
         state: EntryState::Posted,
@@ -180,17 +180,17 @@ pub fn post_entry(
         remainder: None,
         poll_news: entry
             .poll_news
-            .map(|news| poll_news::to_column(ctx, community, &news))
+            .map(|news| poll_news::to_column(ctx, community_id, &news))
             .transpose()?,
     };
 
     // `yepiao restore` may have marked the database while this service was running.
-    board_mark::date_in_community(ctx.conn, community, ctx.now)?;
+    board_mark::date_in_community(ctx.conn, community_id, ctx.now)?;
     board::add(ctx.conn, &row, &content_json)?;
-    request_time_stamp(ctx, community)?;
+    request_time_stamp(ctx, community_id)?;
     audit::record(
         ctx,
-        community,
+        community_id,
         account,
         Action::BoardPosted,
         &row.id,
@@ -304,12 +304,12 @@ fn check_accounts(
 /// project, so that an overrun cannot be hidden by splitting it across entries.
 fn build_settlement(
     ctx: &mut Context<'_>,
-    community: &CommunityId,
+    community_id: &CommunityId,
     entry: &NewEntry,
     sum: &FinalCost,
 ) -> Result<Settlement> {
     let poll = match polls::load_public(ctx, &sum.poll) {
-        Ok((poll, estate)) if estate.id == *community && entry.kind == EntryKind::Fund => poll,
+        Ok((poll, community)) if community.id == *community_id && entry.kind == EntryKind::Fund => poll,
         Ok(_) | Err(Error::NotFound) => return Err(Refusal::CostNotCarried.into()),
         Err(error) => return Err(error),
     };
@@ -321,7 +321,7 @@ fn build_settlement(
     split(ctx, &poll, sum.item.into(), sum.amount)?;
 
     let is_same_project = |other: &Settlement| other.poll == sum.poll.as_str() && other.item == sum.item;
-    let fund_entries = list_current_entries(ctx, community, EntryKind::Fund)?;
+    let fund_entries = list_current_entries(ctx, community_id, EntryKind::Fund)?;
     if fund_entries.iter().any(|(id, other)| {
         entry.corrects.as_ref() != Some(id)
             && other.settlement.as_ref().is_some_and(is_same_project)

@@ -107,7 +107,7 @@ pub(super) fn list_decision_duties(
 ) -> Result<Vec<OpenDuty>> {
     // Decisions made in a rehearsal are not binding.
     let decisions =
-        if day.estate.rehearsal_of.is_some() { Vec::new() } else { list_decisions(facts) };
+        if day.community.rehearsal_of.is_some() { Vec::new() } else { list_decisions(facts) };
     let mut open_duties = list_company_duties(day, facts, &decisions, ticks)?;
 
     let is_about_rules = |decision: &&Decision<'_>| {

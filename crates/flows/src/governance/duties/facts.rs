@@ -116,11 +116,11 @@ impl Facts {
 /// Loads the facts for each pair of community and newest term, in the order given.
 pub(super) fn load_facts(
     ctx: &mut Context<'_>,
-    estates: &[(&Community, Option<&StoredTerm>)],
+    communities: &[(&Community, Option<&StoredTerm>)],
 ) -> Result<Vec<Facts>> {
-    let ids: Vec<&CommunityId> = estates.iter().map(|(estate, _)| &estate.id).collect();
+    let ids: Vec<&CommunityId> = communities.iter().map(|(community, _)| &community.id).collect();
     let term_ids: Vec<&TermId> =
-        estates.iter().filter_map(|(_, term)| term.map(|term| &term.id)).collect();
+        communities.iter().filter_map(|(_, term)| term.map(|term| &term.id)).collect();
 
     let mut facts: HashMap<CommunityId, Facts> = HashMap::new();
     let poll_rows = duty::list_polls(ctx.conn, &ids, ctx.now.saturating_sub(FOLLOW_UP_MS))?;

@@ -120,31 +120,31 @@ impl OpenDuty {
 /// A community with its applicable law and current local date.
 #[derive(Clone, Copy)]
 struct CommunityDay<'e> {
-    estate: &'e Community,
+    community: &'e Community,
     law: &'static Law,
     today: Date,
 }
 
 impl<'e> CommunityDay<'e> {
-    fn new(estate: &'e Community, now: Millis) -> Result<Self> {
+    fn new(community: &'e Community, now: Millis) -> Result<Self> {
         Ok(Self {
-            estate,
-            law: law::of_community(estate)?,
-            today: communities::local_date(estate, now)?,
+            community,
+            law: law::of_community(community)?,
+            today: communities::local_date(community, now)?,
         })
     }
 
     fn date_at(&self, at: Millis) -> Result<Date> {
-        communities::local_date(self.estate, at)
+        communities::local_date(self.community, at)
     }
 }
 
 fn load_community_facts(
     ctx: &mut Context<'_>,
-    estate: &Community,
+    community: &Community,
     stored_term: Option<&StoredTerm>,
 ) -> Result<Facts> {
-    Ok(facts::load_facts(ctx, &[(estate, stored_term)])?.pop().unwrap_or_default())
+    Ok(facts::load_facts(ctx, &[(community, stored_term)])?.pop().unwrap_or_default())
 }
 
 /// Derives a community's outstanding duties, except those from petitions. `ticks` lists the duties
@@ -190,34 +190,34 @@ fn find_duty_holder(access: &CommunityAccess) -> Option<DutyHolder> {
 pub(crate) fn list_open_duties(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
-    estate: &Community,
+    community: &Community,
     poll_duties: Vec<OpenDuty>,
 ) -> Result<Vec<OpenDuty>> {
     find_duty_holder(access)
-        .map_or_else(|| Ok(Vec::new()), |party| list_duties_of(ctx, party, estate, poll_duties))
+        .map_or_else(|| Ok(Vec::new()), |party| list_duties_of(ctx, party, community, poll_duties))
 }
 
 /// Lists a party's open duties, regardless of who the caller is.
 pub(crate) fn list_duties_of(
     ctx: &mut Context<'_>,
     party: DutyHolder,
-    estate: &Community,
+    community: &Community,
     poll_duties: Vec<OpenDuty>,
 ) -> Result<Vec<OpenDuty>> {
-    let day = CommunityDay::new(estate, ctx.now)?;
-    let ticks = duty_tick::list(ctx.conn, &estate.id, party)?;
-    let stored_term = committee::find_current(ctx, &estate.id)?;
-    let facts = load_community_facts(ctx, estate, stored_term.as_ref())?;
+    let day = CommunityDay::new(community, ctx.now)?;
+    let ticks = duty_tick::list(ctx.conn, &community.id, party)?;
+    let stored_term = committee::find_current(ctx, &community.id)?;
+    let facts = load_community_facts(ctx, community, stored_term.as_ref())?;
     let mut open_duties = derive_duties(&day, &facts, stored_term.as_ref(), poll_duties, &ticks)?;
 
-    let mut petitions = petition::list_handed_in(ctx.conn, &estate.id)?;
+    let mut petitions = petition::list_handed_in(ctx.conn, &community.id)?;
     // Only a supervisor can decide whether the committee's poll is the one that the owners asked
     // for.
     if party == DutyHolder::Committee && !petitions.is_empty() {
-        let answered = duty::list_answered_petitions(ctx.conn, &estate.id)?;
+        let answered = duty::list_answered_petitions(ctx.conn, &community.id)?;
         petitions.retain(|row| !answered.iter().flatten().any(|id| *id == row.id));
     }
-    open_duties.extend(sources::list_petition_duties(estate, &petitions)?);
+    open_duties.extend(sources::list_petition_duties(community, &petitions)?);
 
     open_duties.retain(|duty| duty.applies_to(party) && !duty.is_ticked(&ticks));
     open_duties.sort_by_key(|duty| (duty.due.value, duty.duty));
@@ -226,10 +226,10 @@ pub(crate) fn list_duties_of(
 
 /// Lists a term's own open duties, regardless of their deadlines.
 pub fn list_term_duties(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Result<Vec<TermDuty>> {
-    let estate = community::by_id(ctx.conn, &stored_term.community)?.ok_or(Error::NotFound)?;
-    let facts = load_community_facts(ctx, &estate, Some(stored_term))?;
-    let ticks = duty_tick::list(ctx.conn, &estate.id, DutyHolder::Committee)?;
-    let day = CommunityDay::new(&estate, ctx.now)?;
+    let community = community::by_id(ctx.conn, &stored_term.community)?.ok_or(Error::NotFound)?;
+    let facts = load_community_facts(ctx, &community, Some(stored_term))?;
+    let ticks = duty_tick::list(ctx.conn, &community.id, DutyHolder::Committee)?;
+    let day = CommunityDay::new(&community, ctx.now)?;
 
     let mut duties = term::list_outstanding(&day, &facts, stored_term, &ticks)?;
     duties.retain(|open_duty| {
@@ -241,11 +241,11 @@ pub fn list_term_duties(ctx: &mut Context<'_>, stored_term: &StoredTerm) -> Resu
 }
 
 /// The period whose accounts the committee has to post next.
-pub fn find_due_accounts(ctx: &mut Context<'_>, estate: &Community) -> Result<Option<Window>> {
-    let Some(stored_term) = committee::find_current(ctx, &estate.id)? else { return Ok(None) };
-    let facts = load_community_facts(ctx, estate, Some(&stored_term))?;
-    let ticks = duty_tick::list(ctx.conn, &estate.id, DutyHolder::Committee)?;
-    Ok(term::find_accounts_duty(&CommunityDay::new(estate, ctx.now)?, &facts, &stored_term, &ticks)
+pub fn find_due_accounts(ctx: &mut Context<'_>, community: &Community) -> Result<Option<Window>> {
+    let Some(stored_term) = committee::find_current(ctx, &community.id)? else { return Ok(None) };
+    let facts = load_community_facts(ctx, community, Some(&stored_term))?;
+    let ticks = duty_tick::list(ctx.conn, &community.id, DutyHolder::Committee)?;
+    Ok(term::find_accounts_duty(&CommunityDay::new(community, ctx.now)?, &facts, &stored_term, &ticks)
         .map(|(period, _)| period))
 }
 
@@ -273,13 +273,13 @@ impl CommunityOverviewData {
 /// supervisor ticks it. For all other duties, the committee's ticks count.
 pub(crate) fn list_for_overview(
     ctx: &mut Context<'_>,
-    estates: &[(&Community, &CommunityOverviewData)],
+    communities: &[(&Community, &CommunityOverviewData)],
 ) -> Result<Vec<Vec<OpenDuty>>> {
     let with_terms: Vec<_> =
-        estates.iter().map(|(estate, data)| (*estate, data.term.as_ref())).collect();
+        communities.iter().map(|(community, data)| (*community, data.term.as_ref())).collect();
     let mut lists = Vec::new();
-    for ((estate, data), facts) in estates.iter().zip(facts::load_facts(ctx, &with_terms)?) {
-        let day = CommunityDay::new(estate, ctx.now)?;
+    for ((community, data), facts) in communities.iter().zip(facts::load_facts(ctx, &with_terms)?) {
+        let day = CommunityDay::new(community, ctx.now)?;
         let committee_ticks = data.list_ticks(DutyHolder::Committee);
         let supervisor_ticks = data.list_ticks(DutyHolder::Supervisor);
 
@@ -293,7 +293,7 @@ pub(crate) fn list_for_overview(
             derive_duties(&day, &facts, data.term.as_ref(), poll_duties, &committee_ticks)?;
         open_duties.retain(|duty| !duty.is_ticked(&committee_ticks));
 
-        let petition_duties = sources::list_petition_duties(estate, &data.petitions)?;
+        let petition_duties = sources::list_petition_duties(community, &data.petitions)?;
         open_duties
             .extend(petition_duties.into_iter().filter(|duty| !duty.is_ticked(&supervisor_ticks)));
 
@@ -319,16 +319,16 @@ pub fn tick_duty(
         return Ok(());
     }
 
-    let estate = communities::get(ctx, access)?;
+    let community = communities::get(ctx, access)?;
     let is_active_poll =
-        task::active_poll_ids(ctx.conn, &estate.id, i64::MAX)?.iter().any(|id| id.as_str() == subject);
+        task::active_poll_ids(ctx.conn, &community.id, i64::MAX)?.iter().any(|id| id.as_str() == subject);
     let poll_duties = if is_active_poll {
-        list_poll_duties(law::of_community(&estate)?, &polls::load(ctx, access, &PollId::new(subject))?)?
+        list_poll_duties(law::of_community(&community)?, &polls::load(ctx, access, &PollId::new(subject))?)?
     } else {
         Vec::new()
     };
 
-    let open_duties = list_open_duties(ctx, access, &estate, poll_duties)?;
+    let open_duties = list_open_duties(ctx, access, &community, poll_duties)?;
     let matching_duty = open_duties
         .iter()
         .find(|open_duty| open_duty.duty.as_str() == duty && open_duty.subject == subject)
@@ -340,7 +340,7 @@ pub fn tick_duty(
     let ticked_by = access.caller().account.clone();
     let ticked_at = ctx.now;
     let tick = DutyTick {
-        community_id: estate.id,
+        community_id: community.id,
         party,
         duty: duty.to_owned(),
         subject: subject.to_owned(),

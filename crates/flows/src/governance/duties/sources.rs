@@ -93,14 +93,14 @@ fn cite_poll_rule<T>(rule: &Ruled<T>, due: Date, applies: bool) -> Ruled<Date> {
 
 /// The duties to answer petitions. Each petition uses the local law that applied when it began.
 pub(super) fn list_petition_duties(
-    estate: &Community,
+    community: &Community,
     handed_in: &[PetitionRow],
 ) -> Result<Vec<OpenDuty>> {
     let mut open_duties = Vec::new();
     for row in handed_in {
         let Some(at) = row.handed_in_at else { continue };
         let rules: PetitionRules = column::from_json("petitions.rules", &row.rules)?;
-        let Some(due) = rules.due(communities::local_date(estate, at)?) else { continue };
+        let Some(due) = rules.due(communities::local_date(community, at)?) else { continue };
         let about = Some(row.kind.title().to_owned());
         open_duties.push(OpenDuty {
             duty: row.kind.duty(),

@@ -20,7 +20,7 @@ use zeroize::Zeroizing;
 
 use crate::accounts::access::IssueAccess;
 use crate::accounts::audit::{self, Action};
-use crate::accounts::{communities, estate_rules, relay};
+use crate::accounts::{communities, community_rules, relay};
 use crate::base::files::{self, Kind, Owner};
 use crate::base::statement::{self, MAX_SUMMARY_LEN, MAX_TEXT_LEN, Statement};
 use crate::base::{expiry, fields, law};
@@ -136,10 +136,10 @@ fn find_disclosure_deadline(ctx: &mut Context<'_>, row: &Issue) -> Result<Option
         return Ok(None);
     }
 
-    let estate = community::by_id(ctx.conn, &row.community_id)?.ok_or(Error::NotFound)?;
-    let rules = estate_rules::parse_rules(&estate_rules::rules_for_region(ctx, &estate.rules)?)?;
-    Ok(law::of_community(&estate)?
-        .disclosure_due(rules.rules(), communities::local_date(&estate, row.at)?))
+    let community = community::by_id(ctx.conn, &row.community_id)?.ok_or(Error::NotFound)?;
+    let rules = community_rules::parse_rules(&community_rules::rules_for_region(ctx, &community.rules)?)?;
+    Ok(law::of_community(&community)?
+        .disclosure_due(rules.rules(), communities::local_date(&community, row.at)?))
 }
 
 /// Returns a photo. The access is recorded in the audit log.

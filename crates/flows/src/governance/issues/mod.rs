@@ -137,7 +137,7 @@ fn load_today(ctx: &mut Context<'_>, community_id: &CommunityId) -> Result<Date>
 
 /// Selects the objections to `list`, or the community's general issues if `list` is `None`.
 fn public_scope(list: Option<&NamedListId>) -> IssueScope<'_> {
-    list.map_or(IssueScope::Estate, IssueScope::List)
+    list.map_or(IssueScope::Community, IssueScope::List)
 }
 
 /// Counts the objections to `list`, or the community's general issues if `list` is `None`.
@@ -161,7 +161,7 @@ fn count_in_scope(
     let closed = count_state(IssueState::Closed)?;
     let withdrawn = match scope {
         IssueScope::List(list) if closed > 0 => issue::count_withdrawn(ctx.conn, community, list)?,
-        IssueScope::All | IssueScope::Estate | IssueScope::List(_) | IssueScope::Party(_) => 0,
+        IssueScope::All | IssueScope::Community | IssueScope::List(_) | IssueScope::Party(_) => 0,
     };
 
     Ok(IssueCount {
@@ -239,9 +239,9 @@ fn find_first_due(ctx: &mut Context<'_>, row: &Issue, recorded: Option<StoredDat
         return Ok(recorded.map_or(due, Date::from));
     }
 
-    let estate = community::by_id(ctx.conn, &row.community_id)?.ok_or(Error::NotFound)?;
-    let statutory_deadline = law::of_community(&estate)?
-        .due(Duty::AnswerIssue, communities::local_date(&estate, row.at)?);
+    let community = community::by_id(ctx.conn, &row.community_id)?.ok_or(Error::NotFound)?;
+    let statutory_deadline = law::of_community(&community)?
+        .due(Duty::AnswerIssue, communities::local_date(&community, row.at)?);
     Ok(statutory_deadline
         .filter(|day| *day < due)
         .unwrap_or(due))
@@ -300,7 +300,7 @@ pub(crate) fn load_backlogs(
     let today = load_today(ctx, community)?.into();
     Ok([
         issue::load_backlog(ctx.conn, community, IssueScope::All, IssueState::New)?,
-        issue::load_backlog(ctx.conn, community, IssueScope::Estate, IssueState::Open)?,
+        issue::load_backlog(ctx.conn, community, IssueScope::Community, IssueState::Open)?,
         issue::load_overdue_backlog(ctx.conn, community, today)?,
     ])
 }

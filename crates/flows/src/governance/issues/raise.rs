@@ -75,7 +75,7 @@ pub fn submit_issue(
     }
 
     // Each list has its own limit, so that a flood of other issues cannot block an objection.
-    let scope = input.list.as_ref().map_or(IssueScope::Estate, IssueScope::List);
+    let scope = input.list.as_ref().map_or(IssueScope::Community, IssueScope::List);
     if !submitter.may_submit(
         issue::load_backlog(ctx.conn, community_id, scope, IssueState::New)?.0,
         MAX_UNANSWERED,

@@ -9,7 +9,7 @@ use yepiao_store::accounts::community;
 use yepiao_store::governance::named_list::StoredListState;
 
 use crate::accounts::audit::Action;
-use crate::accounts::{committee, estate_rules, relay};
+use crate::accounts::{committee, community_rules, relay};
 use crate::governance::lists::lines::RankedLine;
 use crate::governance::lists::signed_end::{self, SignedCount};
 use crate::governance::lists::voters::Electorate;
@@ -46,7 +46,7 @@ fn find_allowed_phone_votes(ctx: &mut Context<'_>, list: &NamedList) -> Result<P
 
 fn load_rules(ctx: &mut Context<'_>, list: &NamedList) -> Result<RuleSet> {
     let community = community::by_id(ctx.conn, &list.row.community_id)?.ok_or(Error::NotFound)?;
-    let text = estate_rules::load_starting_rules(ctx, &community, None)?.text;
+    let text = community_rules::load_starting_rules(ctx, &community, None)?.text;
     Ok(RuleSet::parse(text.as_bytes())
         .map_err(Faults)
         .or_fault("an estate without a sound rule set")?)

@@ -40,10 +40,10 @@ pub struct LawAndDate {
 }
 
 pub fn load_law_and_date(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<LawAndDate> {
-    let estate = communities::get(ctx, access)?;
+    let community = communities::get(ctx, access)?;
     Ok(LawAndDate {
-        today: communities::local_date(&estate, ctx.now)?,
-        law: law::of_community(&estate)?,
+        today: communities::local_date(&community, ctx.now)?,
+        law: law::of_community(&community)?,
     })
 }
 

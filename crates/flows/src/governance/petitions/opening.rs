@@ -148,15 +148,15 @@ pub fn send_code(
 /// commits and the attempt is counted.
 pub fn open_petition(
     ctx: &mut Context<'_>,
-    community: &CommunityId,
+    community_id: &CommunityId,
     claimant: &Claimant,
     submitter: Submitter,
     given: OpeningProof<'_>,
     new_petition: &NewPetition,
 ) -> Result<Result<(Petition, Initiator), Refusal>> {
-    let estate = communities::load_public(ctx, community)?;
-    let rules = PetitionRules::new(new_petition.kind, law::of_community(&estate)?);
-    let mut applicant = Applicant::find(ctx, community, claimant)?;
+    let community = communities::load_public(ctx, community_id)?;
+    let rules = PetitionRules::new(new_petition.kind, law::of_community(&community)?);
+    let mut applicant = Applicant::find(ctx, community_id, claimant)?;
     let content = build_content(new_petition, applicant.roll_id.is_some())?;
     let declared_totals = if applicant.roll_id.is_some() {
         Weight::ZERO
@@ -169,37 +169,36 @@ pub fn open_petition(
         claimant.validate_declared_area(Some(declared_totals.area))?
     };
 
-    let initiator = match applicant.prove(ctx, community, given)? {
+    let initiator = match applicant.prove(ctx, community_id, given)? {
         Ok(initiator) => initiator,
         Err(refusal) => return Ok(Err(refusal)),
     };
-    check_initiator_limit(ctx, community, &initiator)?;
+    check_initiator_limit(ctx, community_id, &initiator)?;
     if applicant.roll_id.is_none() {
-        check_community_limit(ctx, community, submitter)?;
+        check_community_limit(ctx, community_id, submitter)?;
     }
 
     let electorate = match &applicant.roll_id {
-        Some(version) => Electorate::load(ctx, community, version, &[])?,
+        Some(version) => Electorate::load(ctx, community_id, version, &[])?,
         None => Electorate::new(None, Vec::new(), declared_totals),
     };
-    let mut list = lists::insert_draft(ctx, community, Purpose::Petition, content, None)?;
+    let mut list = lists::insert_draft(ctx, community_id, Purpose::Petition, content, None)?;
     // Backdate the opening to tolerate clock skew between instances.
     let opens_at = ctx.now.saturating_sub(HOUR_MS);
     let closes_at = ctx.now.saturating_add(DAY_MS.saturating_mul(OPEN_DAYS.into()));
     steps::mark_published(ctx, &mut list, opens_at, closes_at, Some(&electorate))?;
 
     let id = list.row.id.clone();
-    let community_id = community.to_owned();
-    let (directory, parts) = PhoneDirectory::copy(ctx, community, &id, &electorate)?.unzip();
+    let (directory, parts) = PhoneDirectory::copy(ctx, community_id, &id, &electorate)?.unzip();
     let sealed_directory = directory.as_ref().map(|directory| directory.seal(ctx)).transpose()?;
 
     // Erasure also removes the record of a sign-out, so a first petition rejects all older tokens.
-    let passes_from = initiator.find_token_cutoff(ctx, community)?.unwrap_or(ctx.now);
+    let passes_from = initiator.find_token_cutoff(ctx, community_id)?.unwrap_or(ctx.now);
     let row = PetitionRow {
         id,
-        community_id,
+        community_id: community_id.to_owned(),
         kind: new_petition.kind,
-        place: estate.rules,
+        place: community.rules,
         rules: column::to_json(RULES_COLUMN, &rules)?,
         initiator: Some(initiator.digest().to_owned()),
         handed_in_at: None,

@@ -26,7 +26,7 @@ pub struct HandOverParties {
 
 /// A hand-over that ended the caller's role.
 pub struct OwnHandOver {
-    pub estate: community::Community,
+    pub community: community::Community,
     pub day: Date,
     /// The name of the chair who took over.
     pub taker: String,
@@ -133,10 +133,10 @@ pub fn list_own_hand_overs(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec
             Some((stored_term, own))
         });
         if let Some((stored_term, hand_over)) = newest
-            && let Some(estate) = community::by_id(ctx.conn, id)?
+            && let Some(community) = community::by_id(ctx.conn, id)?
             && let Some(taker) = find_successor_name(ctx, stored_term, &AccountId::new(&hand_over.taker))?
         {
-            found.push(OwnHandOver { estate, day: hand_over.day, taker });
+            found.push(OwnHandOver { community, day: hand_over.day, taker });
         }
     }
 

@@ -32,7 +32,7 @@ use yepiao_election::rules::{DayUnit, Period};
 use yepiao_store::accounts::community;
 
 use crate::accounts::committee::load_law_and_today;
-use crate::accounts::estate_rules;
+use crate::accounts::community_rules;
 use crate::governance::board::{self, NewEntry};
 use crate::{Context, Error, Result, ResultExt as _};
 
@@ -49,14 +49,14 @@ struct Announcement {
 /// it.
 fn post_announcement(
     ctx: &mut Context<'_>,
-    community: &CommunityId,
+    community_id: &CommunityId,
     actor: Option<&AccountId>,
     announcement: Announcement,
 ) -> Result<BoardEntryId> {
     let Announcement { title_and_text: (title, text), days, corrects } = announcement;
-    let (_, today) = load_law_and_today(ctx, community)?;
-    let estate = community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?;
-    let rules = estate_rules::parse_rules(&estate_rules::rules_for_region(ctx, &estate.rules)?)?;
+    let (_, today) = load_law_and_today(ctx, community_id)?;
+    let community = community::by_id(ctx.conn, community_id)?.ok_or(Error::NotFound)?;
+    let rules = community_rules::parse_rules(&community_rules::rules_for_region(ctx, &community.rules)?)?;
 
     // As with a poll's periods, the display period cannot end on a non-working day (民法典 203).
     let until =
@@ -78,5 +78,5 @@ fn post_announcement(
         corrects,
         ..NewEntry::new(EntryKind::Committee, title, text)
     };
-    Ok(board::post_entry(ctx, community, actor, entry)?.row.id)
+    Ok(board::post_entry(ctx, community_id, actor, entry)?.row.id)
 }

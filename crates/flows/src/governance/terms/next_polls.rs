@@ -17,7 +17,7 @@ use yepiao_store::governance::petition;
 use yepiao_store::voting::poll;
 
 use crate::accounts::committee::{PollPurpose, StoredTerm, list_running_polls, load_law_and_today};
-use crate::accounts::{communities, estate_rules};
+use crate::accounts::{communities, community_rules};
 use crate::base::fields;
 use crate::governance::duties;
 use crate::voting::next_vote;
@@ -108,7 +108,7 @@ pub fn create_poll_draft(
         }
         CommitteePollRequest::Renewal => {
             let last_rules = last_poll.as_ref().map(|last_poll| last_poll.row.rules.as_str());
-            let rules = estate_rules::load_starting_rules(ctx, &community, last_rules)?.text;
+            let rules = community_rules::load_starting_rules(ctx, &community, last_rules)?.text;
             let rules = RuleSet::parse(rules.as_bytes())
                 .map_err(Faults)
                 .or_fault("an estate's rules that cannot be read")?;

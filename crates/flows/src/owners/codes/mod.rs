@@ -37,7 +37,7 @@ use subtle::ConstantTimeEq as _;
 use yepiao_store::ids::CommunityId;
 use yepiao_assembly::message::kind::Kind;
 use yepiao_assembly::message::phone::takes_sms;
-use yepiao_assembly::message::text::ESTATE_PURPOSE;
+use yepiao_assembly::message::text::COMMUNITY_PURPOSE;
 use yepiao_assembly::message::turn::{KEPT, next_turn};
 use yepiao_election::serial::typed_characters;
 use yepiao_election::time::DAY_MS;
@@ -111,7 +111,7 @@ const fn display_name(purpose: Purpose) -> &'static str {
         Purpose::Cast => "业主大会投票",
         Purpose::Release => "打开您的电子选票",
         Purpose::Record => "下载选举档案",
-        Purpose::Owner | Purpose::Petition => ESTATE_PURPOSE,
+        Purpose::Owner | Purpose::Petition => COMMUNITY_PURPOSE,
     }
 }
 

@@ -11,7 +11,7 @@ use yepiao_store::Millis;
 use yepiao_store::owners::roll_import::{self, Import, ImportStatus, ImportSummary};
 
 use crate::accounts::audit::{self, Action};
-use crate::accounts::{communities, estate_rules};
+use crate::accounts::{communities, community_rules};
 use crate::base::column;
 use crate::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, StorageLocation};
 
@@ -142,7 +142,7 @@ pub(super) fn counting_rule_and_today(
     access: &CommunityAccess,
 ) -> Result<(Counting, jiff::civil::Date)> {
     let community = communities::get(ctx, access)?;
-    let counting = Counting { parking_as_area: estate_rules::counts_parking(ctx, &community)? };
+    let counting = Counting { parking_as_area: community_rules::counts_parking(ctx, &community)? };
     Ok((counting, communities::local_date(&community, ctx.now)?))
 }
 

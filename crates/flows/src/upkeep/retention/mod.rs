@@ -1,9 +1,9 @@
 //! Retention of personal data. [`table`] lists which data are kept, why, for whom and how long.
 //! [`record`] decides who may read a poll's record. [`erasure`] announces and erases expired data,
-//! unless there is a [`hold`]. [`estate`] erases a whole community.
+//! unless there is a [`hold`]. [`community`] erases a whole community.
 
 pub mod erasure;
-pub mod estate;
+pub mod community;
 pub mod hold;
 pub mod record;
 pub mod table;

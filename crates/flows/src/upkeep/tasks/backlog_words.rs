@@ -64,7 +64,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
         | BacklogKind::NoticeDrafts
         | BacklogKind::NoticesToPost => return None,
         BacklogKind::ChairMissing => task(
-            Area::Estate,
+            Area::Community,
             SUPERVISOR,
             Stakes::High,
             Wording {
@@ -74,18 +74,18 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                     "The chair leads the group through the whole poll",
                 ],
                 button: ["去邀请", "Invite"],
-                screen: Screen::Estate("people"),
+                screen: Screen::Community("people"),
             },
         ),
         BacklogKind::MemberMissing => task(
-            Area::Estate,
+            Area::Community,
             CHAIR,
             Stakes::Usual,
             Wording {
                 title: ["还没有同事加入：请邀请同事", "Invite your first colleague"],
                 hint: ["每份报名要两个人审查", "Each nomination needs two reviews"],
                 button: ["去邀请", "Invite"],
-                screen: Screen::Estate("people"),
+                screen: Screen::Community("people"),
             },
         ),
         BacklogKind::RollMissing => task(
@@ -99,7 +99,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                     "One row for each flat: number, area and owners",
                 ],
                 button: ["去导入", "Import"],
-                screen: Screen::Estate("roll/import"),
+                screen: Screen::Community("roll/import"),
             },
         ),
         BacklogKind::Imports => task(
@@ -113,7 +113,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                     "A roll takes effect once you have checked and accepted it",
                 ],
                 button: ["去核对", "Continue"],
-                screen: Screen::Estate("roll/import"),
+                screen: Screen::Community("roll/import"),
             },
         ),
         BacklogKind::Claims => task(
@@ -127,7 +127,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                     "Owners have asked to join the roll or correct their details",
                 ],
                 button: ["去审核", "Review"],
-                screen: Screen::Estate("claims"),
+                screen: Screen::Community("claims"),
             },
         ),
         BacklogKind::IssuesNew => task(
@@ -138,7 +138,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                 title: ["{} 个问题等待受理", "Issues to assign: {}"],
                 hint: ["定下由谁办、哪天答复", "Choose who will answer, and by when"],
                 button: ["去受理", "Assign"],
-                screen: Screen::Estate("issues"),
+                screen: Screen::Community("issues"),
             },
         ),
         BacklogKind::IssuesOpen => task(
@@ -149,7 +149,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                 title: ["{} 个问题正在办理", "Issues in progress: {}"],
                 hint: ["进展和答复都公开", "Updates and answers are public"],
                 button: ["去答复", "Answer"],
-                screen: Screen::Estate("issues"),
+                screen: Screen::Community("issues"),
             },
         ),
         BacklogKind::TermProposals => task(
@@ -163,11 +163,11 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                     "Check each change, then confirm or reject it",
                 ],
                 button: ["去确认", "Review"],
-                screen: Screen::Estate("term"),
+                screen: Screen::Community("term"),
             },
         ),
         BacklogKind::ManyLooks => task(
-            Area::Estate,
+            Area::Community,
             SUPERVISOR,
             Stakes::Usual,
             Wording {
@@ -180,11 +180,11 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                     "Ask them why. This reminder disappears after 7 days",
                 ],
                 button: ["去查看", "View"],
-                screen: Screen::Estate("people"),
+                screen: Screen::Community("people"),
             },
         ),
         BacklogKind::AccountsOutlived => task(
-            Area::Estate,
+            Area::Community,
             SUPERVISOR,
             Stakes::Usual,
             Wording {
@@ -197,7 +197,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                     "Complete the handover, or have their roles removed",
                 ],
                 button: ["去查看", "View"],
-                screen: Screen::Estate("people"),
+                screen: Screen::Community("people"),
             },
         ),
         BacklogKind::ListComments => task(
@@ -211,7 +211,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                     "Comments and answers are published without names",
                 ],
                 button: ["去答复", "Answer"],
-                screen: Screen::Estate("lists"),
+                screen: Screen::Community("lists"),
             },
         ),
         BacklogKind::PollMissing => task(
@@ -225,7 +225,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                     "Start from the suggested questions. You can change them until the meeting is announced",
                 ],
                 button: ["去新建", "Start"],
-                screen: Screen::Estate("polls/new"),
+                screen: Screen::Community("polls/new"),
             },
         ),
         BacklogKind::Objections => task(
@@ -335,7 +335,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             },
         ),
         BacklogKind::FailedMessages => task(
-            Area::Estate,
+            Area::Community,
             CHAIR,
             Stakes::Nothing,
             Wording {
@@ -345,11 +345,11 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                     "These failed in the last 7 days. Check the reasons",
                 ],
                 button: ["去查看", "View"],
-                screen: Screen::Estate("messages"),
+                screen: Screen::Community("messages"),
             },
         ),
         BacklogKind::SmsOut => task(
-            Area::Estate,
+            Area::Community,
             CHAIR,
             Stakes::Vote,
             Wording {
@@ -363,11 +363,11 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                      paper ballots",
                 ],
                 button: ["去查看", "View"],
-                screen: Screen::Estate("messages"),
+                screen: Screen::Community("messages"),
             },
         ),
         BacklogKind::SmsSignature => task(
-            Area::Estate,
+            Area::Community,
             CHAIR,
             Stakes::High,
             Wording {
@@ -380,11 +380,11 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                     "Tell the operator today. Registration takes 5 to 10 working days",
                 ],
                 button: ["去查看", "View"],
-                screen: Screen::Estate("messages"),
+                screen: Screen::Community("messages"),
             },
         ),
         BacklogKind::Restored => task(
-            Area::Estate,
+            Area::Community,
             &[Role::Chair, Role::Supervisor],
             Stakes::Vote,
             Wording {
@@ -397,7 +397,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                     "The most recent changes may have been lost",
                 ],
                 button: ["核对人员", "Check the staff"],
-                screen: Screen::Estate("people"),
+                screen: Screen::Community("people"),
             },
         ),
         BacklogKind::LogUnconfirmed => task(
@@ -418,7 +418,7 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
             },
         ),
         BacklogKind::Erasures => task(
-            Area::Estate,
+            Area::Community,
             OVERSEERS,
             Stakes::Nothing,
             Wording {
@@ -431,18 +431,18 @@ pub(super) fn describe_backlog(kind: BacklogKind, count: impl TryInto<i64>) -> O
                     "This cannot be undone. Put the erasure on hold if there is a dispute",
                 ],
                 button: ["去查看", "View"],
-                screen: Screen::Estate("retention"),
+                screen: Screen::Community("retention"),
             },
         ),
         BacklogKind::ErasureHeld => task(
-            Area::Estate,
+            Area::Community,
             OVERSEERS,
             Stakes::Nothing,
             Wording {
                 title: ["因为争议，到期的资料暂停删除", "Erasure is on hold because of a dispute"],
                 hint: ["争议结束以后请恢复", "Lift the hold when the dispute is over"],
                 button: ["去查看", "View"],
-                screen: Screen::Estate("retention"),
+                screen: Screen::Community("retention"),
             },
         ),
         BacklogKind::RunOff => task(

@@ -184,12 +184,12 @@ pub(super) enum WorkScope {
     /// Only what the caller may do.
     Own,
     /// Also the work of the chair and the members.
-    Estate,
+    Community,
 }
 
 impl WorkScope {
     fn covers(self, access: &CommunityAccess, right: Right) -> bool {
-        self == Self::Estate || access.has_right(right)
+        self == Self::Community || access.has_right(right)
     }
 }
 
@@ -197,11 +197,11 @@ impl WorkScope {
 pub fn list(
     ctx: &mut Context<'_>,
     caller: &Caller,
-    estates: Vec<Community>,
+    communities: Vec<Community>,
 ) -> Result<Vec<CommunityBacklogs>> {
     let mut result = Vec::new();
     let outage = sms_health::read_outage(ctx)?;
-    for community in estates {
+    for community in communities {
         let access = access::authorize(ctx, caller, &community.id, Right::See)?;
         result.push(load_community_backlogs(ctx, &access, community, &outage, WorkScope::Own)?);
     }

@@ -32,7 +32,7 @@ const POST_CANCELLATION: Template = Template {
             "The notice has been drafted. Publish it, then post a copy beside the earlier notices",
         ],
         button: ["去发布", "Post"],
-        screen: Screen::Estate("board/new?cancelled=ID"),
+        screen: Screen::Community("board/new?cancelled=ID"),
     },
 };
 

@@ -20,7 +20,7 @@ const POST_DELAY: Template = Template {
             "The notice has been drafted. Publish it, then post a copy beside the meeting notice",
         ],
         button: ["去发布", "Post"],
-        screen: Screen::Estate("board/new?delayed=ID"),
+        screen: Screen::Community("board/new?delayed=ID"),
     },
 };
 

@@ -8,7 +8,7 @@ use crate::upkeep::tasks::task::{Area, CHAIR, GROUP, SUPERVISOR, Screen, Wording
 
 /// The button of a duty that is done outside the service.
 const MARK_AS_DONE: Text = ["标为已办", "Mark as done"];
-const TERM: Screen = Screen::Estate("term");
+const TERM: Screen = Screen::Community("term");
 /// An election takes longer than the duty allows, so the duty ends once the poll is public.
 const ELECTION_HINT: Text = [
     "期限内要新建选举，并为它公布名册；投票另有日期",
@@ -107,7 +107,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
             title: ["公告会议议程", "Post the agenda"],
             hint: ["业主可以事先提意见", "Owners can comment beforehand"],
             button: ["去公告", "Post"],
-            screen: Screen::Estate("meetings/ID"),
+            screen: Screen::Community("meetings/ID"),
         },
         Duty::TellResidents => Wording {
             title: ["把会议议程告知居委会", "Send the agenda to the residents' committee"],
@@ -117,7 +117,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
                  after the meeting date",
             ],
             button: MARK_AS_DONE,
-            screen: Screen::Estate("meetings/ID"),
+            screen: Screen::Community("meetings/ID"),
         },
         Duty::PostResolutions => Wording {
             title: ["填好会议记录，公告会议结果", "Enter the minutes and post the outcome"],
@@ -126,19 +126,19 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
                 "If the meeting was not held, reschedule or cancel it",
             ],
             button: ["去填写", "Enter"],
-            screen: Screen::Estate("meetings/ID"),
+            screen: Screen::Community("meetings/ID"),
         },
         Duty::RegularMeeting => Wording {
             title: ["召开业委会定期会议", "Hold the committee's regular meeting"],
             hint: ["先定下日期和议程", "First set the date and agenda"],
             button: ["去安排", "Arrange"],
-            screen: Screen::Estate("meetings"),
+            screen: Screen::Community("meetings"),
         },
         Duty::DemandedMeeting => Wording {
             title: ["召开委员提议的会议", "Hold the meeting that members requested"],
             hint: ["开完以后填好会议记录", "Enter the minutes afterwards"],
             button: ["去查看", "View"],
-            screen: Screen::Estate("meetings/ID"),
+            screen: Screen::Community("meetings/ID"),
         },
         Duty::VoteOnContract => Wording {
             title: [
@@ -150,7 +150,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
                 "The owners must vote even if the company is to stay",
             ],
             button: ["发起表决", "Start"],
-            screen: Screen::Estate("polls/new"),
+            screen: Screen::Community("polls/new"),
         },
         Duty::FormGroup => Wording {
             title: [
@@ -159,25 +159,25 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
             ],
             hint: ["由街道组建", "The subdistrict office is responsible for forming this group"],
             button: ["去查看", "View"],
-            screen: Screen::Estate("petitions"),
+            screen: Screen::Community("petitions"),
         },
         Duty::AnswerPetition => Wording {
             title: ["按业主的联名召集业主大会", "Call the assembly requested by the petition"],
             hint: ["这一天是开始投票的期限", "Voting must start by this date"],
             button: ["去查看", "View"],
-            screen: Screen::Estate("petitions"),
+            screen: Screen::Community("petitions"),
         },
         Duty::PostAccounts => Wording {
             title: ["公布公共收益的账目", "Post the accounts for income from common areas"],
             hint: ["收入、支出和结余", "Income, spending and balance"],
             button: ["去公布", "Post"],
-            screen: Screen::Estate("board/new?kind=accounts"),
+            screen: Screen::Community("board/new?kind=accounts"),
         },
         Duty::AnswerIssue => Wording {
             title: ["答复业主提的事", "Answer an owner's issue"],
             hint: ["进展和答复都公开", "Updates and answers are public"],
             button: ["去答复", "Answer"],
-            screen: Screen::Estate("issues"),
+            screen: Screen::Community("issues"),
         },
         Duty::EnterOffices => Wording {
             title: ["登记主任、副主任", "Enter the committee director and deputy directors"],
@@ -195,7 +195,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
                 "Sign the contract that the owners approved, then post it on the notice board",
             ],
             button: ["去公布", "Post"],
-            screen: Screen::Estate("board/new?kind=service_contract"),
+            screen: Screen::Community("board/new?kind=service_contract"),
         },
         Duty::ChangeCompanyAccount => Wording {
             title: ["更换物业的账号", "Change the property company's account"],
@@ -204,7 +204,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
                 "Remove the previous company and invite the new one. If the company has not changed, mark this as done",
             ],
             button: ["去更换", "Change"],
-            screen: Screen::Estate("people"),
+            screen: Screen::Community("people"),
         },
         Duty::NotifyCompany => Wording {
             title: ["把解聘的决定书面通知物业", "Give the property company written notice"],
@@ -213,19 +213,19 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
                 "Give 60 days' notice, unless the contract says otherwise (Civil Code, Article 946)",
             ],
             button: MARK_AS_DONE,
-            screen: Screen::Estate("board"),
+            screen: Screen::Community("board"),
         },
         Duty::ChooseCompany => Wording {
             title: ["请业主表决选聘哪家物业", "Hold a vote to choose a property company"],
             hint: ["上一次表决还没有定下聘哪一家", "No company was chosen in the last poll"],
             button: ["发起表决", "Start"],
-            screen: Screen::Estate("polls/new"),
+            screen: Screen::Community("polls/new"),
         },
         Duty::PostRules => Wording {
             title: ["公布通过的管理规约或议事规则", "Post the rules that were adopted"],
             hint: ["把现行的全文发到公告栏", "Post the full current text on the notice board"],
             button: ["去公布", "Post"],
-            screen: Screen::Estate("board/new?kind=rules"),
+            screen: Screen::Community("board/new?kind=rules"),
         },
         Duty::FollowDecision => Wording {
             title: [
@@ -237,7 +237,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
                 "If they chose a company, sign and post its contract. If they dismissed one, give 60 days' written notice",
             ],
             button: MARK_AS_DONE,
-            screen: Screen::Estate("board"),
+            screen: Screen::Community("board"),
         },
         Duty::PostSettlement => Wording {
             title: ["完工以后，公布维修资金的结算", "Post the final cost once the work is done"],
@@ -246,7 +246,7 @@ pub(super) const fn describe_duty(duty: Duty) -> Wording {
                 "Include the total and each flat's share of the cost",
             ],
             button: ["去公布", "Post"],
-            screen: Screen::Estate("board/new?kind=fund"),
+            screen: Screen::Community("board/new?kind=fund"),
         },
     }
 }
@@ -278,7 +278,7 @@ pub(super) const fn assign_duty(duty: Duty) -> (Area, &'static [Role]) {
         | Duty::PostRules
         | Duty::PostSettlement => (Area::Board, GROUP),
         Duty::FollowDecision => (Area::Board, GROUP),
-        Duty::ChangeCompanyAccount => (Area::Estate, CHAIR),
+        Duty::ChangeCompanyAccount => (Area::Community, CHAIR),
         Duty::AnswerIssue => (Area::Issue, GROUP),
     }
 }

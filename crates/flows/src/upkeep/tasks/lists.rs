@@ -34,7 +34,7 @@ const REMIND_OWNERS: Template = Template {
             "See whether enough owners have responded, and send a reminder if not",
         ],
         button: ["看进展", "See the turnout"],
-        screen: Screen::Estate("lists/ID"),
+        screen: Screen::Community("lists/ID"),
     },
 };
 
@@ -51,7 +51,7 @@ const ENTER_LATE_RESPONSES: Template = Template {
              closes automatically",
         ],
         button: ["去查看", "View"],
-        screen: Screen::Estate("lists/ID"),
+        screen: Screen::Community("lists/ID"),
     },
 };
 
@@ -67,7 +67,7 @@ const SEE_RESULT: Template = Template {
             "The result is on the notice board, ready to print and post",
         ],
         button: ["看结果", "See the result"],
-        screen: Screen::Estate("lists/ID"),
+        screen: Screen::Community("lists/ID"),
     },
 };
 

@@ -18,7 +18,7 @@ mod delays;
 mod doors;
 mod duty_tasks;
 mod duty_words;
-mod estate;
+mod community;
 mod kind;
 mod lists;
 mod objections;
@@ -71,7 +71,7 @@ use crate::{CommunityAccess, Context, Result, Right};
 const MAX_DONE: i64 = 20;
 
 /// The data for a community's home screen in the staff console.
-pub struct EstateTasks {
+pub struct CommunityTasks {
     pub today: Date,
     /// The caller's own tasks, followed by other people's. Each group is sorted by urgency.
     pub tasks: Vec<Task>,
@@ -97,7 +97,7 @@ pub struct DoneTask {
 
 /// Computes a community's tasks. Chairs, members and supervisors also see each other's tasks, while
 /// other staff see only their own.
-pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTasks> {
+pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<CommunityTasks> {
     let sees_all_tasks = access.has_right(Right::SeeTerm);
     let community = communities::get(ctx, access)?;
     let outage = sms_health::read_outage(ctx)?;
@@ -107,7 +107,7 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
         access,
         community,
         &outage,
-        if sees_all_tasks { WorkScope::Estate } else { WorkScope::Own },
+        if sees_all_tasks { WorkScope::Community } else { WorkScope::Own },
     )?;
     let term =
         if sees_all_tasks { committee::find_current(ctx, access.community())? } else { None };
@@ -149,7 +149,7 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
     } else {
         Vec::new()
     };
-    tasks.extend(estate::list_community_tasks(ctx, access, &backlogs, cancelled.last())?);
+    tasks.extend(community::list_community_tasks(ctx, access, &backlogs, cancelled.last())?);
 
     let lists = running::list_open_consultations(ctx, access, &backlogs.community)?;
     if sees_all_tasks {
@@ -232,7 +232,7 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<EstateTas
         None
     };
 
-    Ok(EstateTasks {
+    Ok(CommunityTasks {
         today,
         tasks,
         polls: running_polls,

@@ -76,7 +76,7 @@ pub(super) const IMPORT_AGAIN: Template = Template {
             "The roll and this poll's rules count parking spaces differently",
         ],
         button: ["去导入", "Import"],
-        screen: Screen::Estate("roll/import"),
+        screen: Screen::Community("roll/import"),
     },
 };
 
@@ -89,7 +89,7 @@ pub(super) const DECIDE_OVERLAPS: Template = Template {
         title: ["定下 {} 组房屋怎么算票", "Decide how these flats vote: {}"],
         hint: ["它们的业主有一部分相同", "These flats have some owners in common"],
         button: ["去核对", "Review"],
-        screen: Screen::Estate("roll/overlaps"),
+        screen: Screen::Community("roll/overlaps"),
     },
 };
 
@@ -102,7 +102,7 @@ pub(super) const CHECK_NAMESAKES: Template = Template {
         title: ["核对 {} 组同名业主", "Check owners with the same name: {}"],
         hint: ["一个人有几套房，也只算一人", "An owner of several flats counts as one person"],
         button: ["去核对", "Check"],
-        screen: Screen::Estate("roll/namesakes"),
+        screen: Screen::Community("roll/namesakes"),
     },
 };
 

@@ -73,9 +73,9 @@ pub(super) fn is_answer_to(poll: &Poll, open_duty: &OpenDuty) -> bool {
 /// Returns the deadline for filing a poll's result and its legal source, or `None` if no filing is
 /// due.
 pub fn find_filing_deadline(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Ruled<Date>>> {
-    let estate = community::by_id(ctx.conn, &poll.row.community_id)?.ok_or(Error::NotFound)?;
-    let poll_duties = duties::list_poll_duties(law::of_community(&estate)?, poll)?;
-    let open_duties = duties::list_duties_of(ctx, DutyHolder::Committee, &estate, poll_duties)?;
+    let community = community::by_id(ctx.conn, &poll.row.community_id)?.ok_or(Error::NotFound)?;
+    let poll_duties = duties::list_poll_duties(law::of_community(&community)?, poll)?;
+    let open_duties = duties::list_duties_of(ctx, DutyHolder::Committee, &community, poll_duties)?;
     Ok(find_duty(&open_duties, poll, &[Duty::FileResult, Duty::ReportDecision])
         .map(|open_duty| open_duty.due.clone()))
 }

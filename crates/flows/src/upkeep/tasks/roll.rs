@@ -27,7 +27,7 @@ const REVIEW_LATE_OWNER: Template = Template {
         title: ["{} 的业主登记要第二个人复核", "The registration for {} needs a second reviewer"],
         hint: ["复核通过以后，这位业主才能投票", "The owner cannot vote until it is approved"],
         button: ["去复核", "Review"],
-        screen: Screen::Estate("claims?claim=ID"),
+        screen: Screen::Community("claims?claim=ID"),
     },
 };
 
@@ -55,7 +55,7 @@ const REPEAT_CHECKS: Template = Template {
             "This witness may have handled the slips, or has a conflict of interest. Tell the owners to see another staff member or vote on paper",
         ],
         button: ["看是哪些户", "See the flats"],
-        screen: Screen::Estate("roll/checks"),
+        screen: Screen::Community("roll/checks"),
     },
 };
 

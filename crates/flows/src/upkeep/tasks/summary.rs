@@ -20,7 +20,7 @@ use crate::upkeep::tasks::backlog_words::describe_backlog;
 use crate::upkeep::tasks::duty_tasks::DutyFacts;
 use crate::upkeep::tasks::objections::set_objection_deadline;
 use crate::upkeep::tasks::task::{self, Task};
-use crate::upkeep::tasks::{BacklogKind, estate, petitions, poll_words, polls, repeats, road};
+use crate::upkeep::tasks::{BacklogKind, community, petitions, poll_words, polls, repeats, road};
 use crate::voting::polls::{Poll, load_as_system};
 use crate::voting::timeline;
 use crate::{Context, Refusal, Result};
@@ -66,7 +66,7 @@ pub(crate) fn summarize_tasks(
     let chair_task = describe_backlog(BacklogKind::ChairMissing, 1);
     tasks.extend(match facts.chair {
         ChairState::Missing => chair_task,
-        ChairState::Invited => chair_task.map(estate::to_invitation_reminder),
+        ChairState::Invited => chair_task.map(community::to_invitation_reminder),
         ChairState::Joined => {
             describe_backlog(BacklogKind::RollMissing, 1).filter(|_| !facts.has_roll)
         }
@@ -74,7 +74,7 @@ pub(crate) fn summarize_tasks(
     if facts.proposal_count > 0 {
         tasks.extend(describe_backlog(BacklogKind::TermProposals, facts.proposal_count));
     }
-    tasks.extend(facts.issues.iter().filter_map(estate::describe_issues));
+    tasks.extend(facts.issues.iter().filter_map(community::describe_issues));
 
     let has_successor = facts.term.is_some_and(|stored| {
         facts.chairs.iter().any(|chair| committee::is_successor(&stored.term, facts.today, chair))

@@ -37,7 +37,8 @@ pub enum Area {
     Issue,
     Petition,
     Roll,
-    Estate,
+    #[serde(rename = "estate")]
+    Community,
 }
 
 /// How soon a task has to be done, most urgent first.
@@ -69,7 +70,7 @@ pub(super) enum Stakes {
 /// The path of a staff console screen, relative to the community or to the task's poll.
 #[derive(Debug, Clone, Copy)]
 pub(super) enum Screen {
-    Estate(&'static str),
+    Community(&'static str),
     Poll(&'static str),
 }
 
@@ -139,7 +140,7 @@ impl Task {
         roles: &'static [Role],
         wording: Wording,
     ) -> Self {
-        let (Screen::Estate(screen) | Screen::Poll(screen)) = wording.screen;
+        let (Screen::Community(screen) | Screen::Poll(screen)) = wording.screen;
         Self {
             kind,
             area,

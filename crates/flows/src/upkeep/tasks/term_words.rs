@@ -22,7 +22,7 @@ pub(super) const INVITE_DIRECTOR: Template = Template {
             "The committee director needs an account before you can hand over",
         ],
         button: ["邀请主任", "Invite"],
-        screen: Screen::Estate("term"),
+        screen: Screen::Community("term"),
     },
 };
 
@@ -38,7 +38,7 @@ pub(super) const REMIND_DIRECTOR: Template = Template {
             "Remind them to open the link. If it is lost or has expired, send another",
         ],
         button: ["重发链接", "Send another link"],
-        screen: Screen::Estate("term"),
+        screen: Screen::Community("term"),
     },
     ..INVITE_DIRECTOR
 };
@@ -55,7 +55,7 @@ pub(super) const INVITE_MEMBERS: Template = Template {
             "Use the button under each name to invite those who need an account",
         ],
         button: ["去邀请", "Invite"],
-        screen: Screen::Estate("term"),
+        screen: Screen::Community("term"),
     },
 };
 
@@ -71,7 +71,7 @@ pub(super) const CHOOSE_DEPUTY: Template = Template {
             "Choose one at a committee meeting, then record it here",
         ],
         button: ["记下分工", "Record"],
-        screen: Screen::Estate("term"),
+        screen: Screen::Community("term"),
     },
 };
 
@@ -84,7 +84,7 @@ pub(super) const STEP_IN: Template = Template {
         title: ["请{}递补为委员", "Appoint {} to the vacant seat"],
         hint: ["有候补的，按顺序递补", "Alternates fill seats in order of rank"],
         button: ["去递补", "Appoint"],
-        screen: Screen::Estate("term"),
+        screen: Screen::Community("term"),
     },
 };
 
@@ -100,7 +100,7 @@ pub(super) const MEMBER_IN_DOUBT: Template = Template {
             "Their name is no longer on the roll. They may have sold the flat, or the spelling may have changed",
         ],
         button: ["去核对", "Check"],
-        screen: Screen::Estate("term"),
+        screen: Screen::Community("term"),
     },
 };
 
@@ -113,7 +113,7 @@ pub(super) const RECORD_SALE: Template = Template {
         title: ["把名册上的{}改成新业主", "Put the buyer of {} on the roll"],
         hint: ["不改，这一户的票还归卖房的人", "Otherwise the seller keeps the flat's vote"],
         button: ["去更正", "Correct"],
-        screen: Screen::Estate("roll/ID"),
+        screen: Screen::Community("roll/ID"),
     },
 };
 
@@ -148,7 +148,7 @@ pub(super) const CORRECT_TERM: Template = Template {
             "If the year is wrong, correct it today. After that only a supervisor can",
         ],
         button: ["更正任期", "Correct"],
-        screen: Screen::Estate("term"),
+        screen: Screen::Community("term"),
     },
 };
 
@@ -164,7 +164,7 @@ pub(super) const TERM_ENDED: Template = Template {
             "The committee can no longer call meetings or make decisions",
         ],
         button: ["去邀请", "Invite"],
-        screen: Screen::Estate("term"),
+        screen: Screen::Community("term"),
     },
 };
 
@@ -180,7 +180,7 @@ pub(super) const HAND_OVER_TO_CARETAKER: Template = Template {
             "The term has ended. Handing over removes the outgoing members' roles",
         ],
         button: ["去交接", "Hand over"],
-        screen: Screen::Estate("term"),
+        screen: Screen::Community("term"),
     },
 };
 
@@ -196,6 +196,6 @@ pub(super) const INVITE_CARETAKER: Template = Template {
             "Someone outside the committee can take charge during an election or the chair's recall, or if there is no chair or too few members",
         ],
         button: ["去邀请", "Invite"],
-        screen: Screen::Estate("term"),
+        screen: Screen::Community("term"),
     },
 };

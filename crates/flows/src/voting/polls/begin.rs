@@ -14,7 +14,7 @@ use yepiao_store::voting::poll::{self, Poll as Row};
 
 use crate::Result;
 use crate::accounts::audit::{self, Action as Entry};
-use crate::accounts::{committee, communities, estate_rules, rehearsal};
+use crate::accounts::{committee, communities, community_rules, rehearsal};
 use crate::base::column;
 use crate::voting::annexes;
 use crate::voting::polls::{
@@ -168,7 +168,7 @@ pub fn create(
 ) -> Result<Poll> {
     let community = communities::get(ctx, access)?;
     let last_rules = last.map(|last| last.row.rules.as_str());
-    let rules = estate_rules::load_starting_rules(ctx, &community, last_rules)?.text;
+    let rules = community_rules::load_starting_rules(ctx, &community, last_rules)?.text;
 
     let convener = content.convener;
     let row = new_poll_row(ctx, community.id.clone(), rules)?;

@@ -15,7 +15,7 @@ use yepiao_store::voting::poll;
 use yepiao_store::{Connection, Millis};
 
 use crate::Result;
-use crate::accounts::estate_rules::{holiday_table_error, holidays, load_region_rules};
+use crate::accounts::community_rules::{holiday_table_error, holidays, load_region_rules};
 use crate::voting::polls::{Context, Poll};
 
 /// How far beyond a poll's last known period to check for missing holidays, in milliseconds. This

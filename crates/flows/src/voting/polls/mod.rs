@@ -118,7 +118,7 @@ use yepiao_store::voting::{published, revote as revotes, timer};
 
 use crate::accounts::audit::{self, Action as Entry};
 use crate::accounts::two_people::TwoPeople;
-use crate::accounts::{estate_rules, estate_search, rehearsal};
+use crate::accounts::{community_rules, community_search, rehearsal};
 use crate::base::{column, expiry};
 use crate::voting::notices::CurrentNotice;
 use crate::voting::{disclosure, log};
@@ -166,13 +166,13 @@ impl Poll {
     /// Builds a poll from its row alone, without loading related data.
     pub fn from_row(mut row: Row) -> Result<Self> {
         let course: Course = column::from_json("polls.course", &row.course)?;
-        let mut rules = estate_rules::parse_rules(&row.rules)?;
+        let mut rules = community_rules::parse_rules(&row.rules)?;
         // A draft uses the latest version of its rule set. The rules become final when the roll is
         // published.
         if course.phase() == Phase::Draft
             && let Some(text) = yepiao_election::rules::update_rules(&row.rules, &rules.rules().id)
         {
-            rules = estate_rules::parse_rules(&text)?;
+            rules = community_rules::parse_rules(&text)?;
             row.rules = text;
         }
 
@@ -473,7 +473,7 @@ pub fn list_all_public_polls(
     cursor: TimeCursor<'_>,
     limit: i64,
 ) -> Result<Vec<poll::PublicPoll>> {
-    let pattern = estate_search::build_public_filter(ctx, words)?.search;
+    let pattern = community_search::build_public_filter(ctx, words)?.search;
     Ok(poll::public_page(ctx.conn, pattern.as_ref(), cursor, limit)?)
 }
 

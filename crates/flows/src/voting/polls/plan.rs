@@ -10,7 +10,7 @@ use yepiao_store::Millis;
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::voting::poll_step::{self, StepAction};
 
-use crate::accounts::{communities, estate_rules};
+use crate::accounts::{communities, community_rules};
 use crate::base::law;
 use crate::owners::rolls;
 use crate::voting::notices;
@@ -164,7 +164,7 @@ pub(crate) fn plan_first_assembly(
     community: &Community,
 ) -> Result<Vec<Stage>> {
     let Some(formed_date) = group_formation_date(community) else { return Ok(Vec::new()) };
-    let rules = estate_rules::parse_rules(&estate_rules::rules_for_region(ctx, &community.rules)?)?;
+    let rules = community_rules::parse_rules(&community_rules::rules_for_region(ctx, &community.rules)?)?;
     let voters = count_voters(ctx, community)?;
 
     let plan = || -> Result<Vec<Stage>, CalendarFault> {
@@ -185,7 +185,7 @@ pub(crate) fn load_planning_defaults(
     community: &Community,
     elects: bool,
 ) -> Result<(RuleSet, History)> {
-    let rules = estate_rules::parse_rules(&estate_rules::rules_for_region(ctx, &community.rules)?)?;
+    let rules = community_rules::parse_rules(&community_rules::rules_for_region(ctx, &community.rules)?)?;
     let mut history = History::new(communities::local_date(community, ctx.now)?, None, elects);
     if elects {
         history.voters = count_voters(ctx, community)?;

@@ -8,7 +8,7 @@ use yepiao_election::rules::Adjustment;
 use crate::Result;
 use crate::accounts::audit::{self, Action as Entry};
 use crate::accounts::communities;
-use crate::accounts::estate_rules::{apply_changes, rules_for_region};
+use crate::accounts::community_rules::{apply_changes, rules_for_region};
 use crate::voting::polls::{CommunityAccess, Context, Error, Fault, Poll, Refusal, save};
 
 /// Sets the poll's rule variants, replacing any earlier choice. All other rules are reset to the

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::estate::{locate, name};
+use super::community::{locate, name};
 use super::meter::{Meter, REQUESTS};
 use crate::support::owner::Browser;
 use crate::support::server::Person;

@@ -139,14 +139,14 @@ pub(super) const READS_EVERYTHING: &[Reading] = &[
 /// The routes for which the size cannot matter, and why.
 pub(super) const CONSTANT: &[(&str, &str)] = &[
     (
-        "reads no estate",
+        "reads no community",
         "log_keys health_live health_ready health_metrics public_shown imports_template system_send_test_message
          messages_try_out messages_report notices_preview_entry system_set_limit system_show_second_factor
          system_switch_second_factor system_show_holidays system_enter_holidays system_show_clock
          system_confirm_clock",
     ),
     (
-        "reads accounts, roles and invitations, of which an estate or an office has a few dozen",
+        "reads accounts, roles and invitations, of which a community or an office has a few dozen",
         "sessions_open sessions_close sessions_refresh me_show me_change_password me_show_profile me_update_profile
          sessions_send_sign_in_code me_send_own_code me_end_other_sessions me_show_security me_list_own_sign_ins
          me_add_authenticator me_remove_authenticator
@@ -160,7 +160,7 @@ pub(super) const CONSTANT: &[(&str, &str)] = &[
          offices_create_office_reset_link",
     ),
     (
-        "reads the settings or the steps of one estate or poll",
+        "reads the settings or the steps of one community or poll",
         "communities_found communities_create_in_office communities_change communities_place_hold communities_lift_hold
          polls_show_estate_rules polls_save_estate_rules polls_rules_shown polls_choose_rules public_rules_text polls_set
          polls_history polls_cancel claims_list_owner_changes polls_go_back polls_open_nomination polls_announce_lot polls_enter_seed public_public_lot

@@ -3,22 +3,22 @@
 use serde_json::json;
 
 use super::meter::{Meter, REQUESTS};
-use crate::governance::named_lists::Estate;
+use crate::governance::named_lists::Community;
 use crate::owners::large::execute;
 use crate::support::server::Server;
 
 const CIRCUMSTANCES: &str = "by earlier lines";
 
 pub(super) fn measure_next_line(server: &Server, meter: &Meter<'_>, earlier_lines: usize) {
-    let estate = Estate::new(server);
+    let community = Community::new(server);
     let questions = json!([{ "text": "先办哪件？", "options": ["电梯", "停车"] }]);
-    let list = estate
+    let list = community
         .draft(&json!({ "purpose": "opinion", "title": "先问问大家", "questions": questions }));
-    estate.step(&list, "publish").ok(200);
+    community.step(&list, "publish").ok(200);
 
     let answer = json!({ "answers": [0] });
-    estate.enter(&estate.chair, &list, &estate.line(&list, "3", 101, &answer)).ok(200);
-    let door_lines: Vec<_> = (0..REQUESTS).map(|_| estate.line(&list, "3", 102, &answer)).collect();
+    community.enter(&community.chair, &list, &community.line(&list, "3", 101, &answer)).ok(200);
+    let door_lines: Vec<_> = (0..REQUESTS).map(|_| community.line(&list, "3", 102, &answer)).collect();
 
     // The copies cannot be decrypted, so a request that opened them would fail.
     let copy_lines = format!(
@@ -30,10 +30,10 @@ pub(super) fn measure_next_line(server: &Server, meter: &Meter<'_>, earlier_line
     meter.settle();
 
     meter.measure("lists_enter_line", CIRCUMSTANCES, |index| {
-        drop(estate.enter(&estate.chair, &list, &door_lines[index]).ok(200));
+        drop(community.enter(&community.chair, &list, &door_lines[index]).ok(200));
     });
-    let pass = estate.pass("3", 103, 103);
+    let pass = community.pass("3", 103, 103);
     meter.measure("lists_add_own_line", CIRCUMSTANCES, |_| {
-        drop(estate.answer(&list, &pass, &answer).ok(200));
+        drop(community.answer(&list, &pass, &answer).ok(200));
     });
 }

@@ -1,17 +1,18 @@
 //! What each route costs with ten times the data. `benches/README.md` says how to run it.
 //!
-//! `PARTS` selects some of these parts, as in `PARTS=estate,service`:
+//! `PARTS` selects some of these parts, as in `PARTS=community,service`:
 //!
-//! - `estate`: everything used between polls, an import and a published roll.
+//! - `community`: everything used between polls, an import and a published roll.
 //! - `lines`: one more response and its receipt, by phone and at the door.
 //! - `poll`: a poll while it is open, and after its result.
 //! - `service`: the System page after its first load, and the lists of communities.
 //!
-//! `ROUTES` selects operation IDs by substring. `FLATS` (at least 80) and `ESTATES` set the smaller
-//! size. Below 480 flats or 51 communities, first pages are not full, which inflates the ratios.
+//! `ROUTES` selects operation IDs by substring. `FLATS` (at least 80) and `COMMUNITIES` set the
+//! smaller size. Below 480 flats or 51 communities, first pages are not full, which inflates the
+//! ratios.
 
 mod checks;
-mod estate;
+mod community;
 mod kinds;
 mod lines;
 mod meter;
@@ -99,7 +100,7 @@ fn every_route_is_benchmarked_or_has_a_documented_exemption() {
         .collect();
     assert!(
         forgotten.is_empty(),
-        "what do these cost in a large estate? Add them to cost/kinds.rs: {forgotten:?}"
+        "what do these cost in a large community? Add them to cost/kinds.rs: {forgotten:?}"
     );
     assert!(named.is_empty(), "these are no routes: {named:?}");
 }
@@ -112,9 +113,9 @@ fn read_sizes(variable: &str, otherwise: usize) -> Option<[usize; 2]> {
 }
 
 /// Measures the service-wide routes with the given number of communities.
-fn measure_service(server: &Server, meter: &Meter<'_>, estates: usize) {
+fn measure_service(server: &Server, meter: &Meter<'_>, communities: usize) {
     let operator = server.operator();
-    (0..estates).for_each(|index| drop(operator.create_community(&format!("小区{index}"))));
+    (0..communities).for_each(|index| drop(operator.create_community(&format!("小区{index}"))));
 
     // The first request verifies every audit log.
     let look = |_| drop(operator.get("/api/v1/system/checks?fresh=true").ok(200));
@@ -148,7 +149,7 @@ fn print_ratios(small: &Costs, large: &Costs) -> Vec<String> {
             rows.push((
                 target,
                 u128::MAX,
-                format!("refused in the larger estate | {operation} {circumstances}"),
+                format!("refused in the larger community | {operation} {circumstances}"),
             ));
             continue;
         };
@@ -176,14 +177,14 @@ fn print_ratios(small: &Costs, large: &Costs) -> Vec<String> {
 fn compare_sizes(
     create_database: fn() -> Option<Database>,
     flats: Option<[usize; 2]>,
-    estates: Option<[usize; 2]>,
+    communities: Option<[usize; 2]>,
 ) -> Vec<String> {
     type Part = fn(&Server, &Meter<'_>, usize);
     let parts: [(&str, Option<[usize; 2]>, Part); 4] = [
-        ("estate", flats, estate::measure_between_polls),
+        ("community", flats, community::measure_between_polls),
         ("lines", flats, lines::measure_next_line),
-        ("poll", flats, estate::measure_poll),
-        ("service", estates, measure_service),
+        ("poll", flats, community::measure_poll),
+        ("service", communities, measure_service),
     ];
 
     let mut too_slow = Vec::new();

@@ -17,7 +17,7 @@ use yepiao::election::parameters::Election;
 use crate::support::server::{PASSWORD, Person, Server};
 use crate::voting::casting::city::gauges::Gauges;
 use crate::voting::casting::rate::for_each_parallel;
-use crate::voting::casting::size::estate;
+use crate::voting::casting::size::large_roll;
 use crate::voting::casting::world::{Open, Voter, rng};
 use crate::voting::opening::{Announced, TRUSTEES};
 
@@ -97,7 +97,7 @@ impl<'s> City<'s> {
 
     /// Creates communities whose polls are ready to open, in waves of `counts` a day apart.
     pub(super) fn announce_waves(&self, counts: &[usize], flats: usize) -> Vec<Wave<'s>> {
-        let roll = estate(u32::try_from(flats).unwrap());
+        let roll = large_roll(u32::try_from(flats).unwrap());
         let mut polls = Vec::new();
         for numbers in
             (0..counts.iter().sum()).collect::<Vec<usize>>().chunks(COMMUNITIES_PER_SIGN_IN)

@@ -134,14 +134,14 @@ fn decisions_for(row: &Value) -> Vec<Value> {
 }
 
 /// A community with its preparatory group and roll version.
-pub(super) struct Estate<'s> {
-    pub(super) community: String,
+pub(super) struct Community<'s> {
+    pub(super) id: String,
     pub(super) chair: Person<'s>,
     pub(super) members: [Person<'s>; 2],
     pub(super) version: String,
 }
 
-impl<'s> Estate<'s> {
+impl<'s> Community<'s> {
     /// Creates the community and imports its roll, resolving every row that needs review.
     pub(super) fn new(server: &'s Server) -> Self {
         let operator = server.operator();
@@ -184,6 +184,6 @@ impl<'s> Estate<'s> {
             "{version}"
         );
         let version = version["id"].as_str().unwrap().to_owned();
-        Self { community, chair, members, version }
+        Self { id: community, chair, members, version }
     }
 }

@@ -3,7 +3,7 @@
 use yepiao_election::rules::{HolidayTable, find_place};
 use yepiao_store::Connection;
 
-use crate::accounts::estate_rules::holidays;
+use crate::accounts::community_rules::holidays;
 use crate::{Context, Error, Fault, Result};
 
 /// The text of a built-in rule set.

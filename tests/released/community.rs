@@ -34,7 +34,7 @@ impl Owner {
     }
 }
 
-struct Estate<'s> {
+struct Community<'s> {
     stored: &'s Stored,
     service: &'s Service,
     chair: Person<'s>,
@@ -42,7 +42,7 @@ struct Estate<'s> {
     released: Value,
 }
 
-impl<'s> Estate<'s> {
+impl<'s> Community<'s> {
     fn new(stored: &'s Stored, service: &'s Service) -> Self {
         let released = serde_json::from_str(&stored.release.output("estate.json")).unwrap();
         Self { stored, service, chair: Person::new(service, "zuzhang"), released }
@@ -408,19 +408,19 @@ impl<'s> Estate<'s> {
 
 pub(crate) fn governance_work_continues_after_an_upgrade(stored: &Stored) {
     let service = opened(stored);
-    let estate = Estate::new(stored, &service);
-    estate.check_answers();
-    estate.sign_and_hand_in_petition();
-    estate.answer_issue();
-    estate.post_next_accounts();
+    let community = Community::new(stored, &service);
+    community.check_answers();
+    community.sign_and_hand_in_petition();
+    community.answer_issue();
+    community.post_next_accounts();
 
     if stored.release.has_evidence {
-        estate.check_remembered_sign_ins();
-        estate.check_saved_evidence();
+        community.check_remembered_sign_ins();
+        community.check_saved_evidence();
     } else {
-        estate.verify_stored_entry();
+        community.verify_stored_entry();
     }
 
-    estate.sign_and_close_vote();
-    estate.change_committee();
+    community.sign_and_close_vote();
+    community.change_committee();
 }

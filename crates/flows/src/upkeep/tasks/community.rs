@@ -21,7 +21,7 @@ use crate::{CommunityAccess, Context, Result, Right};
 
 const REHEARSE: Template = Template {
     kind: TaskKind::Todo(Todo::Rehearsal),
-    area: Area::Estate,
+    area: Area::Community,
     roles: CHAIR,
     stakes: Stakes::Nothing,
     wording: Wording {
@@ -31,7 +31,7 @@ const REHEARSE: Template = Template {
             "Practise every step. Nothing counts, and there are no waiting periods",
         ],
         button: ["去彩排", "Rehearse"],
-        screen: Screen::Estate("rehearsal"),
+        screen: Screen::Community("rehearsal"),
     },
 };
 

@@ -90,7 +90,7 @@ pub(crate) fn counts_parking(ctx: &mut Context<'_>, community: &Community) -> Re
 }
 
 /// Saves the community's rules, replacing any that were saved before.
-pub fn save_estate_rules(
+pub fn save_community_rules(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
     changes: Vec<Adjustment>,

@@ -7,7 +7,7 @@ use std::time::{Duration, Instant};
 use serde_json::{Value, json};
 
 use super::rate::for_each_parallel;
-use super::size::{env_numbers, estate, paths};
+use super::size::{env_numbers, large_roll, paths};
 use super::world::Open;
 use crate::accounts::offices::{Office, supervise};
 use crate::support::cluster::Database;
@@ -122,7 +122,7 @@ fn open_poll<'s>(meter: &Meter<'s>, flats: u32) -> (Open<'s>, String) {
     let community = operator.create_community("湖光小区");
     let chair = meter.measure("sign in", || operator.add_staff(&community, "chair"));
 
-    let file = estate(flats);
+    let file = large_roll(flats);
     let import =
         meter.measure("upload the roll", || chair.upload_roll(&community, file.as_bytes()));
     for rest in ["", "/causes", "/changes", "/columns", "/questions", "/rows?state=waiting"] {

@@ -13,8 +13,8 @@ use yepiao_store::{Connection, Millis};
 
 use crate::accounts::access::{self, Caller};
 use crate::accounts::audit::{self, Action};
-use crate::accounts::estate_rules::region::add_holiday_file;
-use crate::accounts::estate_rules::{holiday_table_error, load_region_rules, parse_rules};
+use crate::accounts::community_rules::region::add_holiday_file;
+use crate::accounts::community_rules::{holiday_table_error, load_region_rules, parse_rules};
 use crate::base::{column, fields};
 use crate::{Context, Error, Fault, Result};
 

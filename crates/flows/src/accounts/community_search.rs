@@ -65,14 +65,14 @@ pub(crate) fn narrow_filter(
     // SQL cannot normalise Chinese scripts and numerals, so the looser variants are matched here.
     filter.search = None;
     let to_key = |text: &str| fold_for_search(text).replace(PUNCTUATION, "");
-    let estates = community::page(ctx.conn, &filter, "", i64::MAX)?.into_iter();
-    let estates: Vec<_> = estates
-        .map(|estate| ([to_key(&estate.name), to_key(&estate.address)], estate.id))
+    let communities = community::page(ctx.conn, &filter, "", i64::MAX)?.into_iter();
+    let communities: Vec<_> = communities
+        .map(|community| ([to_key(&community.name), to_key(&community.address)], community.id))
         .collect();
 
     for variant in list_query_variants(&fold(&search)) {
         let words: Vec<String> = variant.split_whitespace().map(fold_for_search).collect();
-        let found = estates
+        let found = communities
             .iter()
             .filter(|(texts, _)| texts.iter().any(|text| has_words_in_order(text, &words)));
         let ids: Vec<CommunityId> = found.take(MAX_FUZZY_MATCHES).map(|(_, id)| id.clone()).collect();
