@@ -83,7 +83,7 @@ impl Client {
 
     /// Fetches a resource as text.
     pub(super) fn get(&self, path: &str) -> Result<String, Refused> {
-        let answer = self.ask("GET", path, &[], None)?;
+        let answer = self.request("GET", path, &[], None)?;
         String::from_utf8(answer.body).map_err(|_| self.transport_error("UTF-8"))
     }
 
@@ -110,7 +110,7 @@ impl Client {
         let bearer = token.map(|token| format!("Bearer {token}"));
         let headers: Vec<(&str, &str)> =
             bearer.iter().map(|bearer| ("Authorization", bearer.as_str())).collect();
-        self.json(&self.ask(
+        self.json(&self.request(
             "POST",
             path,
             &headers,
@@ -119,7 +119,7 @@ impl Client {
     }
 
     /// Sends a request. `body` holds the media type and the content.
-    pub(super) fn ask(
+    pub(super) fn request(
         &self,
         method: &str,
         path: &str,

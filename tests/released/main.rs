@@ -170,7 +170,7 @@ fn a_published_result_can_be_finalised_and_filed(stored: &Stored) {
     {
         let answers = poll.path(&format!("objections/{}/answer", objection["number"]));
         let etag = format!("\"{}\"", objection["version"]);
-        poll.chair.ask("PUT", &answers, &[("If-Match", &etag)], answer.to_string().as_bytes());
+        poll.chair.request("PUT", &answers, &[("If-Match", &etag)], answer.to_string().as_bytes());
     }
 
     service.wait(9 * DAY);

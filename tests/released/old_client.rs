@@ -41,7 +41,7 @@ fn sends_back_a_nomination_form() {
     });
     let created = poll.chair.post(&poll.path("nominations"), &nomination);
     let path = poll.path(&format!("nominations/{}", created["id"].as_str().unwrap()));
-    let look = || poll.chair.ask("POST", &format!("{path}/look"), &[], b"");
+    let look = || poll.chair.request("POST", &format!("{path}/look"), &[], b"");
 
     let (before, etag) = look();
     let mut expected = before["nominee"]["form"].clone();

@@ -34,7 +34,7 @@ pub(crate) fn a_running_paper_only_poll_can_be_completed(stored: &Stored) {
     assert_eq!(refusal["code"], "paper_only");
 
     let (namesakes, _) =
-        poll.chair.ask("POST", &poll.community_path("roll/namesakes/look"), &[], b"");
+        poll.chair.request("POST", &poll.community_path("roll/namesakes/look"), &[], b"");
     assert_eq!(namesakes["items"][0]["is_answered"], true, "{namesakes}");
 
     for serial in stored.text("paper_only/unreturned").lines() {

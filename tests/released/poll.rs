@@ -59,9 +59,9 @@ impl Chair<'_> {
     /// Sends a request with the poll's current ETag.
     #[track_caller]
     pub(crate) fn change(&self, method: &str, path: &str, body: &Value) {
-        let (_, etag) = self.ask("GET", &self.poll, &[], b"");
+        let (_, etag) = self.request("GET", &self.poll, &[], b"");
         let body = if body.is_null() { String::new() } else { body.to_string() };
-        self.ask(method, path, &[("If-Match", &etag.unwrap())], body.as_bytes());
+        self.request(method, path, &[("If-Match", &etag.unwrap())], body.as_bytes());
     }
 }
 
@@ -160,12 +160,12 @@ impl<'s> Poll<'s> {
             "places": draft["places"],
             "window": draft["window"]
         });
-        self.chair.ask("PUT", &notice, &[("If-Match", "\"1\"")], body.to_string().as_bytes());
-        self.chair.ask("POST", &format!("{notice}/freeze"), &[("If-Match", "\"2\"")], b"");
+        self.chair.request("PUT", &notice, &[("If-Match", "\"1\"")], body.to_string().as_bytes());
+        self.chair.request("POST", &format!("{notice}/freeze"), &[("If-Match", "\"2\"")], b"");
         for place in draft["places"].as_array().unwrap() {
             let place: String =
                 place.as_str().unwrap().bytes().map(|byte| format!("%{byte:02X}")).collect();
-            self.chair.ask(
+            self.chair.request(
                 "POST",
                 &format!("{notice}/postings?seen=hangs&place={place}"),
                 &[],
@@ -285,8 +285,8 @@ impl<'s> Poll<'s> {
                 .post(&self.path("papers/tally"), &json!({ "pile": pile, "questions": questions }));
         }
 
-        let kept = first.ask("PUT", &self.path("papers/scan"), &[], PHOTO).0;
-        second.ask("GET", &self.path("papers/scan"), &[], b"");
+        let kept = first.request("PUT", &self.path("papers/scan"), &[], PHOTO).0;
+        second.request("GET", &self.path("papers/scan"), &[], b"");
         second.post(&self.path("papers/seal"), &json!({ "scan": kept["scan"] }));
     }
 
@@ -315,7 +315,7 @@ impl<'s> Poll<'s> {
 
     /// Requests a team member's own trustee link and returns its secret.
     pub(crate) fn own_trustee_secret(&self, member: &Person<'_>) -> String {
-        secret(&member.ask("POST", &self.path("team/trustee-link"), &[], b"").0)
+        secret(&member.request("POST", &self.path("team/trustee-link"), &[], b"").0)
     }
 
     /// Like [`Self::opens_sums`], for trustees who already have the secrets of their links.

@@ -227,7 +227,7 @@ impl<'s> Person<'s> {
 
     /// Returns the JSON response and its ETag.
     #[track_caller]
-    pub(crate) fn ask(
+    pub(crate) fn request(
         &self,
         method: &str,
         path: &str,
@@ -249,11 +249,11 @@ impl<'s> Person<'s> {
 
     #[track_caller]
     pub(crate) fn get(&self, path: &str) -> Value {
-        self.ask("GET", path, &[], b"").0
+        self.request("GET", path, &[], b"").0
     }
 
     #[track_caller]
     pub(crate) fn post(&self, path: &str, body: &Value) -> Value {
-        self.ask("POST", path, &[], body.to_string().as_bytes()).0
+        self.request("POST", path, &[], body.to_string().as_bytes()).0
     }
 }

@@ -36,7 +36,7 @@ fn read_own_form(service: &Service, receipt: &Value) -> Value {
 
 fn accept_form(poll: &Poll<'_>, reviewer: &Person<'_>, receipt: &Value) {
     let path = poll.path(&format!("nominations/{}", receipt["id"].as_str().unwrap()));
-    let (_, etag) = reviewer.ask("POST", &format!("{path}/look"), &[], b"");
+    let (_, etag) = reviewer.request("POST", &format!("{path}/look"), &[], b"");
 
     let review = br#"{"verdict":"accept","saw_document":true}"#;
     reviewer.send("POST", &format!("{path}/reviews"), &[("If-Match", &etag.unwrap())], review);

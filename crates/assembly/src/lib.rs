@@ -18,7 +18,7 @@
 //! | `meaning` | what a poll and its items mean, whatever their wording |
 //! | `meeting` | whether a meeting of the committee has resolved something |
 //! | `filing` | what an office asks for when a result is filed |
-//! | `extent` | how titles and notices name the part of the community that decides |
+//! | `scope` | how titles and notices name the part of the community that decides |
 //! | `fund` | which costs are split over the units |
 //! | `term` | the term of a committee, and what changes its members |
 //! | `agreed_shares` | shares of a cost by agreed weights, and what is published of them |
@@ -56,7 +56,7 @@ pub mod english;
 mod enums;
 #[cfg(feature = "service")]
 #[doc(hidden)]
-pub mod extent;
+pub mod scope;
 #[cfg(feature = "service")]
 #[doc(hidden)]
 pub mod filing;

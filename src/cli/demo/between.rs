@@ -52,7 +52,7 @@ fn post_as_owner(
 ) -> Result<Value, Unusable> {
     let path = format!("{}/{rest}", community.replace("v1/", "v1/public/"));
     let body = body.to_string();
-    let answer = stage.client.ask(
+    let answer = stage.client.request(
         "POST",
         &path,
         &[("Yepiao-Secret", pass)],
@@ -107,7 +107,7 @@ fn post_accounts(
     community: &str,
     signer: &str,
 ) -> Result<(), Unusable> {
-    let upload = chair.ask(
+    let upload = chair.request(
         "POST",
         &format!("{community}/annexes"),
         "",
@@ -176,7 +176,7 @@ fn publish_lift_and_draft(chair: &Person<'_>, community: &str) -> Result<(), Unu
 
 fn publish_list(chair: &Person<'_>, community: &str, list: &Value) -> Result<String, Unusable> {
     let id = text(&chair.post(&format!("{community}/lists"), list)?, "id");
-    chair.ask("POST", &format!("{community}/lists/{id}/publish"), "", None)?;
+    chair.request("POST", &format!("{community}/lists/{id}/publish"), "", None)?;
     Ok(id)
 }
 
@@ -231,7 +231,7 @@ fn submit_petition(stage: &Stage<'_>, community: &str, owners: &[Owner]) -> Resu
     let headers = [("Yepiao-Secret", pass.as_str())];
     for signer in signers {
         let body = signer.identity().to_string();
-        stage.client.ask(
+        stage.client.request(
             "POST",
             &format!("{path}/signatures"),
             &headers,
@@ -239,7 +239,7 @@ fn submit_petition(stage: &Stage<'_>, community: &str, owners: &[Owner]) -> Resu
         )?;
     }
 
-    stage.client.ask("POST", &format!("{path}/hand-in"), &headers, None)?;
+    stage.client.request("POST", &format!("{path}/hand-in"), &headers, None)?;
     Ok(())
 }
 

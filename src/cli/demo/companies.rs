@@ -6,7 +6,7 @@ use yepiao_election::time::DAY_MS;
 
 use super::days::Days;
 use super::people::text;
-use super::road::notice;
+use super::timeline::notice;
 use super::stage::{Stage, day, rfc3339};
 use crate::cli::Unusable;
 

@@ -17,7 +17,7 @@ use super::folder::Trustee;
 use super::people::{list, number, secret, text};
 use super::stage::Stage;
 use super::trustees::to_error;
-use super::{objections, paper, road};
+use super::{objections, paper, timeline};
 use crate::cli::Unusable;
 
 /// The numbers of the two trustees who take part, which is enough to decrypt.
@@ -25,7 +25,7 @@ const ATTENDING_TRUSTEES: [u64; 2] = [1, 3];
 
 /// Downloads the public record.
 pub(super) fn record(stage: &Stage<'_>) -> Result<Vec<u8>, Unusable> {
-    Ok(stage.client.ask("GET", &stage.public("record"), &[], None)?.body)
+    Ok(stage.client.request("GET", &stage.public("record"), &[], None)?.body)
 }
 
 fn open_record(stage: &Stage<'_>) -> Result<Record<Cursor<Vec<u8>>>, Unusable> {
@@ -80,7 +80,7 @@ fn submit(
 
     match send(&trustee.secret) {
         Err(refused) if refused.code == "trustee_link_worthless" => {
-            let renewed = stage.chair()?.ask(
+            let renewed = stage.chair()?.request(
                 "POST",
                 &stage.path(&format!("trustees/{place}/link")),
                 "",
@@ -166,7 +166,7 @@ pub(super) fn count(
     if stage.fetch_poll()?.1 == Phase::Counted {
         objections::answer_all(stage)?;
         stage.step("publish-result", &Value::Null)?;
-        road::notice(stage, "result", &[])?;
+        timeline::notice(stage, "result", &[])?;
         stage.report_event(
             "开票；异议都已答复，结果公示",
             "the totals are decrypted, all objections are answered and the result is published",

@@ -21,7 +21,7 @@ mod paper;
 mod paperwork;
 mod people;
 mod progress;
-mod road;
+mod timeline;
 mod roll;
 mod show;
 mod stage;
@@ -316,8 +316,8 @@ impl Demo {
             stage.progress = Some(Progress::start(lang));
         }
 
-        road::set_up_community(&mut stage, &link, &self.state.password)?;
-        road::run_until_announcement(&mut stage, &days)?;
+        timeline::set_up_community(&mut stage, &link, &self.state.password)?;
+        timeline::run_until_announcement(&mut stage, &days)?;
         // Create the neighbour now, so that its roll's display period passes during the next steps.
         self.state.neighbour = neighbour::set_up_community(&stage, &self.state.password)?;
         let (slips, trustees) =

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use super::between::today;
 use super::folder::Neighbour;
 use super::people::{DEPUTY, NEIGHBOUR, Person, STAFF, list, text};
-use super::road::{self, create_community, import_roll};
+use super::timeline::{self, create_community, import_roll};
 use super::roll::FILE;
 use super::stage::Stage;
 use crate::cli::Unusable;
@@ -117,9 +117,9 @@ pub(super) fn set_up_community(main: &Stage<'_>, password: &str) -> Result<Neigh
     let poll = stage.chair()?.post(&format!("{}/polls", stage.community), &agenda)?;
     stage.poll = text(&poll, "id");
 
-    road::set_contact(&stage)?;
+    timeline::set_contact(&stage)?;
     stage.step("publish-roll", &json!({ "roll_version": version }))?;
-    road::notice(&stage, "roll", &[])?;
+    timeline::notice(&stage, "roll", &[])?;
 
     Ok(Neighbour { community: stage.community, poll: stage.poll })
 }
@@ -147,10 +147,10 @@ fn record_term(stage: &Stage<'_>) -> Result<(), Unusable> {
 /// Opens nominations today, so that they are still open after the main community's count.
 pub(super) fn open_nominations(stage: &Stage<'_>) -> Result<(), Unusable> {
     stage.step("open-nomination", &json!({}))?;
-    road::notice(stage, "call_for_candidates", &[])?;
+    timeline::notice(stage, "call_for_candidates", &[])?;
 
     let nominees: Vec<Value> = list_owners().iter().filter_map(to_nominee).collect();
-    road::nominations(stage, &nominees, &[])?;
+    timeline::nominations(stage, &nominees, &[])?;
 
     Ok(())
 }

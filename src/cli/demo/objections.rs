@@ -63,7 +63,7 @@ pub(super) fn answer_all(stage: &Stage<'_>) -> Result<(), Unusable> {
     {
         let path = stage.path(&format!("objections/{}", number(waiting, "number")));
         let objection_text = text(
-            &stage.client.json(&chair.ask("POST", &format!("{path}/look"), "", None)?)?,
+            &stage.client.json(&chair.request("POST", &format!("{path}/look"), "", None)?)?,
             "text",
         );
 

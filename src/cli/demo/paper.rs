@@ -244,13 +244,13 @@ fn enter_totals(stage: &Stage<'_>) -> Result<(), Unusable> {
 
 /// One teller uploads a scan of the signed tally sheet, and the other views and seals it.
 fn seal(stage: &Stage<'_>, first: &Person<'_>, second: &Person<'_>) -> Result<(), Refused> {
-    let uploaded = first.ask(
+    let uploaded = first.request(
         "PUT",
         &stage.path("papers/scan"),
         "",
         Some(("application/octet-stream", SHEET)),
     )?;
-    second.ask("GET", &stage.path("papers/scan"), "", None)?;
+    second.request("GET", &stage.path("papers/scan"), "", None)?;
     let scan = text(&stage.client.json(&uploaded)?, "scan");
     second.post(&stage.path("papers/seal"), &json!({ "scan": scan }))?;
     Ok(())
@@ -262,7 +262,7 @@ pub(super) fn count(stage: &Stage<'_>) -> Result<(), Unusable> {
     stage.appoint("teller")?;
     let [first, second] = stage.tellers()?;
     open_box(stage, first)?;
-    first.ask(
+    first.request(
         "POST",
         &stage.path("documents/boxes"),
         "",

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use yepiao_assembly::course::Phase;
 
 use super::people::{list, text};
-use super::road;
+use super::timeline;
 use super::stage::Stage;
 use crate::cli::Unusable;
 
@@ -27,7 +27,7 @@ fn approve_registrations(stage: &Stage<'_>) -> Result<(), Unusable> {
 
     for claim in chair.all(&claims)?.iter().filter(|claim| text(claim, "state") == "open") {
         let path = format!("{claims}/{}", text(claim, "id"));
-        let response = chair.ask("POST", &format!("{path}/look"), "", None)?;
+        let response = chair.request("POST", &format!("{path}/look"), "", None)?;
         let approval = to_approval(&stage.client.json(&response)?);
         chair.send("POST", &format!("{path}/confirm"), &response.etag, &approval)?;
     }
@@ -61,7 +61,7 @@ fn give_first_reviews(stage: &Stage<'_>) -> Result<(), Unusable> {
 
     for nomination in nominations.iter().filter(|row| text(row, "standing") == "in_review") {
         let path = stage.path(&format!("nominations/{}", text(nomination, "id")));
-        let response = deputy.ask("POST", &format!("{path}/look"), "", None)?;
+        let response = deputy.request("POST", &format!("{path}/look"), "", None)?;
         let details = stage.client.json(&response)?;
         let nominee = details.get("nominee").unwrap_or(&Value::Null);
 
@@ -75,7 +75,7 @@ fn give_first_reviews(stage: &Stage<'_>) -> Result<(), Unusable> {
         let version = if list(nominee, "reviews").is_empty() {
             response.etag
         } else {
-            stage.chair()?.ask("POST", &format!("{path}/reopen"), &response.etag, None)?.etag
+            stage.chair()?.request("POST", &format!("{path}/reopen"), &response.etag, None)?.etag
         };
         deputy.send(
             "POST",
@@ -94,5 +94,5 @@ fn post_candidates(stage: &Stage<'_>) -> Result<(), Unusable> {
         return Ok(());
     }
 
-    road::notice(stage, "candidates", &[])
+    timeline::notice(stage, "candidates", &[])
 }

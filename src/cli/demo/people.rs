@@ -151,7 +151,7 @@ impl<'c> Person<'c> {
     }
 
     /// Sends a request, signing in again if necessary.
-    pub(super) fn ask(
+    pub(super) fn request(
         &self,
         method: &str,
         path: &str,
@@ -164,7 +164,7 @@ impl<'c> Person<'c> {
             if !etag.is_empty() {
                 headers.push(("If-Match", etag));
             }
-            self.client.ask(method, path, &headers, body)
+            self.client.request(method, path, &headers, body)
         };
 
         match once() {
@@ -178,7 +178,7 @@ impl<'c> Person<'c> {
 
     /// Fetches a resource and its ETag.
     pub(super) fn get(&self, path: &str) -> Result<(Value, String), Refused> {
-        let answer = self.ask("GET", path, "", None)?;
+        let answer = self.request("GET", path, "", None)?;
         Ok((self.client.json(&answer)?, answer.etag))
     }
 
@@ -208,7 +208,7 @@ impl<'c> Person<'c> {
         body: &Value,
     ) -> Result<Value, Refused> {
         let body = body.to_string();
-        let answer = self.ask(method, path, etag, Some(("application/json", body.as_bytes())))?;
+        let answer = self.request(method, path, etag, Some(("application/json", body.as_bytes())))?;
         self.client.json(&answer)
     }
 }

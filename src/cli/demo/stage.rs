@@ -138,7 +138,7 @@ impl<'c> Stage<'c> {
     pub(super) fn appoint(&self, role: &str) -> Result<(), Unusable> {
         for (person, _) in self.holders(role) {
             let (me, _) = person.get("api/v1/me")?;
-            self.chair()?.ask(
+            self.chair()?.request(
                 "PUT",
                 &self.path(&format!("staff/{}/roles/{role}", text(&me, "id"))),
                 "",

@@ -104,12 +104,12 @@ fn format_share(part: u64, whole: u64) -> String {
 }
 
 /// Describes who was eligible to respond.
-pub(super) fn describe_electorate(extent: &[Part], entitled: Weight, lang: Language) -> String {
-    let scope = shorten(&extent_label(extent));
-    let [zh, en] = if extent.is_empty() {
+pub(super) fn describe_electorate(scope: &[Part], entitled: Weight, lang: Language) -> String {
+    let label = shorten(&extent_label(scope));
+    let [zh, en] = if scope.is_empty() {
         ["全体业主".to_owned(), "All owners".to_owned()]
     } else {
-        [format!("{scope}的业主"), format!("Owners of {scope}")]
+        [format!("{label}的业主"), format!("Owners of {label}")]
     };
 
     let people = entitled.people;

@@ -32,7 +32,7 @@ fn is_transient(refused: &Refused) -> bool {
 /// Fetches the receipt for a tracker. Returns `None` if the ballot is not in the log.
 pub(super) fn find_receipt(client: &Client, tracker: &str) -> Result<Option<Value>, Refused> {
     let path = format!("receipts/{}", tracker.replace('+', "-").replace('/', "_"));
-    match client.ask("GET", &path, &[], None) {
+    match client.request("GET", &path, &[], None) {
         Ok(answer) => client.json(&answer).map(Some),
         Err(refused) if refused.code == "not_found" => Ok(None),
         Err(refused) => Err(refused),
@@ -124,10 +124,10 @@ pub(super) fn save_and_verify_receipt(
 }
 
 /// Tries a request up to three times. Returns `None` if it never succeeds.
-fn with_retries<T>(ask: impl Fn() -> Result<T, Refused>) -> Option<T> {
+fn with_retries<T>(request: impl Fn() -> Result<T, Refused>) -> Option<T> {
     let mut pauses = RETRY_DELAYS.into_iter().take(2);
     loop {
-        match ask() {
+        match request() {
             Ok(answer) => return Some(answer),
             Err(refused) if !is_transient(&refused) => return None,
             Err(_) => std::thread::sleep(Duration::from_secs(pauses.next()?)),

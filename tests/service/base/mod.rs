@@ -8,7 +8,7 @@ pub(crate) mod frame;
 pub(crate) mod lists;
 pub(crate) mod pages;
 pub(crate) mod privacy;
-pub(crate) mod privacy_road;
+pub(crate) mod privacy_timeline;
 pub(crate) mod privacy_roll;
 mod proxies;
 pub(crate) mod races;

@@ -211,9 +211,9 @@ fn an_expired_committee_cannot_put_matters_to_a_vote_under_any_convener_name(ser
     let mut working = Working::new(server, 1);
     working.wait(2);
     let Working { community, director, member, .. } = &working;
-    let publish_list = |by: &Person<'_>, convener: &str, extent: Value| {
+    let publish_list = |by: &Person<'_>, convener: &str, scope: Value| {
         let vote = json!({ "purpose": "signed_vote", "title": "更换物业", "text": "解聘绿园物业。", "subject": "property_company",
-            "convener": convener, "extent": extent, "days": 15 });
+            "convener": convener, "extent": scope, "days": 15 });
         let id = by.post(&format!("{}/lists", community.path), &vote).ok(201)["id"].take();
         post_empty(by, &format!("{}/lists/{}/publish", community.path, id.as_str().unwrap()))
     };

@@ -1,4 +1,4 @@
-//! Tests of the community page and its notice board. See `extent.rs` for posting the final cost
+//! Tests of the community page and its notice board. See `scope.rs` for posting the final cost
 //! shares of a repair.
 
 use serde_json::{Value, json};

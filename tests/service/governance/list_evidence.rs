@@ -157,14 +157,14 @@ fn evidence_verifies_when_the_questions_look_like_parts_of_the_result(server: &S
 
 fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &Server) {
     let mut community = Community::new(server);
-    let extent = json!([{ "building": "3", "stair": "1" }]);
+    let scope = json!([{ "building": "3", "stair": "1" }]);
     let list = publish(
         &community,
         &json!({
             "purpose": "signed_vote",
             "title": "加装电梯",
             "text": "见方案",
-            "extent": extent,
+            "extent": scope,
             "days": 3
         }),
     );

@@ -206,9 +206,9 @@ impl Fixture<'_> {
 
     /// Returns the Chinese text of a poll's warning.
     fn find_warning(&self, poll: &str, code: &str) -> Option<String> {
-        let road = self.chair.get(&format!("{poll}/road")).ok(200);
+        let timeline = self.chair.get(&format!("{poll}/road")).ok(200);
         let warning =
-            road["warnings"].as_array().unwrap().iter().find(|warning| warning["code"] == code)?;
+            timeline["warnings"].as_array().unwrap().iter().find(|warning| warning["code"] == code)?;
         Some(warning["words"]["zh"].as_str().unwrap().to_owned())
     }
 }
@@ -521,12 +521,12 @@ fn a_poll_requested_by_petition_inherits_the_petitions_duty_and_deadline(server:
         ))
     };
     let read_first_day = |chair: &Person<'_>, poll: &str| {
-        let road = chair.get(&format!("{poll}/road")).ok(200);
+        let timeline = chair.get(&format!("{poll}/road")).ok(200);
         let voting =
-            road["plan"].as_array().unwrap().iter().find(|stage| stage["state"] == "open").unwrap();
+            timeline["plan"].as_array().unwrap().iter().find(|stage| stage["state"] == "open").unwrap();
         (
             voting["from"].as_str().unwrap().to_owned(),
-            road["warnings"].to_string().contains("petition_limit"),
+            timeline["warnings"].to_string().contains("petition_limit"),
         )
     };
 

@@ -16,12 +16,12 @@ use crate::upkeep::rehearsal::tables;
 
 const CORRUPT_NEIGHBOUR: &str = "UPDATE roll_units SET content = 'spoiled' WHERE room = '102';";
 
-fn publish_survey(community: &Community<'_>, extent: &Value) -> String {
+fn publish_survey(community: &Community<'_>, scope: &Value) -> String {
     let questions = [json!({ "text": "先办哪件？", "options": ["电梯", "停车"] })];
     let list = community.draft(&json!({
         "purpose": "opinion",
         "title": "先问问大家",
-        "extent": extent,
+        "extent": scope,
         "questions": questions
     }));
     community.step(&list, "publish").ok(200);
@@ -100,8 +100,8 @@ fn write_mixed_roll() -> String {
 
 fn indexed_voter_lookups_match_the_full_roll(server: &Server) {
     let community = Community::with_roll(server, &write_mixed_roll());
-    for (extent, count) in [(json!([]), 4), (json!([{ "building": "2" }]), 3)] {
-        let list = publish_survey(&community, &extent);
+    for (scope, count) in [(json!([]), 4), (json!([{ "building": "2" }]), 3)] {
+        let list = publish_survey(&community, &scope);
         let households = community.read(&list, "households")["items"].as_array().unwrap().clone();
         assert_eq!(households.len(), count);
         let enter = |(index, household): (usize, &Value)| {

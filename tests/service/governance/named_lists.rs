@@ -385,12 +385,12 @@ fn a_recorded_vote_opens_after_its_notice_period_and_excludes_a_sellers_response
     let mut community = Community::new(server);
     let annex =
         attach(&community.chair, community.path("").trim_end_matches('/'), "方案", PAPER.as_bytes());
-    let extent = json!([{ "building": "3", "stair": "1" }]);
+    let scope = json!([{ "building": "3", "stair": "1" }]);
     let lift = json!({
         "purpose": "signed_vote",
         "title": "加装电梯",
         "text": "见方案",
-        "extent": extent,
+        "extent": scope,
         "annexes": [annex],
         "days": 30
     });

@@ -15,7 +15,7 @@ fn publish(community: &Community<'_>, body: &Value) -> String {
 }
 
 fn publish_lift(community: &Community<'_>) -> String {
-    let extent = json!([{ "building": "3" }]);
+    let scope = json!([{ "building": "3" }]);
     let convener = "residents_committee";
     publish(
         community,
@@ -23,7 +23,7 @@ fn publish_lift(community: &Community<'_>) -> String {
             "purpose": "signed_vote",
             "title": "加装电梯",
             "text": "见方案",
-            "extent": extent,
+            "extent": scope,
             "days": 30,
             "convener": convener
         }),

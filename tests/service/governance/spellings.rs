@@ -45,10 +45,10 @@ fn get_pass(community: &Community<'_>, owner: &Value, phone: &str) -> String {
         .to_owned()
 }
 
-fn publish_survey(community: &Community<'_>, extent: &Value) -> String {
+fn publish_survey(community: &Community<'_>, scope: &Value) -> String {
     let questions = [json!({ "text": "先办哪件？", "options": ["电梯", "停车"] })];
     let list = community.draft(
-        &json!({ "purpose": "opinion", "title": "问问", "questions": questions, "extent": extent }),
+        &json!({ "purpose": "opinion", "title": "问问", "questions": questions, "extent": scope }),
     );
     community.step(&list, "publish").ok(200);
     list

@@ -793,15 +793,15 @@ fn an_expired_sms_signature_is_detected_when_a_poll_is_announced() {
     );
     wait_for("the chair's task", || list_tasks(&poll.chair).contains(&"sms_signature".to_owned()));
 
-    let next_road =
+    let next_timeline =
         poll.chair.get(&format!("{polls}/{}/road", create(&poll.chair, "第二次业主大会"))).ok(200);
     assert!(
-        next_road["warnings"]
+        next_timeline["warnings"]
             .as_array()
             .unwrap()
             .iter()
             .any(|warning| warning["code"] == "sms_signature"),
-        "{next_road}"
+        "{next_timeline}"
     );
 
     for command in [&["--lang", "zh", "doctor"][..], &["--lang", "zh", "doctor", "--online"]] {

@@ -157,8 +157,8 @@ fn a_step_appears_in_the_task_list_only_when_it_is_available(server: &Server) {
         )
     );
 
-    let road = stage.chair.get(&format!("{}/road", stage.poll)).ok(200);
-    let planned = road["plan"]
+    let timeline = stage.chair.get(&format!("{}/road", stage.poll)).ok(200);
+    let planned = timeline["plan"]
         .as_array()
         .unwrap()
         .iter()
@@ -505,10 +505,10 @@ fn a_vote_that_never_began_can_only_be_cancelled(server: &Server) {
     // Owners and staff see the poll lapse at the same time.
     poll.wait(server, 660);
     assert_eq!(read_marks(), [true; 3]);
-    let road = poll.chair.get(&format!("{}/road", poll.path)).ok(200);
-    assert_eq!((&road["plan"], &road["warnings"]), (&json!([]), &json!([])));
+    let timeline = poll.chair.get(&format!("{}/road", poll.path)).ok(200);
+    assert_eq!((&timeline["plan"], &timeline["warnings"]), (&json!([]), &json!([])));
     assert_eq!(
-        road["next"]["blockers"]
+        timeline["next"]["blockers"]
             .as_array()
             .unwrap()
             .iter()
@@ -538,8 +538,8 @@ fn the_undelivered_count_is_consistent_across_views_until_the_tally(server: &Ser
     let read_counts = |chair: &Person<'_>| {
         let page =
             chair.get(&format!("{path}/slips/deliveries/list?state=open&count=true")).ok(200);
-        let road = chair.get(&format!("{path}/road")).ok(200);
-        let warning = road["warnings"]
+        let timeline = chair.get(&format!("{path}/road")).ok(200);
+        let warning = timeline["warnings"]
             .as_array()
             .unwrap()
             .iter()

@@ -721,8 +721,8 @@ fn a_poll_without_a_quorum_is_counted_once_by_two_resumed_instances(server: &Ser
     });
     server.post(&open.path("objections"), &denial).ok(201);
     open.step("publish-result").problem(409, "objections_unanswered");
-    let road = open.poll.chair.get(&format!("{}/road", open.poll.path)).ok(200);
-    assert_eq!(road["next"]["blockers"][0]["can_be_set_aside"], true, "{road}");
+    let timeline = open.poll.chair.get(&format!("{}/road", open.poll.path)).ok(200);
+    assert_eq!(timeline["next"]["blockers"][0]["can_be_set_aside"], true, "{timeline}");
 
     let reason = "三天期限今天到";
     open.poll.step("publish-result-before-answers", &json!({ "reason": reason }));
@@ -759,11 +759,11 @@ fn a_poll_without_a_quorum_is_counted_once_by_two_resumed_instances(server: &Ser
         server.get(&format!("/api/v1/public/polls/{}", open.poll.poll)).ok(200)["decided_nothing"],
         true
     );
-    let road = chair.get(&format!("{path}/road")).ok(200);
+    let timeline = chair.get(&format!("{path}/road")).ok(200);
     assert!(
-        road["can_repeat"] == true
-            && road["plan"].as_array().unwrap().iter().all(|stage| stage["state"] != "filed"),
-        "{road}"
+        timeline["can_repeat"] == true
+            && timeline["plan"].as_array().unwrap().iter().all(|stage| stage["state"] != "filed"),
+        "{timeline}"
     );
 
     let again = chair.request("POST", &format!("{path}/begin-again")).send().ok(201);
@@ -771,8 +771,8 @@ fn a_poll_without_a_quorum_is_counted_once_by_two_resumed_instances(server: &Ser
         (&again["items"], &again["decided_nothing"]),
         (&chair.get(path).ok(200)["items"], &Value::Null)
     );
-    let road = chair.get(&format!("{path}/road")).ok(200);
-    assert_eq!((&road["can_repeat"], &road["repeated_by"]), (&Value::Null, &again["id"]));
+    let timeline = chair.get(&format!("{path}/road")).ok(200);
+    assert_eq!((&timeline["can_repeat"], &timeline["repeated_by"]), (&Value::Null, &again["id"]));
 
     // The new notice asks owners to vote again, and does not describe the added item as undecided.
     let new_path = path.replace(&open.poll.poll, again["id"].as_str().unwrap());
@@ -781,15 +781,15 @@ fn a_poll_without_a_quorum_is_counted_once_by_two_resumed_instances(server: &Ser
     let draft = json!({ "title": again["title"], "items": items });
     chair.put(&new_path, &chair.get(&new_path).etag(), &draft).ok(200);
 
-    let read_road = || chair.get(&format!("{new_path}/road")).ok(200);
+    let read_timeline = || chair.get(&format!("{new_path}/road")).ok(200);
     step(
         chair,
         &new_path,
         "publish-roll",
-        &json!({ "roll_version": read_road()["next"]["roll_version"] }),
+        &json!({ "roll_version": read_timeline()["next"]["roll_version"] }),
     )
     .ok(200);
-    let mut voting = read_road()["proposed_voting"].take();
+    let mut voting = read_timeline()["proposed_voting"].take();
     voting["override_reason"] = json!("街道同意");
     step(chair, &new_path, "announce", &voting).ok(200);
 

@@ -132,21 +132,21 @@ fn a_late_photo_of_the_notice_does_not_have_to_shorten_the_voting_period(server:
 
     // An overlong extension is rejected with the latest allowed end. Extending does not change the
     // opening time.
-    let road = |poll: &Announced<'_>| -> Value {
+    let timeline = |poll: &Announced<'_>| -> Value {
         let stops = poll.chair.get(&format!("{}/road", poll.path)).ok(200)["stops"]
             .as_array()
             .unwrap()
             .clone();
         stops.into_iter().find(|stop| stop["state"] == "open").unwrap()["reached_at"].clone()
     };
-    let opened = road(&poll);
+    let opened = timeline(&poll);
     let refused = try_step(&poll, "extend", &json!({ "until": later(poll.waited, 300) }))
         .problem(422, "extension_too_long");
     assert_eq!(time(refused["latest"].as_str().unwrap()), time(&latest), "{refused}");
 
     poll.wait(server, DAY);
     try_step(&poll, "extend", &json!({ "until": refused["latest"] })).ok(200);
-    assert_eq!(road(&poll), opened);
+    assert_eq!(timeline(&poll), opened);
     let periods = poll.chair.get(&poll.path).ok(200)["periods"].clone();
     let window =
         periods.as_array().unwrap().iter().find(|own| own["period"] == "vote_window").unwrap();
@@ -255,12 +255,12 @@ fn voting_can_open_without_a_reason_once_a_delayed_notice_period_has_ended(serve
 
     poll.wait(server, DAY);
     let task = read_task(&poll);
-    let road = poll.chair.get(&format!("{}/road", poll.path)).ok(200);
+    let timeline = poll.chair.get(&format!("{}/road", poll.path)).ok(200);
     assert_eq!(
-        (&task["step"], &task["days_left"], &road["next"]["blockers"]),
+        (&task["step"], &task["days_left"], &timeline["next"]["blockers"]),
         (&json!("open"), &json!(0), &json!([]))
     );
-    assert!(!road["warnings"].to_string().contains("periods_overlap"), "{road}");
+    assert!(!timeline["warnings"].to_string().contains("periods_overlap"), "{timeline}");
     let shown = poll.step("open", &json!({}));
     assert_eq!((&shown["state"], &shown["overrides"]), (&json!("open"), &json!([])));
     let (_, draft) = begun(&poll.chair, &poll.path, &json!({ "kind": "voting_opens" }));

@@ -10,7 +10,7 @@ pub(crate) mod course;
 pub(crate) mod damage;
 mod disclosure;
 mod eligibility;
-pub(crate) mod extent;
+pub(crate) mod scope;
 pub(crate) mod extracts;
 pub(crate) mod filing;
 pub(crate) mod holidays;

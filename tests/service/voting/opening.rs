@@ -489,8 +489,8 @@ fn a_poll_does_not_open_without_proof_that_its_notice_was_posted(server: &Server
             .collect()
     };
     assert_eq!(blockers(&poll), ["trustees_missing", "too_early", "notice_not_posted"]);
-    let road = poll.chair.get(&format!("{}/road", poll.path)).ok(200);
-    assert!(road["next"]["blockers"][0].to_string().contains("还没有指定"), "{road}");
+    let timeline = poll.chair.get(&format!("{}/road", poll.path)).ok(200);
+    assert!(timeline["next"]["blockers"][0].to_string().contains("还没有指定"), "{timeline}");
 
     make_key(server, &poll);
     let opening = format!("{}/opening", poll.path);

@@ -10,7 +10,7 @@ use crate::voting::notices::{begun, encoded, filled, request_freeze, seen};
 use crate::voting::opening::{Announced, BOARDS, TRUSTEES};
 use crate::voting::polls::{DAY, ROLL, Stage, election, matter, rfc3339, time};
 
-fn read_road(chair: &Person<'_>, poll: &str) -> Value {
+fn read_timeline(chair: &Person<'_>, poll: &str) -> Value {
     chair.get(&format!("{poll}/road")).ok(200)
 }
 
@@ -49,14 +49,14 @@ fn proposed_dates_allow_for_late_posting_and_the_earliest_dates_get_a_warning(se
     let mut stage = Stage::new(server, &[matter("是否通过《业主大会议事规则》")]);
     server.wait_until(12);
     stage.wait_until(0);
-    let road = |stage: &Stage<'_>| read_road(&stage.chair, &stage.poll);
-    assert_eq!(list_warnings(&road(&stage)), ["text_missing"]);
+    let timeline = |stage: &Stage<'_>| read_timeline(&stage.chair, &stage.poll);
+    assert_eq!(list_warnings(&timeline(&stage)), ["text_missing"]);
 
     stage.publishes(ROLL);
     post(&stage.chair, &freeze(&stage.chair, &stage.poll, "roll"), &BOARDS);
     stage.wait_for("roll");
 
-    let now = road(&stage);
+    let now = timeline(&stage);
     let preview = |days: &Value| {
         stage
             .step(
@@ -73,20 +73,20 @@ fn proposed_dates_allow_for_late_posting_and_the_earliest_dates_get_a_warning(se
 
     stage.step("announce", &now["proposed_voting"]).ok(200);
     assert_eq!(
-        list_warnings(&road(&stage)),
+        list_warnings(&timeline(&stage)),
         ["notice_unwritten meeting", "notice_unwritten counting"]
     );
     post(&stage.chair, &freeze(&stage.chair, &stage.poll, "counting"), &BOARDS);
     let notice = freeze(&stage.chair, &stage.poll, "meeting");
     stage.wait_until(stage.now() + 2 * DAY);
-    assert_eq!(list_warnings(&road(&stage)), ["notice_unposted meeting"]);
+    assert_eq!(list_warnings(&timeline(&stage)), ["notice_unposted meeting"]);
     assert_eq!(
         [stage.period("roll"), stage.period("notice")].map(|period| period["lacks_photos"] == true),
         [false, true]
     );
 
     post(&stage.chair, &notice, &BOARDS);
-    assert_eq!(list_warnings(&road(&stage)), [""; 0]);
+    assert_eq!(list_warnings(&timeline(&stage)), [""; 0]);
     assert_eq!(stage.period("notice")["lacks_photos"], false);
     assert!(
         time(stage.period("notice")["ends"].as_str().unwrap())
@@ -116,12 +116,12 @@ fn the_first_task_warns_if_the_preparation_deadline_will_be_missed(server: &Serv
 
 fn warnings_about_a_missed_notice_and_an_overlap_remain_until_filing(server: &Server) {
     let mut stage = Stage::new(server, &[matter("换物业")]);
-    let road = |stage: &Stage<'_>| read_road(&stage.chair, &stage.poll);
+    let timeline = |stage: &Stage<'_>| read_timeline(&stage.chair, &stage.poll);
     stage.publishes(ROLL);
     post(&stage.chair, &freeze(&stage.chair, &stage.poll, "roll"), &BOARDS[..1]);
-    let planned = find_stage(&road(&stage), "open");
+    let planned = find_stage(&timeline(&stage), "open");
     stage.wait_until(stage.now() + 13 * DAY);
-    assert!(find_stage(&road(&stage), "open")["from"].as_str() > planned["from"].as_str());
+    assert!(find_stage(&timeline(&stage), "open")["from"].as_str() > planned["from"].as_str());
 
     let next = stage.next_step();
     stage.step("announce", &json!({ "opens": next["opens"], "closes": next["closes"] })).ok(200);
@@ -129,7 +129,7 @@ fn warnings_about_a_missed_notice_and_an_overlap_remain_until_filing(server: &Se
     let notice = freeze(&stage.chair, &stage.poll, "meeting");
     stage.wait_until(stage.now() + 4 * DAY);
     assert_eq!(
-        list_warnings(&road(&stage)),
+        list_warnings(&timeline(&stage)),
         ["notice_unposted roll !", "notice_unposted meeting !"]
     );
 
@@ -151,7 +151,7 @@ fn warnings_about_a_missed_notice_and_an_overlap_remain_until_filing(server: &Se
         let [community_page, public] = [community, &format!("polls/{poll}")]
             .map(|path| server.get(&format!("/api/v1/public/{path}")).ok(200));
         let marks =
-            [&road(stage), &community_page["polls"][0], &public].map(|view| view["start_delayed"] == true);
+            [&timeline(stage), &community_page["polls"][0], &public].map(|view| view["start_delayed"] == true);
         (texts.map(|text| text.to_string().contains("没有按时贴好")), marks)
     };
 
@@ -161,7 +161,7 @@ fn warnings_about_a_missed_notice_and_an_overlap_remain_until_filing(server: &Se
     stage.step("open", &json!({ "override_reasons": { "notice": "照片晚了" } })).ok(200);
     assert_eq!(read_marks(&stage, "name_trustees"), ([false; 2], [false; 3]));
 
-    let late = road(&stage);
+    let late = timeline(&stage);
     assert_eq!(list_warnings(&late), ["notice_unposted roll !", "periods_overlap meeting !"]);
     let tasks =
         stage.chair.get("/api/v1/work").ok(200)["communities"][0]["polls"][0]["tasks"].to_string();
@@ -199,7 +199,7 @@ fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
     let chair = &poll.chair;
     let path = poll.path();
 
-    assert_eq!(list_warnings(&read_road(chair, &path)), [""; 0]);
+    assert_eq!(list_warnings(&read_timeline(chair, &path)), [""; 0]);
     poll.step("publish-roll", &json!({ "roll_version": version })).ok(200);
     poll.step("open-nomination", &json!({ "override_reason": "街道同意" })).ok(200);
 
@@ -215,7 +215,7 @@ fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
     let (notice, mut draft) = begun(chair, &path, &json!({ "kind": "call_for_candidates" }));
     assert_eq!(
         draft["window"]["until"],
-        find_stage(&read_road(chair, &path), "nominating")["until"]
+        find_stage(&read_timeline(chair, &path), "nominating")["until"]
     );
 
     // The posted deadline takes precedence. Midnight in Beijing is 16:00 UTC on the day just
@@ -238,7 +238,7 @@ fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
         "notice_unwritten group_formed !",
         "namesakes",
     ];
-    assert_eq!(list_warnings(&read_road(chair, &path)), expected);
+    assert_eq!(list_warnings(&read_timeline(chair, &path)), expected);
 
     let numbers: Vec<Value> =
         chair.get(&format!("{path}/candidates")).ok(200)["groups"][0]["members"]
@@ -259,7 +259,7 @@ fn nominations_have_a_deadline_and_namesakes_are_pointed_out(server: &Server) {
         chair
             .post(&format!("{path}/trustees"), &json!({ "members": trustees, "threshold": 2 }))
             .ok(201);
-        list_warnings(&read_road(chair, &path)).contains(&"candidate_trustee".to_owned())
+        list_warnings(&read_timeline(chair, &path)).contains(&"candidate_trustee".to_owned())
     };
     assert_eq!(
         [warns_of(["街道小马", "张 三", "老刘"]), warns_of(["街道小马", "张三丰", "老刘"])],
@@ -271,7 +271,7 @@ fn the_chair_is_warned_about_too_few_trustees_and_draft_notices_are_prefilled(se
     let poll = Announced::new(server);
     let chair = &poll.chair;
     let path = poll.path.as_str();
-    let blockers = read_road(chair, path)["next"]["blockers"].clone();
+    let blockers = read_timeline(chair, path)["next"]["blockers"].clone();
     assert_eq!(
         [&blockers[0]["code"], &blockers[1]["code"]],
         ["trustees_missing", "voters_not_frozen"]
@@ -279,7 +279,7 @@ fn the_chair_is_warned_about_too_few_trustees_and_draft_notices_are_prefilled(se
 
     let warned_of = |trustees: Value| {
         chair.post(&format!("{path}/trustees"), &trustees).ok(201);
-        list_warnings(&read_road(chair, path)).into_iter().find(|code| code.ends_with("trustee"))
+        list_warnings(&read_timeline(chair, path)).into_iter().find(|code| code.ends_with("trustee"))
     };
     assert_eq!(warned_of(json!({ "singles": TRUSTEES[..1] })).as_deref(), Some("single_trustee"));
     assert_eq!(warned_of(json!({ "singles": TRUSTEES[..2] })).as_deref(), Some("no_spare_trustee"));
@@ -317,11 +317,11 @@ fn the_first_call_for_candidates_ends_with_the_roll_display_and_a_second_gets_a_
 
     stage.wait_for("roll");
     stage.step("open-nomination", &json!({})).ok(200);
-    let road = read_road(&stage.chair, &stage.poll);
-    assert_eq!(list_warnings(&road), [""; 0]);
+    let timeline = read_timeline(&stage.chair, &stage.poll);
+    assert_eq!(list_warnings(&timeline), [""; 0]);
     assert_eq!(
-        find_stage(&road, "candidates_published")["from"],
-        find_stage(&road, "nominating")["from"]
+        find_stage(&timeline, "candidates_published")["from"],
+        find_stage(&timeline, "nominating")["from"]
     );
 
     freeze(&stage.chair, &stage.poll, "call_for_candidates");
@@ -343,5 +343,5 @@ fn leftover_hint_text_causes_a_warning() {
     let mut item = matter("是否通过《业主大会议事规则》");
     item["text"] = "【本文按范本起草，不是法律意见。\n第一条".into();
     let stage = Stage::new(&server, &[item]);
-    assert_eq!(list_warnings(&read_road(&stage.chair, &stage.poll)), ["text_unadapted"]);
+    assert_eq!(list_warnings(&read_timeline(&stage.chair, &stage.poll)), ["text_unadapted"]);
 }

@@ -308,8 +308,8 @@ fn a_poll_advances_from_draft_to_announcement(server: &Server) {
     let own_nomination = format!("/api/v1/public/polls/{}/nominations/own", stage.id);
     server.request("POST", &own_nomination).json(&form()).send().problem(401, "owner_pass_ended");
 
-    let road = stage.chair.get(&format!("{}/road", stage.poll)).ok(200);
-    let states: Vec<&str> = road["stops"]
+    let timeline = stage.chair.get(&format!("{}/road", stage.poll)).ok(200);
+    let states: Vec<&str> = timeline["stops"]
         .as_array()
         .unwrap()
         .iter()
@@ -604,15 +604,15 @@ fn a_cancelled_poll_shows_its_reason_and_has_no_next_step(server: &Server) {
     stage.step("cancel", &json!({ "reason": "再一次" })).problem(409, "wrong_state");
     stage.step("go-back", &json!({ "to": "draft", "reason": "再来" })).problem(409, "wrong_state");
 
-    let road = stage.chair.get(&format!("{}/road", stage.poll)).ok(200);
-    let states: Vec<&str> = road["stops"]
+    let timeline = stage.chair.get(&format!("{}/road", stage.poll)).ok(200);
+    let states: Vec<&str> = timeline["stops"]
         .as_array()
         .unwrap()
         .iter()
         .map(|stop| stop["state"].as_str().unwrap())
         .collect();
     assert_eq!(
-        (states, &road["next"]),
+        (states, &timeline["next"]),
         (vec!["draft", "roll_published", "cancelled"], &Value::Null)
     );
     stage.objects("roll", "王小明").problem(409, "objections_over");
@@ -780,13 +780,13 @@ fn staff_with_a_conflict_of_interest_cannot_handle_votes(server: &Server) {
 
 fn candidates_cannot_handle_votes(server: &Server) {
     let election = Election::nominating(server);
-    let road = || election.chair.get(&format!("{}/road", election.path())).ok(200)["next"].clone();
+    let timeline = || election.chair.get(&format!("{}/road", election.path())).ok(200)["next"].clone();
     assert_eq!(
-        (road()["action"].as_str(), blocker_codes(&road()).as_slice()),
+        (timeline()["action"].as_str(), blocker_codes(&timeline()).as_slice()),
         (Some("publish_candidates"), ["no_candidates"].as_slice())
     );
     let nominee = election.nominate("103", &form());
-    assert_eq!(blocker_codes(&road()), ["nominations_undecided", "no_candidates"]);
+    assert_eq!(blocker_codes(&timeline()), ["nominations_undecided", "no_candidates"]);
 
     // A nominee who is later invited as a teller is recognised by their phone number.
     let link = election.chair.invite(&election.community, "teller");
@@ -804,7 +804,7 @@ fn candidates_cannot_handle_votes(server: &Server) {
     let office = format!("{}/staff/{account}/roles/teller", election.path());
     election.chair.request("PUT", &office).send().problem(422, "candidate_serves");
     election.accept(&nominee);
-    assert_eq!(road()["ready"], true);
+    assert_eq!(timeline()["ready"], true);
 }
 
 stories!(

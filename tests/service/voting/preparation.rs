@@ -100,8 +100,8 @@ fn changing_the_seat_count_causes_a_warning_until_the_call_for_candidates_is_cor
         request_freeze(chair, &notice, "\"2\"").ok(200)
     };
     let find_warning = || {
-        let road = chair.get(&format!("{path}/road")).ok(200);
-        road["warnings"]
+        let timeline = chair.get(&format!("{path}/road")).ok(200);
+        timeline["warnings"]
             .as_array()
             .unwrap()
             .iter()

@@ -21,8 +21,8 @@ fn poll_body(paper_only: bool) -> Value {
 }
 
 fn announce_and_freeze<'s>(server: &'s Server, poll: &mut Announced<'s>) {
-    let road = poll.chair.get(&format!("{}/road", poll.path)).ok(200);
-    poll.step("publish-roll", &json!({ "roll_version": road["next"]["roll_version"] }));
+    let timeline = poll.chair.get(&format!("{}/road", poll.path)).ok(200);
+    poll.step("publish-roll", &json!({ "roll_version": timeline["next"]["roll_version"] }));
 
     poll.wait(server, 13 * DAY);
     let dates = json!({ "opens": later(poll.waited, 21), "closes": later(poll.waited, 31) });

@@ -217,7 +217,7 @@ fn to_task_views(tasks: Vec<Backlog>) -> Vec<Task> {
 impl From<PollBacklogs> for PollWork {
     fn from(counted: PollBacklogs) -> Self {
         let PollBacklogs { poll, until, opening_blockers: blockers, tasks, .. } = counted;
-        let title = poll.title_with_extent();
+        let title = poll.title_with_scope();
         let state = poll.phase();
         let until = until.map(to_rfc3339);
         let blockers = blockers

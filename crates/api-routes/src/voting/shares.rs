@@ -79,7 +79,7 @@ fn list_public_shares(
         let (poll, community) = polls::load_public(ctx, &path.poll)?;
         let table = shares::find_public_table(ctx, &poll)?.ok_or(Error::NotFound)?;
         if let Some(unit) = &unit {
-            polls::check_in_extent(ctx, &poll, unit)?;
+            polls::check_in_scope(ctx, &poll, unit)?;
         }
 
         let unit =

@@ -9,7 +9,8 @@ use yepiao_election::package;
 /// A whole building, or one of its stairwells.
 #[derive(Serialize, Deserialize, ToSchema)]
 #[serde(deny_unknown_fields)]
-pub struct ExtentPart {
+#[schema(as = ExtentPart)]
+pub struct ScopePart {
     /// The building, as written in the owner roll.
     #[schema(min_length = 1, example = "3")]
     building: String,
@@ -19,14 +20,14 @@ pub struct ExtentPart {
     stair: Option<String>,
 }
 
-impl From<&package::Part> for ExtentPart {
+impl From<&package::Part> for ScopePart {
     fn from(part: &package::Part) -> Self {
         Self { building: part.building.clone(), stair: part.stair.clone() }
     }
 }
 
-impl From<ExtentPart> for package::Part {
-    fn from(ExtentPart { building, stair }: ExtentPart) -> Self {
+impl From<ScopePart> for package::Part {
+    fn from(ScopePart { building, stair }: ScopePart) -> Self {
         Self { building, stair }
     }
 }

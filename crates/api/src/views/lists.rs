@@ -15,7 +15,7 @@ use yepiao_flows::{Context, Error, Result};
 
 use crate::to_rfc3339;
 use crate::views::PeopleAndArea;
-use crate::views::agenda::{Annex, ExtentPart, convert_all};
+use crate::views::agenda::{Annex, ScopePart, convert_all};
 use crate::views::polls::BilingualText;
 use crate::views::receipts::ListSignedEnd;
 use crate::views::take_downs::TakeDownMark;
@@ -281,7 +281,8 @@ pub struct ListView {
     /// to them by number, from 1. Empty for other consultations.
     paragraphs: Vec<String>,
     /// The buildings and stairwells whose owners are asked. Empty for the whole community.
-    extent: Vec<ExtentPart>,
+    #[serde(rename = "extent")]
+    scope: Vec<ScopePart>,
     annexes: Vec<Annex>,
     questions: Vec<ListQuestion>,
     /// The legal category of a recorded vote's proposal.
@@ -395,7 +396,7 @@ impl ListView {
                 .filter(|_| row.purpose == Purpose::Comments)
                 .map(str::to_owned)
                 .collect(),
-            extent: convert_all(&content.extent),
+            scope: convert_all(&content.scope),
             annexes: convert_all(&content.annexes),
             questions: convert_all(content.questions.clone()),
             subject: content.subject,

@@ -48,7 +48,8 @@ pub struct Content {
     pub title: String,
     pub text: String,
     /// The scope, or empty for the whole community.
-    pub extent: Vec<Part>,
+    #[serde(rename = "extent")]
+    pub scope: Vec<Part>,
     pub annexes: Vec<Annex>,
     pub questions: Vec<Question>,
     /// The legal subject of a recorded vote. Other consultations have none.

@@ -13,7 +13,7 @@ pub fn write_result(
     totals: &Totals,
     disclosure: Option<&Disclosure>,
 ) -> (String, String) {
-    let Content { subject, extent, title, questions, .. } = content;
-    let topic = Topic { purpose, subject: *subject, extent, title, questions };
+    let Content { subject, scope, title, questions, .. } = content;
+    let topic = Topic { purpose, subject: *subject, scope, title, questions };
     result::write_result(&topic, totals, disclosure)
 }

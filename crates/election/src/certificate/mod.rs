@@ -47,7 +47,7 @@ use crate::json::{JsonFault, shape_fault};
 use crate::jws::{self, JwsFault, Purpose};
 use crate::log::opening::Opening;
 use crate::log::replay::History;
-use crate::outcome::{Language, extent_sentence};
+use crate::outcome::{Language, scope_sentence};
 use crate::package::{Agenda, extent_label};
 use crate::paper::Sheet;
 use crate::parameters::Election;
@@ -244,7 +244,7 @@ impl Decision {
     /// Repeats a limited scope in each item, because its sentences may be quoted on their own.
     fn with_scope_sentences(mut self) -> Self {
         if !self.extent.is_empty() {
-            let describe = |language| extent_sentence(language, &extent_label(&self.extent));
+            let describe = |language| scope_sentence(language, &extent_label(&self.extent));
             let sentence =
                 Sentence { zh: describe(Language::Chinese), en: describe(Language::English) };
             for item in &mut self.items {

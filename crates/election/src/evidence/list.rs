@@ -51,7 +51,8 @@ pub struct Opening {
     pub list: String,
     pub purpose: Purpose,
     pub subject: Option<Subject>,
-    pub extent: Vec<Part>,
+    #[serde(rename = "extent")]
+    pub scope: Vec<Part>,
     pub questions: Vec<QuestionShape>,
     pub opens_at: i64,
     pub closes_at: i64,

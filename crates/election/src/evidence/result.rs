@@ -15,7 +15,7 @@ use crate::weight::{SquareMetres, Weight};
 pub struct Topic<'t> {
     pub purpose: Purpose,
     pub subject: Option<Subject>,
-    pub extent: &'t [Part],
+    pub scope: &'t [Part],
     pub title: &'t str,
     pub questions: &'t [Question],
 }
@@ -33,13 +33,13 @@ pub fn write_result(
         Purpose::Petition => "联名",
         Purpose::SignedVote => "记名表决",
     };
-    let extent =
-        if topic.extent.is_empty() { "全小区".to_owned() } else { shorten_label(topic.extent) };
+    let scope =
+        if topic.scope.is_empty() { "全小区".to_owned() } else { shorten_label(topic.scope) };
     let entitled = format_chinese(totals.entitled);
     let answered = format_chinese(totals.answered);
     let silent = format_chinese(totals.silent);
     let mut lines = vec![format!(
-        "这次{name}已经结束。{extent}共有业主 {entitled}；答复的 {answered}；没有答复的 {silent}。"
+        "这次{name}已经结束。{scope}共有业主 {entitled}；答复的 {answered}；没有答复的 {silent}。"
     )];
 
     for (question, sums) in topic.questions.iter().zip(&totals.questions) {

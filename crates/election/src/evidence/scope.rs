@@ -7,18 +7,18 @@ use crate::package::{Part, extent_label};
 const MAX_NAMED: usize = 3;
 
 /// Returns a label such as `3栋、5栋2单元`. A long list is cut to its first few parts and a total.
-pub fn shorten_label(extent: &[Part]) -> String {
-    match extent.get(..MAX_NAMED).filter(|named| named.len() < extent.len()) {
-        Some(named) => format!("{}等 {} 处", extent_label(named), extent.len()),
-        None => extent_label(extent),
+pub fn shorten_label(scope: &[Part]) -> String {
+    match scope.get(..MAX_NAMED).filter(|named| named.len() < scope.len()) {
+        Some(named) => format!("{}等 {} 处", extent_label(named), scope.len()),
+        None => extent_label(scope),
     }
 }
 
 /// Appends the scope to a title if it is limited, as in `屋顶维修（限3栋业主）`.
-pub fn add_to_title(title: &str, extent: &[Part]) -> String {
-    if extent.is_empty() {
+pub fn add_to_title(title: &str, scope: &[Part]) -> String {
+    if scope.is_empty() {
         title.to_owned()
     } else {
-        format!("{title}（限{}业主）", shorten_label(extent))
+        format!("{title}（限{}业主）", shorten_label(scope))
     }
 }

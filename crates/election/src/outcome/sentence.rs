@@ -405,12 +405,12 @@ fn choice_sentence(
     }
 }
 
-/// States that only the part of the community labelled `extent` voted.
-pub(crate) fn extent_sentence(language: Language, extent: &str) -> String {
+/// States that only the part of the community labelled `scope` voted.
+pub(crate) fn scope_sentence(language: Language, scope: &str) -> String {
     match language {
-        Chinese => format!("表决范围：{extent}。以下的“全体”指这个范围内的业主。"),
+        Chinese => format!("表决范围：{scope}。以下的“全体”指这个范围内的业主。"),
         English => {
-            format!("Extent of the vote: {extent}. All totals below are those of its owners.")
+            format!("Extent of the vote: {scope}. All totals below are those of its owners.")
         }
     }
 }

@@ -4,7 +4,7 @@
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
 
-use super::extent::{Part, extent_covers};
+use super::scope::{Part, extent_covers};
 use super::item::{Candidate, CommitteeItem, Item, MatterItem};
 use super::offer::{Annex, ChoiceItem};
 use super::{AgendaFault, MAX_BYTES, Package, PackageProblem, candidates_digest, check};

@@ -14,7 +14,7 @@ mod agenda;
 pub mod ask;
 mod check;
 mod check_additions;
-mod extent;
+mod scope;
 mod item;
 mod offer;
 mod problem;
@@ -29,7 +29,7 @@ pub use agenda::{Agenda, AgendaItem, AgendaMatter};
 #[doc(hidden)]
 pub use check::PackageProblem as Problem;
 pub use check::{PackageFault, PackageProblem};
-pub use extent::{Part, extent_covers, extent_label, may_have_extent};
+pub use scope::{Part, extent_covers, extent_label, may_have_extent};
 pub use item::{Candidate, CommitteeItem, CommitteeVote, Item, MatterItem, Scope};
 pub use offer::{Annex, ChoiceItem, Offer};
 pub use problem::{AgendaFault, AgendaProblem};

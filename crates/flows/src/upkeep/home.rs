@@ -127,7 +127,7 @@ fn list_polls(ctx: &mut Context<'_>, community: &CommunityId, units: &[HomeUnit]
     polls.retain(|poll| {
         (Phase::RollPublished..=Phase::Open).contains(&poll.phase())
             && !poll.has_lapsed(ctx.now)
-            && units.iter().any(|unit| extent_covers(&poll.extent, &unit.address))
+            && units.iter().any(|unit| extent_covers(&poll.scope, &unit.address))
     });
     Ok(polls.into_iter().map(|poll| poll.row.id).collect())
 }
@@ -139,7 +139,7 @@ fn load_named_lists(
     units: &[HomeUnit],
 ) -> Result<Vec<HomeList>> {
     let is_covered = |list: &NamedList| {
-        units.iter().any(|unit| extent_covers(&list.content.extent, &unit.address))
+        units.iter().any(|unit| extent_covers(&list.content.scope, &unit.address))
     };
     let (running, ended): (Vec<_>, Vec<_>) = lists::list_public(ctx, community)?
         .into_iter()

@@ -228,7 +228,7 @@ fn load_polls(ctx: &mut Context<'_>, communities: &[&CommunityId]) -> Result<Vec
         let mut poll = Poll::from_row(row)?;
         poll.origin.petition_id = petitions.remove(&poll.row.id).flatten();
         if let Some(agenda) = agendas.remove(&poll.row.id).into_iter().flatten().next() {
-            poll.extent = column::from_json("poll_agendas.extent", &agenda.extent)?;
+            poll.scope = column::from_json("poll_agendas.extent", &agenda.extent)?;
             poll.follows = agenda.follows;
         }
         polls.push(poll);
@@ -411,7 +411,7 @@ fn to_poll_overview(poll: &Poll, turnouts: &[TurnoutRow]) -> Result<PollOverview
 
     Ok(PollOverview {
         id: poll.row.id.clone(),
-        title: poll.title_with_extent(),
+        title: poll.title_with_scope(),
         phase: poll.phase(),
         stages: tasks::count_stages(poll),
         has_decided_nothing: poll.has_decided_nothing(),

@@ -70,7 +70,7 @@ pub fn load_handover(
         roll: compare_rolls(ctx, access, last)?,
         rules: community_rules::load_starting_rules(ctx, &community, Some(&last.row.rules))?,
         notice_places: notices::find_latest_places(ctx, last)?
-            .filter(|_| last.extent.is_empty())
+            .filter(|_| last.scope.is_empty())
             .unwrap_or_default(),
         staff: list_returning_staff(ctx, access, last)?,
         trustees: polls::find_in_lineage(ctx, last, find_trustees)?,

@@ -179,7 +179,7 @@ pub(super) fn begin(
         meaning: PollMeaning { title_number, items: meanings, ..last.meaning },
         text: last.row.text.clone(),
         items,
-        extent: last.extent.clone(),
+        scope: last.scope.clone(),
         annexes: last.annexes.clone(),
         petition: None,
     };

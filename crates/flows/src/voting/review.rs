@@ -91,7 +91,7 @@ pub fn review(
         concerns.extend(find_officer_concern(ctx, poll)?);
     }
 
-    concerns.extend(find_extent_concern(ctx, poll)?);
+    concerns.extend(find_scope_concern(ctx, poll)?);
     concerns.extend(find_namesake_concern(ctx, poll)?);
     concerns.extend(find_law_concerns(poll));
     concerns.extend(find_place_concern(ctx, poll)?);
@@ -138,7 +138,7 @@ fn find_delivery_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Co
 
 /// Warns before the roll is published, and again before the announcement, if the scope is too small
 /// to keep choices secret.
-fn find_extent_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
+fn find_scope_concern(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Concern>> {
     if poll.phase() >= Phase::Announced {
         return Ok(None);
     }
@@ -170,7 +170,7 @@ pub(crate) fn count_unanswered_namesakes(ctx: &mut Context<'_>, poll: &Poll) -> 
     if erasure::is_erased(ctx.conn, &version)? {
         return Ok(0);
     }
-    Ok(namesakes::summarize(ctx, &poll.row.community_id, &version, &poll.extent)?.unanswered.len())
+    Ok(namesakes::summarize(ctx, &poll.row.community_id, &version, &poll.scope)?.unanswered.len())
 }
 
 /// Warns before the roll, the announcement and the result are published if the community's local

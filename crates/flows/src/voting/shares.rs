@@ -119,11 +119,11 @@ pub fn find_table(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Arc<Share
     expiry::check_not_erased(ctx, &version)?;
 
     let cache = ctx.cache;
-    let cache_key = format!("{version} {:?} {costs:?}", poll.extent);
+    let cache_key = format!("{version} {:?} {costs:?}", poll.scope);
     let build = || -> Result<ShareTable> {
         let _slot = ROLL_LOADS.wait();
         Ok(ShareTable::new(
-            &rolls::load_part(ctx, &poll.row.community_id, &version, &poll.extent)?,
+            &rolls::load_part(ctx, &poll.row.community_id, &version, &poll.scope)?,
             costs.clone(),
         ))
     };
@@ -174,7 +174,7 @@ pub fn list_approved_costs(
         for item in 0..poll.items.len() {
             carried.extend(
                 find_approved_cost(ctx, poll, item)?
-                    .map(|cost| (poll.row.id.clone(), poll.title_with_extent(), cost)),
+                    .map(|cost| (poll.row.id.clone(), poll.title_with_scope(), cost)),
             );
         }
     }
@@ -235,10 +235,10 @@ pub(crate) fn split_any_final_sum(
     let costs = vec![Cost { amount, ..cost }];
 
     let cache = ctx.cache;
-    let cache_key = format!("final {version} {:?} {costs:?}", poll.extent);
+    let cache_key = format!("final {version} {:?} {costs:?}", poll.scope);
     cache.get_or_load(&cache_key, || {
         let _slot = ROLL_LOADS.wait();
-        let roll = rolls::load_part(ctx, &poll.row.community_id, version, &poll.extent)?;
+        let roll = rolls::load_part(ctx, &poll.row.community_id, version, &poll.scope)?;
         Ok(ShareTable { is_final_sum: true, ..ShareTable::new(&roll, costs.clone()) })
     })
 }

@@ -277,7 +277,7 @@ fn build_publish_roll_step(
         return Ok(build_blocked_step(ACTION, Refusal::NoRoll));
     };
 
-    let roll = rolls::open_part(ctx, access.community(), &version.id, &poll.extent)?;
+    let roll = rolls::open_part(ctx, access.community(), &version.id, &poll.scope)?;
     let next = match polls::check_publishable(ctx, access, poll, &roll) {
         Ok(()) => {
             build_chair_step(ctx, poll, Action::PublishRoll { roll: roll.digest, waiting_rows: 0 })

@@ -23,7 +23,7 @@ pub fn find(conn: &mut Connection, poll: &PollId) -> Result<Option<PollAgenda>> 
 }
 
 /// Returns the id and scope of each given poll that has an agenda row.
-pub fn list_extents(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<(PollId, String)>> {
+pub fn list_scopes(conn: &mut Connection, polls: &[&PollId]) -> Result<Vec<(PollId, String)>> {
     let rows = poll_agendas::table.select((poll_agendas::poll_id, poll_agendas::extent));
     Ok(load_where_in!(conn, rows, poll_agendas::poll_id, polls))
 }

@@ -18,7 +18,7 @@ use super::address::Address;
 use super::folder::Folder;
 use super::people::STAFF;
 use super::stage::Stage;
-use super::{CLOCK, road};
+use super::{CLOCK, timeline};
 use crate::cli::client::Client;
 use crate::cli::service::{cors, describe_start_fault};
 use crate::cli::terminal::{print, print_error};
@@ -69,7 +69,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
 
     let password = super::password(&mut random(lang)?);
     let client = Client::direct(address.local_url(), lang);
-    road::set_up_community(&mut Stage::new(&client, lang, false), &invitation, &password)?;
+    timeline::set_up_community(&mut Stage::new(&client, lang, false), &invitation, &password)?;
     drop(client);
     shortcut.mark_ready();
 

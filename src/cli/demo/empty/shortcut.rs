@@ -17,7 +17,7 @@ use crate::cli::client::Client;
 use crate::cli::demo::folder::Trustee;
 use crate::cli::demo::people::{Person, STAFF, list, number, text};
 use crate::cli::demo::stage::{Stage, day};
-use crate::cli::demo::{count, road, trustees};
+use crate::cli::demo::{count, timeline, trustees};
 use crate::cli::{Unusable, random};
 
 /// Periods end at midnight, and the staff continue in the morning.
@@ -126,7 +126,7 @@ impl Skip<'_> {
                     if target == SkipTarget::Reviewed {
                         return Ok(self.stage.fetch_poll()?.0);
                     }
-                    road::candidates(self.stage)?;
+                    timeline::candidates(self.stage)?;
                     self.report(["公示了候选人。", "Published the candidates."]);
                 }
                 _ if target < SkipTarget::Open => return Ok(poll),
@@ -198,11 +198,11 @@ impl Skip<'_> {
         }
 
         if stage.fetch_poll()?.0.get("contact").is_none() {
-            road::set_contact(stage)?;
+            timeline::set_contact(stage)?;
             self.report(["填写了联系人。", "Set the contact person for owners."]);
         }
 
-        road::notice(stage, kind, &[])?;
+        timeline::notice(stage, kind, &[])?;
         self.report([&format!("张贴了{zh}。"), &format!("Posted {en} on the notice boards.")]);
         Ok(())
     }

@@ -385,7 +385,7 @@ fn add_totals(sheet: &mut Sheet, list: &CheckedList) {
     }
 
     sheet.electorate = if list.has_roll {
-        describe_electorate(&list.opening.extent, totals.entitled, lang)
+        describe_electorate(&list.opening.scope, totals.entitled, lang)
     } else {
         lang.pick("业主总数不详", "The number of owners is unknown").to_owned()
     };

@@ -49,7 +49,7 @@ pub(super) const TABLE: &[RouteCase] = &[
     public("/api/v1/public/communities/{community}/board/{entry}/frozen", 200),
     public("/api/v1/public/communities/{community}/board/{entry}/print", 200),
     public("/api/v1/public/communities/{community}/board/{entry}/annexes/{sha256}", 200),
-    // The entry has no final sum: `extent.rs` posts one.
+    // The entry has no final sum: `scope.rs` posts one.
     public("/api/v1/public/communities/{community}/board/{entry}/shares", 404),
     RouteCase {
         method: "POST",

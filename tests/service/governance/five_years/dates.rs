@@ -99,10 +99,10 @@ pub(super) fn assert_same_dates(community: &Simulation<'_>, list: &Value) {
                 .unwrap();
             assert_eq!(deadline["due"], task["due"], "{task}");
         } else if STAGES[1].contains(&text(&task["kind"])) {
-            let road =
+            let timeline =
                 chair.get(&format!("{}/polls/{}/road", community.path, text(&task["poll"]))).ok(200);
             let filing =
-                items(&road["plan"]).iter().find(|stage| stage["state"] == "filed").unwrap();
+                items(&timeline["plan"]).iter().find(|stage| stage["state"] == "filed").unwrap();
             assert_eq!(filing["until"], task["due"], "the road and {task}");
         }
     }

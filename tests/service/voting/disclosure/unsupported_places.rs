@@ -25,8 +25,8 @@ fn save(chair: &Person<'_>, path: &str, mut fields: Value) -> Value {
 fn the_chair_is_warned_before_the_roll_and_the_announcement(server: &Server) {
     let stage = Stage::new(server, &[matter("是否续聘")]);
     let find_warning = || {
-        let road = stage.chair.get(&format!("{}/road", stage.poll)).ok(200);
-        let warnings = road["warnings"].as_array().unwrap();
+        let timeline = stage.chair.get(&format!("{}/road", stage.poll)).ok(200);
+        let warnings = timeline["warnings"].as_array().unwrap();
         warnings.iter().find(|warning| warning["code"] == "unsupported_place").cloned()
     };
     assert_eq!(find_warning(), None);

@@ -61,8 +61,8 @@ fn a_nominee_who_sold_their_flat_is_not_accepted_or_published(server: &Server) {
     assert_mentions(&election.publish().problem(409, "nominee_in_doubt"), "钱春兰");
     let draw = json!({ "source": "双色球开奖号码", "seed_from": "2100-01-01T00:00:00Z" });
     election.step("candidates/lots", &draw).problem(409, "nominee_in_doubt");
-    let road = election.chair.get(&format!("{}/road", election.path())).ok(200);
-    assert_eq!(road["next"]["blockers"][0]["code"], "nominee_in_doubt");
+    let timeline = election.chair.get(&format!("{}/road", election.path())).ok(200);
+    assert_eq!(timeline["next"]["blockers"][0]["code"], "nominee_in_doubt");
     let tasks = read_list(&election.chair, &election.community);
     assert_mentions(find_task(&tasks, "candidate_in_doubt"), "钱春兰");
 

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::community::Owner;
-use super::road::PHOTOGRAPHED;
+use super::timeline::PHOTOGRAPHED;
 use super::votes::{Choice, Voting};
 use super::{BACKERS_OF_TIED, DAY, OTHERS_CHOICE, TIED, choice, owner, voter_of};
 use crate::support::election::{codes, unit};

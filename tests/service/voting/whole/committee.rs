@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 
 use super::community::{Community, Owner};
-use super::road::{NOMINEES, announce_draft};
+use super::timeline::{NOMINEES, announce_draft};
 use super::votes::{Choice, Voting};
 use super::{BACKERS_OF_TIED, DAY, owner, voter_of};
 use crate::governance::terms::{current, day, names};

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use yepiao::crypto::hash::Digest;
 
 use super::community::Community;
-use super::road::announce_election;
+use super::timeline::announce_election;
 use super::votes::Voting;
 use super::{BACKERS_OF_TIED, OTHERS_CHOICE, TIED, choice, owner, voter_of};
 use crate::governance::terms;

@@ -6,7 +6,7 @@ mod community;
 mod lot;
 mod papers;
 mod quorum;
-mod road;
+mod timeline;
 mod rulings;
 mod struck;
 mod votes;
@@ -25,7 +25,7 @@ use crate::voting::counting::falsify_share;
 use crate::voting::opening::{TRUSTEES, later};
 use community::{Community, LANDLORD, OWNERS, Owner, UNSOLD, area};
 use papers::Desk;
-use road::announce_election;
+use timeline::announce_election;
 use votes::{Choice, Voting};
 
 const DAY: u32 = 24 * 3600;

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 use super::community::{Community, LANDLORD, OWNERS, Owner};
 use super::papers::Desk;
-use super::road::{NOMINEES, announce_election};
+use super::timeline::{NOMINEES, announce_election};
 use super::votes::{Choice, Voting};
 use super::{DAY, owner};
 use crate::governance::terms;

@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 
 use super::community::Community;
-use super::road::announce_election;
+use super::timeline::announce_election;
 use super::votes::Voting;
 use super::{BACKERS_OF_TIED, OTHERS_CHOICE, choice, owner, voter_of};
 use crate::accounts::offices::{read_first_row, supervise};

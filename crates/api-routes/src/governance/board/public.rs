@@ -199,7 +199,7 @@ fn show_community(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
         let now = ctx.now;
         let to_view = |poll: &polls::Poll| CommunityPoll {
             id: poll.row.id.to_string(),
-            title: poll.title_with_extent(),
+            title: poll.title_with_scope(),
             state: poll.phase(),
             opens: poll.course.announced().map(|announcement| to_rfc3339(announcement.opens)),
             closes: poll.course.ends().map(to_rfc3339),

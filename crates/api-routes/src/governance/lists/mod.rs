@@ -14,7 +14,7 @@ use utoipa::ToSchema;
 use yepiao_store::ids::CommunityId;
 use yepiao_api::http::body::{IgnoredField, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
-use yepiao_api::views::agenda::{Annex, ExtentPart, convert_all};
+use yepiao_api::views::agenda::{Annex, ScopePart, convert_all};
 use yepiao_api::views::lists::{ListPath, ListQuestion, ListView, TotalsView};
 use yepiao_api::{
     Answer, Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, Result, Router,
@@ -45,8 +45,8 @@ struct NewNamedList {
     #[schema(max_length = 30000)]
     text: String,
     /// The buildings and stairwells whose owners are asked. Empty for the whole community.
-    #[serde(default)]
-    extent: Vec<ExtentPart>,
+    #[serde(default, rename = "extent")]
+    scope: Vec<ScopePart>,
     #[serde(default)]
     annexes: Vec<Annex>,
     /// The questions of an opinion survey. A recorded vote automatically gets one question, with
@@ -92,7 +92,7 @@ impl NewNamedList {
             purpose,
             title,
             text,
-            extent,
+            scope,
             annexes,
             questions,
             subject,
@@ -102,7 +102,7 @@ impl NewNamedList {
             ..
         } = self;
 
-        let extent = convert_all(extent);
+        let scope = convert_all(scope);
         let annexes = convert_all(annexes);
         let questions = convert_all(questions);
         let convener = convener.unwrap_or_default();
@@ -113,7 +113,7 @@ impl NewNamedList {
             Content {
                 title,
                 text,
-                extent,
+                scope,
                 annexes,
                 questions,
                 subject,

@@ -71,7 +71,7 @@ impl From<FlatPollStatus> for VoterInPoll {
     fn from(status: FlatPollStatus) -> Self {
         Self {
             state: status.poll.phase(),
-            title: status.poll.title_with_extent(),
+            title: status.poll.title_with_scope(),
             paper_only: status.poll.is_paper_only(),
             poll: status.poll.row.id.into(),
             made_by: status.credential_source,

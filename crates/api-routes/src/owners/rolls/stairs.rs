@@ -4,7 +4,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::{Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes};
-use yepiao_assembly::extent::FEW_VOTERS;
+use yepiao_assembly::scope::FEW_VOTERS;
 use yepiao_flows::Right;
 use yepiao_flows::accounts::access;
 use yepiao_flows::owners::rolls::stairs::{self, Stair};

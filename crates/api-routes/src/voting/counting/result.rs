@@ -7,7 +7,7 @@ use actix_web::HttpResponse;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
-use yepiao_api::views::agenda::ExtentPart;
+use yepiao_api::views::agenda::ScopePart;
 use yepiao_api::views::disclosure::ResultDisclosure;
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rulings::ResultRuling;
@@ -104,8 +104,8 @@ struct Certificate {
     checkpoint: LogHead,
     /// The buildings and stairwells that the vote was limited to. Missing if it covered the whole
     /// community.
-    #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    extent: Vec<ExtentPart>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty", rename = "extent")]
+    scope: Vec<ScopePart>,
     /// The totals of all voters who are entitled to vote.
     roll: RollTotals,
     /// The turnout, split by voting channel.

@@ -236,7 +236,7 @@ async fn print_sheet(call: Call, path: PathParams<PollPath>, body: Body<SheetReq
         });
         let until = polls::format_voting_end(&poll).unwrap_or_default();
 
-        let title = poll.title_with_extent();
+        let title = poll.title_with_scope();
         let community = community.name;
         let host = service.host();
         let letterhead = Frame::for_poll(ctx, &service, &poll)?.letterhead;

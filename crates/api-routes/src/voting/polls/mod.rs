@@ -22,7 +22,7 @@ use utoipa::openapi::{Object, ObjectBuilder, Type};
 use yepiao_store::ids::NamedListId;
 use yepiao_api::http::body::{Body, IgnoredField, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
-use yepiao_api::views::agenda::{Annex, ExtentPart, NewOffer, convert_all};
+use yepiao_api::views::agenda::{Annex, ScopePart, NewOffer, convert_all};
 use yepiao_api::views::meaning::ItemMeaning;
 use yepiao_api::views::polls::{ElectionScope, Poll, poll_reply};
 use yepiao_api::{
@@ -61,8 +61,8 @@ struct PollBody {
     #[schema(max_items = 50)]
     items: Vec<NewItem>,
     /// The buildings and stairwells to limit the vote to. Omit this if the whole community votes.
-    #[serde(default)]
-    extent: Vec<ExtentPart>,
+    #[serde(default, rename = "extent")]
+    scope: Vec<ScopePart>,
     /// The attachments that apply to the whole poll.
     #[serde(default)]
     annexes: Vec<Annex>,
@@ -235,11 +235,11 @@ impl From<PollBody> for polls::PollContent {
             items: convert_all(body.items.iter().map(NewItem::meaning)),
         };
 
-        let PollBody { convener, title, text, items, extent, annexes, petition, .. } = body;
+        let PollBody { convener, title, text, items, scope, annexes, petition, .. } = body;
         let items = convert_all(items);
-        let extent = convert_all(extent);
+        let scope = convert_all(scope);
         let annexes = convert_all(annexes);
-        Self { convener, title, text, items, meaning, extent, annexes, petition }
+        Self { convener, title, text, items, meaning, scope, annexes, petition }
     }
 }
 
@@ -305,7 +305,7 @@ fn parse_cursor(page: &PageQuery) -> Result<(i64, String), Code> {
 fn to_poll_page(items: Vec<polls::Poll>, limit: i64, now: i64) -> Page<PollListItem> {
     let key = |poll: &polls::Poll| [poll.row.created_at.to_string(), poll.row.id.to_string()];
     Page::new(items, limit, key, |poll| PollListItem {
-        title: poll.title_with_extent(),
+        title: poll.title_with_scope(),
         never_began: poll.has_lapsed(now),
         decided_nothing: poll.has_decided_nothing(),
         id: poll.row.id.into(),

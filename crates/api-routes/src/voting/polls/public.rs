@@ -264,7 +264,7 @@ fn list_voters(
         let VotersFilter { limit, after_number: after, unit } = query.parse()?;
         let (poll, _, roll) = polls::load_public_roll(ctx, &path.poll)?;
         if let Some(unit) = &unit {
-            polls::check_in_extent(ctx, &poll, unit)?;
+            polls::check_in_scope(ctx, &poll, unit)?;
         }
 
         let published_at = to_rfc3339(roll.published_at);

@@ -74,7 +74,7 @@ pub(crate) fn render_roll(
     frame: &Frame,
     voters: &[MaskedVoter],
     digest: Digest,
-    extent: &[Part],
+    scope: &[Part],
 ) -> Markup {
     let homes = list_homes(voters);
     let buildings = homes.chunk_by(|(a, _), (b, _)| a.address.building == b.address.building);
@@ -83,7 +83,7 @@ pub(crate) fn render_roll(
     let other_homes = small.concat();
 
     let area = voters.iter().fold(0_u64, |sum, voter| sum.saturating_add(voter.area));
-    let place = if extent.is_empty() { "全小区" } else { "表决范围内" };
+    let place = if scope.is_empty() { "全小区" } else { "表决范围内" };
     let totals_text =
         format!("{place}业主 {} 人，计入表决的面积 {} ㎡。", voters.len(), SquareMetres(area));
 

@@ -131,7 +131,7 @@ pub fn render_entry(
                     link: format!("{}#/board/{}", page_url(service, community), entry.row.id),
                     caption: "扫码看公告",
                 };
-                let subject = heading(&community.name, &poll.title_with_extent());
+                let subject = heading(&community.name, &poll.title_with_scope());
                 shares::render_shares(&frame.clone().with_qr(qr).with_subject(&subject), &table)
             }
         };

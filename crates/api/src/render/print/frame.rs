@@ -159,7 +159,7 @@ impl Frame {
 
         let calendar = build_calendar(poll.rules.rules().calendar.value.utc_offset_minutes);
         let frame = Self { calendar, ..Self::new(service, &community, &issuer, ctx.now) };
-        Ok(frame.with_subject(&heading(&community.name, &poll.title_with_extent())))
+        Ok(frame.with_subject(&heading(&community.name, &poll.title_with_scope())))
     }
 
     pub(crate) fn with_subject(self, subject: &str) -> Self {

@@ -126,7 +126,7 @@ fn render_annexes(
 ) -> Result<Markup, Error> {
     let package = polls::package(ctx, poll)?;
     let frame =
-        &frame.clone().with_subject(&heading(&package.community, &poll.title_with_extent()));
+        &frame.clone().with_subject(&heading(&package.community, &poll.title_with_scope()));
 
     let listed = notices::list_annexes(ctx, poll, notice, reader)?;
     let mut pages = Vec::new();
@@ -146,7 +146,7 @@ fn render_annexes(
     for annex in listed {
         pages.push(match annex {
             Annex::Roll(voters, digest) => {
-                annexes::render_roll(frame, &voters, digest, &poll.extent)
+                annexes::render_roll(frame, &voters, digest, &poll.scope)
             }
             Annex::Participants(voters) => annexes::render_participants(frame, &voters),
             Annex::Shares(table) => shares::render_shares(frame, &table),

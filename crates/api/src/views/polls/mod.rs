@@ -21,7 +21,7 @@ use yepiao_flows::voting::polls::Contact;
 use crate::Result;
 use crate::http::reply;
 use crate::state::clock::to_rfc3339;
-use crate::views::agenda::{Annex, ExtentPart, Offer, convert_all};
+use crate::views::agenda::{Annex, ScopePart, Offer, convert_all};
 use crate::views::meaning::ItemMeaning;
 
 /// A human-readable text in Chinese and English.
@@ -388,7 +388,8 @@ pub struct PollSummary {
     /// votes.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
-    extent: Vec<ExtentPart>,
+    #[serde(rename = "extent")]
+    scope: Vec<ScopePart>,
     /// The attachments of the whole poll.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[schema(required = false)]
@@ -512,7 +513,7 @@ impl From<&polls::Poll> for PollSummary {
                 .as_ref()
                 .filter(|run_off| run_off.is_public)
                 .map(|run_off| run_off.id.to_string()),
-            extent: convert_all(&poll.extent),
+            scope: convert_all(&poll.scope),
             annexes: convert_all(&poll.annexes),
             offer_seed: poll.offer_seed(),
             items: poll

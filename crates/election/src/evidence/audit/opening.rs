@@ -20,7 +20,7 @@ pub(super) fn is_possible_opening(opening: &Opening, wording: Option<&Wording>) 
             !questions.is_empty() && questions.iter().all(|question| question.options >= 2)
         }
         Purpose::Comments => questions.is_empty(),
-        Purpose::Petition => questions.is_empty() && opening.extent.is_empty(),
+        Purpose::Petition => questions.is_empty() && opening.scope.is_empty(),
     };
 
     fits_purpose
@@ -81,7 +81,7 @@ impl<'o> Scope<'o> {
     pub(super) fn new(opening: &'o Opening) -> Self {
         Self(
             opening
-                .extent
+                .scope
                 .iter()
                 .map(|part| (part.building.as_str(), part.stair.as_deref()))
                 .collect(),

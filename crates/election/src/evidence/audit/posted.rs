@@ -147,7 +147,7 @@ fn matches_generated_text(
     let topic = Topic {
         purpose: list.opening.purpose,
         subject: list.opening.subject,
-        extent: &list.opening.extent,
+        scope: &list.opening.scope,
         title: &labels.title,
         questions: &labels.questions,
     };

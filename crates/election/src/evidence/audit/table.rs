@@ -51,7 +51,7 @@ pub(super) fn agrees_with_count(
 fn strip_head<'t>(text: &'t str, list: &CheckedList, labels: Option<&Labels>) -> Option<&'t str> {
     let title = match labels {
         Some(labels) => {
-            format!("{} {}", list.end.estate, add_to_title(&labels.title, &list.opening.extent))
+            format!("{} {}", list.end.estate, add_to_title(&labels.title, &list.opening.scope))
         }
         None => read_cells(text, 0, 1)?.pop()?,
     };

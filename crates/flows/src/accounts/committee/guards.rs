@@ -210,8 +210,8 @@ fn find_ended_term(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Opt
 
 /// Whether a vote in these buildings and stairwells counts as community-wide. Any vote in more than
 /// one building does, because listing every building would otherwise bypass the check.
-pub(crate) fn is_community_wide(extent: &[Part]) -> bool {
-    extent.first().is_none_or(|first| extent.iter().any(|part| part.building != first.building))
+pub(crate) fn is_community_wide(scope: &[Part]) -> bool {
+    scope.first().is_none_or(|first| scope.iter().any(|part| part.building != first.building))
 }
 
 /// Checks that the caller may put a proposal to the owners in a poll or a recorded vote.

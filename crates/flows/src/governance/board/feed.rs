@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet};
 
 use yepiao_store::ids::{BoardEntryId, CommunityId, PollId};
 use yepiao_assembly::board::{Content, EntryKind, Origin};
-use yepiao_assembly::extent::add_to_title;
+use yepiao_assembly::scope::add_to_title;
 use yepiao_assembly::notice::{Kind, Part};
 use yepiao_assembly::relay::Enterer;
 use yepiao_election::package;
@@ -124,7 +124,7 @@ pub fn list_feed_page(
     // The details come last, so that only the items on this page are read.
     add_entry_details(ctx, &mut items)?;
     add_notice_details(ctx, &mut items)?;
-    add_extents(ctx, &mut items)?;
+    add_scopes(ctx, &mut items)?;
     Ok(items)
 }
 
@@ -210,15 +210,15 @@ fn add_notice_details(ctx: &mut Context<'_>, items: &mut [FeedItem]) -> Result<(
 }
 
 /// Adds each poll's scope to its title, because polls in different buildings can share a title.
-fn add_extents(ctx: &mut Context<'_>, items: &mut [FeedItem]) -> Result<()> {
+fn add_scopes(ctx: &mut Context<'_>, items: &mut [FeedItem]) -> Result<()> {
     let polls: Vec<&PollId> = items.iter().filter_map(FeedItem::poll).collect();
-    let extents: HashMap<PollId, String> =
-        poll_agenda::list_extents(ctx.conn, &polls)?.into_iter().collect();
+    let scopes: HashMap<PollId, String> =
+        poll_agenda::list_scopes(ctx.conn, &polls)?.into_iter().collect();
 
     for item in items {
-        let Some(text) = item.poll().and_then(|poll| extents.get(poll)) else { continue };
-        let extent: Vec<package::Part> = column::from_json("poll_agendas.extent", text)?;
-        item.poll_title = item.poll_title.as_deref().map(|title| add_to_title(title, &extent));
+        let Some(text) = item.poll().and_then(|poll| scopes.get(poll)) else { continue };
+        let scope: Vec<package::Part> = column::from_json("poll_agendas.extent", text)?;
+        item.poll_title = item.poll_title.as_deref().map(|title| add_to_title(title, &scope));
     }
     Ok(())
 }

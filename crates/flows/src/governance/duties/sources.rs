@@ -29,7 +29,7 @@ pub(crate) fn list_poll_duties(law: &Law, poll: &Poll) -> Result<Vec<OpenDuty>> 
 
     let rules = poll.rules.rules();
     let id = &poll.row.id;
-    let title = Some(poll.title_with_extent());
+    let title = Some(poll.title_with_scope());
     let counted_on = polls::local_day(poll, filing.began)?;
     let by_rule = |duty: Duty, rule: &Ruled<Period>, is_statutory: bool| {
         // If the year's holidays are unknown, this is the earliest day on which the period can end.

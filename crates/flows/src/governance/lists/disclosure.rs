@@ -116,7 +116,7 @@ fn find_earlier_changes(
     };
     let version = version.filter(|version| Some(&version.id) != published.roll_id.as_ref());
     let (removed, added) = match version
-        .map(|version| Electorate::load(ctx, community, &version.id, &list.content.extent))
+        .map(|version| Electorate::load(ctx, community, &version.id, &list.content.scope))
     {
         Some(Ok(earlier)) => (
             earlier.find_missing_in(published)?.0.people,

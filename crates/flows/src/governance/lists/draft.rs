@@ -27,7 +27,7 @@ const MAX_QUESTIONS: usize = 10;
 const MAX_QUESTION_LEN: usize = 200;
 const MAX_OPTIONS: usize = 9;
 const MAX_OPTION_LEN: usize = 60;
-const MAX_EXTENT_PARTS: usize = 200;
+const MAX_SCOPE_PARTS: usize = 200;
 const MAX_DAYS: u16 = 90;
 
 pub fn create_draft(
@@ -101,7 +101,7 @@ fn validate_content(
     let Content {
         title,
         text,
-        extent,
+        scope,
         annexes,
         questions,
         subject,
@@ -133,7 +133,7 @@ fn validate_content(
             let question = Question { text: title.clone(), options, allows_several: false };
             (
                 vec![question],
-                Some(validate_subject(subject.unwrap_or(Subject::Rebuilding), &extent)?),
+                Some(validate_subject(subject.unwrap_or(Subject::Rebuilding), &scope)?),
             )
         }
         Purpose::Petition => {
@@ -145,19 +145,19 @@ fn validate_content(
         }
     };
 
-    if extent.len() > MAX_EXTENT_PARTS {
+    if scope.len() > MAX_SCOPE_PARTS {
         return Err(Refusal::Field { field: "extent", reason: FieldFault::Long }.into());
     }
-    if !extent.is_empty() {
+    if !scope.is_empty() {
         let version = rolls::latest(ctx, community)?.ok_or(Refusal::NoRoll)?;
-        check_extent(&extent, &Electorate::load(ctx, community, &version.id, &extent)?)?;
+        check_scope(&scope, &Electorate::load(ctx, community, &version.id, &scope)?)?;
     }
     annexes::validate_attachments(ctx, community, &annexes, "/annexes")?;
 
     Ok(Content {
         title,
         text: clean_document(&text),
-        extent,
+        scope,
         annexes,
         questions,
         subject,
@@ -168,11 +168,11 @@ fn validate_content(
 }
 
 /// Refuses a scope that includes a building or stairwell with no voters.
-pub(super) fn check_extent(extent: &[Part], electorate: &Electorate) -> Result<()> {
+pub(super) fn check_scope(scope: &[Part], electorate: &Electorate) -> Result<()> {
     let is_empty = |part: &Part| {
         !electorate.voters.iter().flat_map(|voter| &voter.units).any(|unit| part.covers(unit))
     };
-    let Some((position, part)) = extent.iter().enumerate().find(|(_, part)| is_empty(part)) else {
+    let Some((position, part)) = scope.iter().enumerate().find(|(_, part)| is_empty(part)) else {
         return Ok(());
     };
 
@@ -187,13 +187,13 @@ pub(super) fn check_extent(extent: &[Part], electorate: &Electorate) -> Result<(
     Err(Error::field(format!("/extent/{position}"), "no_unit", messages))
 }
 
-fn validate_subject(subject: Subject, extent: &[Part]) -> Result<Subject> {
+fn validate_subject(subject: Subject, scope: &[Part]) -> Result<Subject> {
     let messages = if subject == Subject::Committee {
         [
             "选举和罢免业委会成员不能记名，请发起一次不记名的表决",
             "Committee members must be elected or recalled by secret ballot",
         ]
-    } else if !extent.is_empty() && !may_have_extent(subject) {
+    } else if !scope.is_empty() && !may_have_extent(subject) {
         [
             "这件事要全体业主决定，不能只问部分楼栋或单元",
             "This must be decided by all owners, not just one building or stairwell",

@@ -30,20 +30,20 @@ pub(crate) fn count_lapsing_responses(
     let current = rolls::open(ctx, community, &version.id)?;
     let mut lapsing = 0_usize;
     for list in &running {
-        let extent = &list.content.extent;
+        let scope = &list.content.scope;
         let before = Electorate::from_roll(
             ctx,
             &version.id,
             &current.roll,
             &|holder| current.holder_key(holder),
-            extent,
+            scope,
         )?;
         let after = Electorate::from_roll(
             ctx,
             &version.id,
             roll,
             &|holder| holder_keys.get(holder),
-            extent,
+            scope,
         )?;
 
         let opened = lines::load_decrypted_responses(ctx, list)?;

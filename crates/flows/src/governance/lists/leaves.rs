@@ -52,7 +52,7 @@ pub(super) fn build_opening(NamedList { row, content, figures }: &NamedList) -> 
         list: row.id.to_string(),
         purpose: row.purpose,
         subject: content.subject,
-        extent: content.extent.clone(),
+        scope: content.scope.clone(),
         questions: content.questions.iter().map(to_shape).collect(),
         opens_at,
         closes_at,

@@ -138,7 +138,7 @@ fn load_floors(
     electorate: &Electorate,
 ) -> Result<HashMap<UnitAddress, u16>> {
     let Some(version) = &electorate.roll_id else { return Ok(HashMap::new()) };
-    let roll = rolls::load_part(ctx, &list.row.community_id, version, &list.content.extent)?;
+    let roll = rolls::load_part(ctx, &list.row.community_id, version, &list.content.scope)?;
     let flats = roll
         .units()
         .iter()

@@ -64,13 +64,13 @@ pub fn publish_list(
             ctx,
             access,
             list.content.convener,
-            committee::is_community_wide(&list.content.extent),
+            committee::is_community_wide(&list.content.scope),
         )?;
     }
 
     let electorate = Electorate::for_list(ctx, list)?;
     // The roll may have changed since the draft was saved.
-    draft::check_extent(&list.content.extent, &electorate)?;
+    draft::check_scope(&list.content.scope, &electorate)?;
 
     let (opens_at, closes_at) = find_schedule(ctx, list)?;
     list.figures.phone_votes = find_allowed_phone_votes(ctx, list)?;

@@ -4,7 +4,7 @@
 use std::collections::HashMap;
 
 use serde::{Deserialize, Serialize};
-use yepiao_assembly::extent::add_to_title;
+use yepiao_assembly::scope::add_to_title;
 use yepiao_assembly::list::table::{TableRow, write_csv};
 use yepiao_assembly::list::{Purpose, Status};
 use yepiao_crypto::hash::Digest;
@@ -64,7 +64,7 @@ pub(super) fn store_table(
         .map(|row| Ok((row, communities::local_date(&community, row.at)?)))
         .collect::<Result<Vec<_>>>()?;
     let title =
-        format!("{} {}", community.name, add_to_title(&list.content.title, &list.content.extent));
+        format!("{} {}", community.name, add_to_title(&list.content.title, &list.content.scope));
     let csv =
         write_csv(&title, &list.content.questions, &rows_with_dates, &leaves::generate_salt(ctx));
     let digest = Digest::of(csv.as_bytes());

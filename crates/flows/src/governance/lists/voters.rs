@@ -91,9 +91,9 @@ impl Electorate {
         ctx: &mut Context<'_>,
         community: &CommunityId,
         version: &RollId,
-        extent: &[Part],
+        scope: &[Part],
     ) -> Result<Self> {
-        let stored_roll = rolls::open_part(ctx, community, version, extent)?;
+        let stored_roll = rolls::open_part(ctx, community, version, scope)?;
         Self::from_roll(
             ctx,
             version,
@@ -103,7 +103,7 @@ impl Electorate {
         )
     }
 
-    /// Collects the voters in `roll` who have a unit in `extent`. Areas are taken from `roll`
+    /// Collects the voters in `roll` who have a unit in `scope`. Areas are taken from `roll`
     /// unfiltered, so use [`Self::load`] for counting. `holder_key` maps a holder's position in the
     /// roll to their lookup key.
     pub(super) fn from_roll<'k>(
@@ -111,14 +111,14 @@ impl Electorate {
         version: &RollId,
         roll: &Roll,
         holder_key: &dyn Fn(usize) -> Option<&'k OwnerId>,
-        extent: &[Part],
+        scope: &[Part],
     ) -> Result<Self> {
         let mut voters = Vec::new();
         for voter in roll.voters() {
             let addresses =
                 voter.units.iter().filter_map(|unit| Some(&roll.units().get(*unit)?.address));
             let units: Vec<UnitAddress> =
-                addresses.filter(|address| extent_covers(extent, address)).cloned().collect();
+                addresses.filter(|address| extent_covers(scope, address)).cloned().collect();
             if units.is_empty() {
                 continue;
             }
@@ -152,7 +152,7 @@ impl Electorate {
     /// Loads all voters that currently apply to a list.
     pub fn for_list(ctx: &mut Context<'_>, list: &NamedList) -> Result<Self> {
         let version = find_current_version(ctx, list)?;
-        Self::load(ctx, &list.row.community_id, &version, &list.content.extent)
+        Self::load(ctx, &list.row.community_id, &version, &list.content.scope)
     }
 
     /// Loads the electorate at the time of publication, or `None` if the roll version is unchanged.
@@ -164,7 +164,7 @@ impl Electorate {
         let version =
             list.published_roll_id().filter(|version| Some(*version) != self.roll_id.as_ref());
         version
-            .map(|version| Self::load(ctx, &list.row.community_id, version, &list.content.extent))
+            .map(|version| Self::load(ctx, &list.row.community_id, version, &list.content.scope))
             .transpose()
     }
 
@@ -201,7 +201,7 @@ impl Electorate {
             ctx,
             &list.row.community_id,
             version,
-            &list.content.extent,
+            &list.content.scope,
             wanted,
         )?;
         Self::from_roll(

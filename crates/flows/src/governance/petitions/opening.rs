@@ -253,7 +253,7 @@ fn build_content(new_petition: &NewPetition, has_roll: bool) -> Result<Content> 
     Ok(Content {
         title: format!("{}{}", new_petition.kind.title(), if has_roll { "" } else { "（未核对）" }),
         text,
-        extent: Vec::new(),
+        scope: Vec::new(),
         annexes: Vec::new(),
         questions: Vec::new(),
         subject: None,

@@ -134,7 +134,7 @@ pub fn create_poll_draft(
         },
         text: String::new(),
         items,
-        extent: Vec::new(),
+        scope: Vec::new(),
         annexes: Vec::new(),
         petition: if is_recall { find_recall_petition(ctx, &community)? } else { None },
     };

@@ -57,10 +57,10 @@ pub(super) fn notify_old_numbers(
             old.since.is_some_and(|since| since > new_since);
     }
 
-    let extent = if matches!(cause, Cause::WholeRoll(_)) { "roll" } else { "flat" };
+    let scope = if matches!(cause, Cause::WholeRoll(_)) { "roll" } else { "flat" };
     let mut notices = Vec::new();
     for (age, wants_new) in [("settled", false), ("new", true)] {
-        let quota_key = ctx.vault.keyed_digest("phone_change_quota", &[community, extent, age]);
+        let quota_key = ctx.vault.keyed_digest("phone_change_quota", &[community, scope, age]);
         for (&number, _) in is_new_by_number.iter().filter(|(_, is_new)| **is_new == wants_new) {
             let key = ctx.vault.keyed_digest("phone_change_notice", &[community, number]);
             // Check the limit without consuming it, so that a number skipped because of the quota

@@ -105,7 +105,7 @@ impl Unit {
 struct Search<'s> {
     community: &'s CommunityId,
     number: i64,
-    extent: &'s [Part],
+    scope: &'s [Part],
     queried_keys: BTreeSet<String>,
     /// The units found so far, keyed by row id.
     units: BTreeMap<UnitId, Unit>,
@@ -119,7 +119,7 @@ impl Search<'_> {
                 && !self.units.contains_key(&row.id)
             {
                 let unit = Unit::open(vault, &row)?;
-                if extent_covers(self.extent, &unit.address) {
+                if extent_covers(self.scope, &unit.address) {
                     self.units.insert(row.id, unit);
                 }
             }
@@ -190,7 +190,7 @@ pub(crate) fn load_voters(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     version: &RollId,
-    extent: &[Part],
+    scope: &[Part],
     wanted: VoterCriteria<'_>,
 ) -> Result<(Roll, Vec<OwnerId>)> {
     let roll = if is_indexed(ctx, community)? {
@@ -199,7 +199,7 @@ pub(crate) fn load_voters(
         let mut search = Search {
             community,
             number: version.number,
-            extent,
+            scope,
             queried_keys: BTreeSet::new(),
             units: BTreeMap::new(),
         };
@@ -209,7 +209,7 @@ pub(crate) fn load_voters(
             .map_err(Faults)
             .or_corrupt("roll_units.content")?
     } else {
-        load_part(ctx, community, version, extent)?
+        load_part(ctx, community, version, scope)?
     };
 
     let holder_keys = compute_holder_keys(ctx, community, &roll);
@@ -229,7 +229,7 @@ pub(crate) fn list_held_units(
         let mut search = Search {
             community,
             number,
-            extent: &[],
+            scope: &[],
             queried_keys: BTreeSet::new(),
             units: BTreeMap::new(),
         };

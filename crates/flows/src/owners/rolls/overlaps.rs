@@ -84,9 +84,9 @@ pub(crate) fn list_undecided(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     id: &RollId,
-    extent: &[Part],
+    scope: &[Part],
 ) -> Result<Vec<Overlap>> {
-    let found = load_cached_overlaps(ctx, community, id, extent)?;
+    let found = load_cached_overlaps(ctx, community, id, scope)?;
     let decided: BTreeSet<String> =
         roll_overlap::all(ctx.conn, community)?.into_iter().map(|row| row.pair).collect();
     Ok(found.0.iter().filter(|overlap| !decided.contains(&overlap.pair)).cloned().collect())
@@ -96,15 +96,15 @@ fn load_cached_overlaps(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     id: &RollId,
-    extent: &[Part],
+    scope: &[Part],
 ) -> Result<Arc<FoundOverlaps>> {
     roll::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
     expiry::check_not_erased(ctx, id)?;
 
     let cache: &Cache = ctx.cache;
-    cache.get_or_load(&format!("{id} {extent:?}"), || {
+    cache.get_or_load(&format!("{id} {scope:?}"), || {
         let _slot = ROLL_LOADS.wait();
-        find_overlaps(&version::open_part(ctx, community, id, extent)?).map(FoundOverlaps)
+        find_overlaps(&version::open_part(ctx, community, id, scope)?).map(FoundOverlaps)
     })
 }
 

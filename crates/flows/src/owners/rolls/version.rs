@@ -182,14 +182,14 @@ pub(crate) fn load_masked_part(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     version: &RollId,
-    extent: &[Part],
+    scope: &[Part],
 ) -> Result<Arc<MaskedList>> {
-    if extent.is_empty() {
+    if scope.is_empty() {
         return load_masked_roll(ctx, community, version);
     }
     expiry::check_not_erased(ctx, version)?;
-    masked_lists::get_list(ctx, &format!("{version} {extent:?}"), |ctx| {
-        let roll = load_part(ctx, community, version, extent)?;
+    masked_lists::get_list(ctx, &format!("{version} {scope:?}"), |ctx| {
+        let roll = load_part(ctx, community, version, scope)?;
         Ok(unknown::label_voters(&roll, roll.masked()))
     })
 }
@@ -212,12 +212,12 @@ pub(crate) fn open_part(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     version: &RollId,
-    extent: &[Part],
+    scope: &[Part],
 ) -> Result<StoredRoll> {
-    let (version, roll, digest) = load_with_digest(ctx, community, version, extent)?;
+    let (version, roll, digest) = load_with_digest(ctx, community, version, scope)?;
     let masked = roll.masked();
     let masked_digest = masked.digest().or_corrupt("rolls.masked_digest")?;
-    if extent.is_empty() && masked_digest.to_string() != version.masked_digest {
+    if scope.is_empty() && masked_digest.to_string() != version.masked_digest {
         return Err(DIGEST_MISMATCH.into());
     }
 
@@ -236,9 +236,9 @@ pub(crate) fn load_part(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     version: &RollId,
-    extent: &[Part],
+    scope: &[Part],
 ) -> Result<Roll> {
-    load_with_digest(ctx, community, version, extent).map(|(_, roll, _)| roll)
+    load_with_digest(ctx, community, version, scope).map(|(_, roll, _)| roll)
 }
 
 /// Checks the whole version against its stored digest, and returns the roll of the scope with its
@@ -247,7 +247,7 @@ fn load_with_digest(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     version: &RollId,
-    extent: &[Part],
+    scope: &[Part],
 ) -> Result<(Version, Roll, Digest)> {
     let version = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?;
     expiry::check_not_erased(ctx, &version.id)?;
@@ -262,8 +262,8 @@ fn load_with_digest(
             rows.extend(unit.rows());
         })?;
         let whole = build(&rows)?;
-        rows.retain(|row| extent_covers(extent, &row.address));
-        (whole, if extent.is_empty() { None } else { Some(build(&rows)?) })
+        rows.retain(|row| extent_covers(scope, &row.address));
+        (whole, if scope.is_empty() { None } else { Some(build(&rows)?) })
     };
 
     let plain = ctx.vault.open(StorageLocation(SALT_COLUMN, &version.id), &version.salt)?;
@@ -277,7 +277,7 @@ fn load_with_digest(
     let Some(part) = part else { return Ok((version, whole, digest)) };
     // Derive a separate salt, so that disclosing a poll's roll and salt to a court does not allow
     // guesses about the rest of the community.
-    let parts = to_jcs(&extent).or_fault("an extent without JSON")?;
+    let parts = to_jcs(&scope).or_fault("an extent without JSON")?;
     let part_salt =
         Zeroizing::new(Digest::of_parts(&[b"yepiao/part-salt/v1|", salt.as_slice(), &parts]).0);
     let digest = part.digest(&part_salt).or_corrupt("rolls.digest")?;

@@ -28,7 +28,7 @@ mod petitions;
 mod poll_words;
 mod polls;
 mod repeats;
-mod road;
+mod next_step;
 mod roll;
 mod rulings;
 mod running;

@@ -245,7 +245,7 @@ pub(super) fn describe_supervision(
         return Ok(plan.apply_deadline(Task { hint, ..task }, true));
     };
 
-    let task = describe_answered_petition(open_duty, &poll.title_with_extent());
+    let task = describe_answered_petition(open_duty, &poll.title_with_scope());
     let Some(history) = polls::read_history(ctx, poll)? else { return Ok(task) };
 
     Ok(match PetitionPlan::for_existing_poll(poll, &history)? {

@@ -106,7 +106,7 @@ pub(super) const CHECK_NAMESAKES: Template = Template {
     },
 };
 
-pub(super) const CORRECT_EXTENT: Template = Template {
+pub(super) const CORRECT_SCOPE: Template = Template {
     kind: TaskKind::Todo(Todo::CheckRoll),
     area: Area::Poll,
     roles: GROUP,

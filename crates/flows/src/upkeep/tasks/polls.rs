@@ -1,5 +1,5 @@
-//! The tasks for one poll's questions, notices and backlogs, combined with those from [`road`],
-//! [`doors`] and [`papers`].
+//! The tasks for one poll's questions, notices and backlogs, combined with those from
+//! [`next_step`], [`doors`] and [`papers`].
 
 use jiff::civil::Date;
 use yepiao_store::ids::NoticeId;
@@ -26,7 +26,7 @@ use crate::upkeep::tasks::kind::TaskKind;
 use crate::upkeep::tasks::objections::set_objection_deadline;
 use crate::upkeep::tasks::petitions::{self, PetitionPlan};
 use crate::upkeep::tasks::task::{Stakes, Task};
-use crate::upkeep::tasks::{candidates, doors, papers, poll_words as words, road, seats};
+use crate::upkeep::tasks::{candidates, doors, papers, poll_words as words, next_step, seats};
 use crate::voting::casting::requests;
 use crate::voting::notices::{self, RequiredNotice};
 use crate::voting::polls::{self, Poll};
@@ -179,11 +179,11 @@ pub(super) fn list_poll_tasks(
         tasks.extend(super::roll::list_roll_tasks(ctx, poll)?);
         let has_pending_deliveries =
             tasks.iter().any(|task| task.kind == TaskKind::Backlog(BacklogKind::Deliveries));
-        for mut task in road::list_next_step_tasks(ctx, &facts)? {
+        for mut task in next_step::list_next_step_tasks(ctx, &facts)? {
             if has_pending_deliveries && poll.phase() == Phase::Closed {
                 task.details.push(DELIVERIES_FIRST.map(str::to_owned));
             }
-            task.details.extend(road::describe_group_limit(&facts));
+            task.details.extend(next_step::describe_group_limit(&facts));
             tasks.push(task);
         }
     }
@@ -347,7 +347,7 @@ fn describe_notices(kinds: &[Kind], is_frozen: bool) -> Task {
 }
 
 fn escalate_meeting_notice(mut task: Task, poll: &Poll, now: Millis) -> Result<Task> {
-    task.details.extend(road::describe_late_notice(poll, now)?);
+    task.details.extend(next_step::describe_late_notice(poll, now)?);
     Ok(Task {
         stakes: Stakes::Vote,
         law: Some(poll.rules.rules().notice_days.with_value(())),
@@ -383,7 +383,7 @@ fn list_backlog_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Ve
         let waits_since = backlog.oldest_at.map(|at| polls::local_day(poll, at)).transpose()?;
         let task = match backlog.due {
             Some(until) => papers::warn_about_unrecorded_envelopes(
-                road::set_count_wait(task, poll)?,
+                next_step::set_count_wait(task, poll)?,
                 poll,
                 until,
             ),

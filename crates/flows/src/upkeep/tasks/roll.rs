@@ -92,7 +92,7 @@ fn find_overlap_task(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<Task>>
         return Ok(None);
     }
 
-    let undecided = overlaps::list_undecided(ctx, &poll.row.community_id, &version, &poll.extent)?;
+    let undecided = overlaps::list_undecided(ctx, &poll.row.community_id, &version, &poll.scope)?;
     if undecided.is_empty() {
         return Ok(None);
     }

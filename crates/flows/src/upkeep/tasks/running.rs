@@ -223,7 +223,7 @@ pub(super) fn describe_poll(
 
     Ok(RunningPoll {
         id: poll.row.id.clone(),
-        title: poll.title_with_extent(),
+        title: poll.title_with_scope(),
         phase,
         is_first: poll.origin.convener == Convener::PreparatoryGroup,
         petition: poll.origin.petition_id.clone(),

@@ -20,7 +20,7 @@ use crate::upkeep::tasks::backlog_words::describe_backlog;
 use crate::upkeep::tasks::duty_tasks::DutyFacts;
 use crate::upkeep::tasks::objections::set_objection_deadline;
 use crate::upkeep::tasks::task::{self, Task};
-use crate::upkeep::tasks::{BacklogKind, community, petitions, poll_words, polls, repeats, road};
+use crate::upkeep::tasks::{BacklogKind, community, petitions, poll_words, polls, repeats, next_step};
 use crate::voting::polls::{Poll, load_as_system};
 use crate::voting::timeline;
 use crate::{Context, Refusal, Result};
@@ -118,14 +118,14 @@ fn summarize_poll(facts: &CommunityFacts<'_>, poll: &Poll) -> Result<Vec<Task>> 
         Phase::Announced if !counts.preparations.prepared.contains(id) => {
             let mut missing = timeline::list_missing_preparations(&counts.preparations, poll);
             missing.push(Refusal::Course(CourseRefusal::NoOpening));
-            road::find_preparation_task(poll, &missing, facts.now)?
+            next_step::find_preparation_task(poll, &missing, facts.now)?
         }
-        Phase::Closed => Some(road::set_count_wait(poll_words::FINISH_COUNT.build(), poll)?),
+        Phase::Closed => Some(next_step::set_count_wait(poll_words::FINISH_COUNT.build(), poll)?),
         Phase::Counted => {
-            road::find_publishing_task(poll, facts.duties).filter(|_| objections.is_none())
+            next_step::find_publishing_task(poll, facts.duties).filter(|_| objections.is_none())
         }
         Phase::Published | Phase::Final => {
-            let task = road::find_filing_task(poll, facts.duties, facts.today)
+            let task = next_step::find_filing_task(poll, facts.duties, facts.today)
                 .map(|task| Task { tickable_duty: None, ..task });
             task.or_else(|| {
                 counts.unanswered_filings.contains(id).then(|| poll_words::REVIEW_FILING.build())

@@ -195,7 +195,7 @@ impl Task {
     }
 
     pub(super) fn with_poll(self, poll: &Poll) -> Self {
-        Self { poll: Some(poll.row.id.clone()), about: Some(poll.title_with_extent()), ..self }
+        Self { poll: Some(poll.row.id.clone()), about: Some(poll.title_with_scope()), ..self }
     }
 
     pub(super) fn with_step(self, step: StepAction) -> Self {

@@ -145,7 +145,7 @@ fn add_poll(ctx: &mut Context<'_>, poll: &Poll, checks: &mut [Check]) -> Result<
 
     for check in checks.iter_mut().filter(|check| check.is_valid()) {
         let own_votes = votes.list_for(&check.owner);
-        if own_votes.is_empty() && !extent_covers(&poll.extent, &check.owner.unit) {
+        if own_votes.is_empty() && !extent_covers(&poll.scope, &check.owner.unit) {
             continue;
         }
 
@@ -169,7 +169,7 @@ pub fn find_owners_hindrance(
         let votes = Votes::load(ctx, &poll, &[owner])?;
         let hindrance = match votes.list_for(owner).first() {
             Some(vote) => vote.owners.check_person(&owner.name).err(),
-            None => extent_covers(&poll.extent, &owner.unit).then_some(Refusal::NotOnFrozenRoll),
+            None => extent_covers(&poll.scope, &owner.unit).then_some(Refusal::NotOnFrozenRoll),
         };
         if hindrance.is_some() {
             return Ok(hindrance);

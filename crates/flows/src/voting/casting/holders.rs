@@ -104,7 +104,7 @@ impl Household {
         };
         let Some(version) = version else { return Ok(Vec::new()) };
 
-        let (roll, keys) = lookup::load_voters(ctx, community, &version, &poll.extent, wanted)?;
+        let (roll, keys) = lookup::load_voters(ctx, community, &version, &poll.scope, wanted)?;
         let mut found: Vec<(Self, Vec<OwnerId>)> = Vec::new();
         let mut homes = Vec::new();
         for voter in roll.voters() {

@@ -137,7 +137,7 @@ fn load_participants(ctx: &mut Context<'_>, poll: &Poll) -> Result<MaskedRoll> {
     let list = voter::find_voter_list(ctx.conn, id)?
         .ok_or(Fault::Impossible("a counted poll without voters"))?;
     let numbers = participant_numbers(ctx, id)?;
-    let stored = rolls::open_part(ctx, community, &list.roll_version_id, &poll.extent)?;
+    let stored = rolls::open_part(ctx, community, &list.roll_version_id, &poll.scope)?;
 
     let mut shown_names = late_owners::list_shown_names(ctx, poll, &stored.roll)?;
     let mut roll = stored.masked;

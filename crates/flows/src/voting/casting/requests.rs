@@ -200,7 +200,7 @@ pub fn create_by_address(
         request = Some(save_request(ctx, poll, number, details, false)?);
     }
     if request.is_none() {
-        polls::check_in_extent(ctx, &loaded_poll, address)?;
+        polls::check_in_scope(ctx, &loaded_poll, address)?;
     }
     Ok(request.ok_or(Refusal::HomeUnknown)?)
 }

@@ -74,7 +74,7 @@ pub(super) fn load_progress(ctx: &mut Context<'_>, poll: &Poll) -> Result<Progre
 
     Ok(Progress {
         poll: id.clone(),
-        title: poll.title_with_extent(),
+        title: poll.title_with_scope(),
         phase: poll.phase(),
         row: count::find(ctx.conn, id)?,
         threshold,

@@ -153,6 +153,6 @@ impl RecordSource {
     pub(super) fn load_roll(&self, ctx: &mut Context<'_>) -> Result<rolls::StoredRoll> {
         let list = voter::find_voter_list(ctx.conn, self.id())?
             .ok_or(Fault::Impossible("a poll without voters"))?;
-        rolls::open_part(ctx, &self.poll.row.community_id, &list.roll_version_id, &self.poll.extent)
+        rolls::open_part(ctx, &self.poll.row.community_id, &list.roll_version_id, &self.poll.scope)
     }
 }

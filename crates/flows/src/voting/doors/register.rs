@@ -157,7 +157,7 @@ pub fn mark_served(ctx: &mut Context<'_>, poll: &Poll, slips: &mut [SlipSummary]
 
 fn list_uncertain_recipients(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashSet<i64>> {
     let Some(version) = &poll.row.roll_version_id else { return Ok(HashSet::new()) };
-    let roll = rolls::load_part(ctx, &poll.row.community_id, version, &poll.extent)?;
+    let roll = rolls::load_part(ctx, &poll.row.community_id, version, &poll.scope)?;
     Ok(late_owners::list_shown_names(ctx, poll, &roll)?.into_keys().map(i64::from).collect())
 }
 

@@ -126,7 +126,7 @@ pub(super) fn list_voting_units(
 
     let mut units = voting_names::load_units(ctx, &poll.row.community_id, version, addresses)?;
     units.retain(|unit| {
-        extent_covers(&poll.extent, &unit.address) && counting.counts(unit.content.purpose)
+        extent_covers(&poll.scope, &unit.address) && counting.counts(unit.content.purpose)
     });
     Ok(units)
 }

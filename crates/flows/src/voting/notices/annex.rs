@@ -169,7 +169,7 @@ fn read_roll(
         (Audience::Public, _) => polls::load_original_roll(ctx, &poll.row.id)
             .map(|(_, _, roll)| roll.list.page(None, 0, usize::MAX)),
         (Audience::Staff, Some(version)) => {
-            rolls::open_part(ctx, &poll.row.community_id, version, &poll.extent)
+            rolls::open_part(ctx, &poll.row.community_id, version, &poll.scope)
                 .map(|stored| rolls::unknown::label_voters(&stored.roll, stored.masked).voters)
         }
         (Audience::Staff, None) | (Audience::Office, _) => return Ok(None),

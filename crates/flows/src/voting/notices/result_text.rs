@@ -16,7 +16,7 @@ pub(super) fn describe_result(result: &CertifiedTotals, access: OwnerAccess) -> 
     let Some(first) = result.items.first().map(ItemTotals::sort_sentences) else {
         return String::new();
     };
-    let mut text = first.extent.unwrap_or_default();
+    let mut text = first.scope.unwrap_or_default();
     text.push_str(&remove_citation(&first.turnout));
 
     let mut has_comparison = false;

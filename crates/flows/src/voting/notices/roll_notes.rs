@@ -50,16 +50,16 @@ fn describe_late_changes(ctx: &mut Context<'_>, poll: &Poll) -> Result<String> {
 fn describe_roll(ctx: &mut Context<'_>, poll: &Poll) -> Result<String> {
     let Some(version) = polls::current_version_id(ctx, poll)? else { return Ok(String::new()) };
     let community = &poll.row.community_id;
-    let summary = namesakes::summarize(ctx, community, &version, &poll.extent)?;
+    let summary = namesakes::summarize(ctx, community, &version, &poll.scope)?;
 
-    let roll = rolls::load_part(ctx, community, &version, &poll.extent)?;
+    let roll = rolls::load_part(ctx, community, &version, &poll.scope)?;
     let voters = roll.voters().iter();
     let unknown_units =
         voters.filter_map(|voter| unknown::find_unit(&roll, voter)).cloned().collect();
 
     // A false report of death would take a vote away, so owners must be able to see it.
     let mut bereaved = voting_names::list_bereaved_units(ctx, community, &version)?;
-    bereaved.retain(|unit| extent_covers(&poll.extent, unit));
+    bereaved.retain(|unit| extent_covers(&poll.scope, unit));
 
     let notes = [
         describe("业主同名，经核对是同一个人的", &summary.merged),

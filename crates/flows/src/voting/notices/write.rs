@@ -5,7 +5,7 @@ use yepiao_assembly::notice::draft::{Facts, draft_with, names, window};
 use yepiao_assembly::notice::period::{self, PeriodFault};
 use yepiao_assembly::notice::{Kind, NoticeFault, Part, PartText, Window};
 use yepiao_assembly::pasted::{clean_document, clean_line};
-use yepiao_assembly::{extent, fund};
+use yepiao_assembly::{scope, fund};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::package::Agenda;
 
@@ -121,7 +121,7 @@ pub fn create(
     let mut text = text.ok_or(Refusal::NoticeTooEarly)?;
 
     copy_voting_place(ctx, poll, &mut text)?;
-    extent::add_to_notice(&mut text, &poll.extent);
+    scope::add_to_notice(&mut text, &poll.scope);
     polls::check_offer::add_to_notice(ctx, poll, &mut text)?;
     super::staff_list::add_to_notice(ctx, poll, &mut text)?;
     super::roll_notes::add_to_notice(ctx, poll, &mut text)?;
@@ -224,8 +224,8 @@ pub(crate) fn find_latest_places(
     let places = polls::find_in_lineage(ctx, poll, |ctx, id| {
         // One building's notice boards do not reach the whole community, and a poll for one
         // building need not be posted everywhere.
-        let has_same_extent = polls::load_as_system(ctx, id)?.extent == poll.extent;
-        Ok(rows::latest_locations(ctx.conn, id)?.filter(|_| has_same_extent))
+        let has_same_scope = polls::load_as_system(ctx, id)?.scope == poll.scope;
+        Ok(rows::latest_locations(ctx.conn, id)?.filter(|_| has_same_scope))
     })?;
     Ok(places.map(|places| column::from_json("notices.places", &places)).transpose()?)
 }
@@ -239,7 +239,7 @@ fn default_places(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Poll) 
 
     let mut buildings = rolls::units::buildings(ctx, access)?;
     buildings.retain(|(name, _)| {
-        poll.extent.is_empty() || poll.extent.iter().any(|part| part.building == *name)
+        poll.scope.is_empty() || poll.scope.iter().any(|part| part.building == *name)
     });
     let places: Vec<String> =
         buildings.into_iter().map(|(name, _)| board_name(&name)).take(MAX_PLACES).collect();

@@ -217,7 +217,7 @@ pub fn prepare(
     let package = opening::package(ctx.conn, id)?
         .ok_or(Fault::Impossible("an announced poll without a package"))?;
     let package = Agenda::parse(package.as_bytes()).or_corrupt("announced_packages.package")?;
-    let roll = rolls::open_part(ctx, access.community(), &list.roll_version_id, &poll.extent)?;
+    let roll = rolls::open_part(ctx, access.community(), &list.roll_version_id, &poll.scope)?;
     let [people, area] = build_credential_lists(ctx, id)?;
 
     let opening = Opening {

@@ -163,7 +163,7 @@ pub fn prepare_list(
         .roll_version_id
         .clone()
         .ok_or(Fault::Impossible("an announced poll without a roll"))?;
-    let stored = rolls::open_part(ctx, access.community(), &version, &poll.extent)?;
+    let stored = rolls::open_part(ctx, access.community(), &version, &poll.scope)?;
     if poll.course.roll().is_none_or(|roll| roll.digest != stored.digest) {
         return Err(Fault::Impossible("an announced poll with another roll").into());
     }

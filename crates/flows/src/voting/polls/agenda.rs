@@ -18,7 +18,7 @@ pub struct RunOff {
 
 pub(super) fn load_agenda(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
     if let Some(agenda) = poll_agenda::find(ctx.conn, &poll.row.id)? {
-        poll.extent = column::from_json("poll_agendas.extent", &agenda.extent)?;
+        poll.scope = column::from_json("poll_agendas.extent", &agenda.extent)?;
         poll.annexes = column::from_json("poll_agendas.annexes", &agenda.annexes)?;
         poll.follows = agenda.follows;
     }
@@ -52,7 +52,7 @@ pub(crate) fn copy_agenda(
 ) -> Result<()> {
     let agenda = PollAgenda {
         poll_id: target.to_owned(),
-        extent: column::to_json("poll_agendas.extent", &source.extent)?,
+        extent: column::to_json("poll_agendas.extent", &source.scope)?,
         annexes: column::to_json("poll_agendas.annexes", &source.annexes)?,
         follows,
     };

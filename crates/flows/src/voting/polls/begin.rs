@@ -37,7 +37,7 @@ pub struct PollContent {
     /// Structured metadata for the poll and its items. Omitted values are left unchanged.
     pub meaning: PollMeaning,
     /// The buildings and stairwells that vote. Empty if the whole community votes.
-    pub extent: Vec<Part>,
+    pub scope: Vec<Part>,
     pub annexes: Vec<Annex>,
     /// The id of the petition that the poll responds to, or `None` to leave it unchanged.
     pub petition: Option<NamedListId>,
@@ -230,7 +230,7 @@ fn set_content(
     let items: Vec<AgendaItem> =
         content.items.into_iter().map(|item| item.into_item(vote)).collect();
     if poll.follows.is_some()
-        && (!differ_only_in_wording(&items, &poll.items) || content.extent != poll.extent)
+        && (!differ_only_in_wording(&items, &poll.items) || content.scope != poll.scope)
     {
         return Err(Refusal::RunOffFixed.into());
     }
@@ -256,8 +256,8 @@ fn set_content(
         &committee::list_recalls(&poll.items, &poll.meaning),
     )?;
 
-    let is_new_extent = content.extent != poll.extent;
-    poll.extent = content.extent;
+    let is_new_scope = content.scope != poll.scope;
+    poll.scope = content.scope;
     poll.annexes = clean_attachments(content.annexes);
     poll.row.items = column::to_json("polls.items", &poll.items)?;
     poll.row.meaning = column::to_json("polls.meaning", &poll.meaning)?;
@@ -272,8 +272,8 @@ fn set_content(
 
     poll.draft_package(&community).check_draft(&poll.rules).map_err(to_field_error)?;
     annexes::check_uploaded(ctx, poll)?;
-    if is_new_extent {
-        super::extent::check_new_extent(ctx, poll)?;
+    if is_new_scope {
+        super::scope::check_new_scope(ctx, poll)?;
     }
 
     let candidates = poll

@@ -70,14 +70,14 @@ impl Corrections {
     }
 
     /// The corrected list, with its differences from the published one.
-    pub(super) fn list(&self, ctx: &mut Context<'_>, extent: &[Part]) -> Result<Arc<MaskedList>> {
+    pub(super) fn list(&self, ctx: &mut Context<'_>, scope: &[Part]) -> Result<Arc<MaskedList>> {
         let Self { published, corrected } = self;
         masked_lists::get_corrected_list(
             ctx,
-            &format!("{}..{} {extent:?}", published.id, corrected.id),
+            &format!("{}..{} {scope:?}", published.id, corrected.id),
             |ctx| {
-                let old = rolls::load_part(ctx, &published.community_id, &published.id, extent)?;
-                let new = rolls::load_part(ctx, &corrected.community_id, &corrected.id, extent)?;
+                let old = rolls::load_part(ctx, &published.community_id, &published.id, scope)?;
+                let new = rolls::load_part(ctx, &corrected.community_id, &corrected.id, scope)?;
                 let masked = new.masked();
                 let digest = masked.digest().or_corrupt("rolls.masked_digest")?;
                 let changes = unknown::list_labelled_changes(&old, &new);
@@ -111,7 +111,7 @@ pub fn has_public_corrections(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool
         return Ok(false);
     }
     let Some(corrections) = Corrections::find(ctx, poll)? else { return Ok(false) };
-    Ok(poll.extent.is_empty() || !corrections.list(ctx, &poll.extent)?.corrections().is_empty())
+    Ok(poll.scope.is_empty() || !corrections.list(ctx, &poll.scope)?.corrections().is_empty())
 }
 
 /// Returns the corrected list of a public poll, or `None` if there are no corrections. Fails after
@@ -122,6 +122,6 @@ pub fn load_public_corrections(ctx: &mut Context<'_>, id: &PollId) -> Result<Opt
         return Err(Refusal::RollTakenDown.into());
     }
     Corrections::find(ctx, &poll)?
-        .map(|corrections| corrections.list(ctx, &poll.extent))
+        .map(|corrections| corrections.list(ctx, &poll.scope))
         .transpose()
 }

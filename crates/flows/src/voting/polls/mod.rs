@@ -20,7 +20,7 @@ mod contact;
 mod corrections;
 mod deadlines;
 mod decisions;
-mod extent;
+mod scope;
 mod gaps;
 mod holidays;
 mod meaning;
@@ -54,8 +54,8 @@ pub(crate) use corrections::current_version_id;
 pub use corrections::{has_public_corrections, load_public_corrections};
 pub use deadlines::{check_candidates_public, hides_candidate_details, retention_deadlines};
 pub(crate) use decisions::{ItemDecision, load_decisions, read_decisions};
-pub use extent::check_in_extent;
-pub(crate) use extent::{
+pub use scope::check_in_scope;
+pub(crate) use scope::{
     count_few_voters, find_effective_version, has_empty_part, load_voter_list,
 };
 pub(crate) use gaps::{GAP_START, check_no_gaps};
@@ -140,7 +140,7 @@ pub struct Poll {
     /// Optional structured metadata for the poll and its questions.
     pub meaning: PollMeaning,
     /// The buildings and stairwells that vote. Empty if the whole community votes.
-    pub extent: Vec<Part>,
+    pub scope: Vec<Part>,
     /// The poll's general attachments. Items and options have their own.
     pub annexes: Vec<Annex>,
     /// For a run-off: the id of the first round.
@@ -186,7 +186,7 @@ impl Poll {
 
         let mut poll = Self {
             meaning: column::from_json("polls.meaning", &row.meaning)?,
-            extent: Vec::new(),
+            scope: Vec::new(),
             annexes: Vec::new(),
             follows: None,
             row,
@@ -347,7 +347,7 @@ impl Poll {
             items: self.items.clone(),
             rules: self.rules.digest(),
             roll: self.course.roll().map_or_else(|| Digest::of(b""), |roll| roll.digest),
-            extent: self.extent.clone(),
+            extent: self.scope.clone(),
             annexes: self.annexes.clone(),
             follows: self.follows.clone().map(String::from),
         };

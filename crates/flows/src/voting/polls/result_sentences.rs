@@ -17,7 +17,7 @@ const ANSWERS_AFTER_OFFERS: usize = 2;
 /// An item's result in Chinese sentences.
 pub struct ResultSentences {
     /// The sentence that says which part of the community voted. `None` if all of it did.
-    pub extent: Option<String>,
+    pub scope: Option<String>,
     /// The sentence that says whether the quorum was met.
     pub turnout: String,
     /// The sentence that states the decision. For a proposal or a choice, it starts with the title.
@@ -31,7 +31,7 @@ pub struct ResultSentences {
 impl ResultSentences {
     /// All sentences except the comparison, one per line.
     pub fn to_text(&self) -> String {
-        let lines = self.extent.iter().chain([&self.turnout, &self.outcome]).chain(&self.options);
+        let lines = self.scope.iter().chain([&self.turnout, &self.outcome]).chain(&self.options);
         lines.map(String::as_str).collect::<Vec<_>>().join("\n")
     }
 }
@@ -49,7 +49,7 @@ impl ItemTotals {
 
         let mut signed = self.sentences.iter().map(|sentence| sentence.zh.clone());
         let mut sentences = ResultSentences {
-            extent: if self.has_extent { signed.next() } else { None },
+            scope: if self.has_scope { signed.next() } else { None },
             turnout: signed.next().unwrap_or_default(),
             outcome: signed.next().unwrap_or_default(),
             options: signed.by_ref().take(option_count).collect(),
@@ -74,7 +74,7 @@ impl ItemTotals {
         let comparison_start =
             self.sentences.len().saturating_sub(self.sort_sentences().comparison.len());
         let turnouts = [
-            (usize::from(self.has_extent), self.readings.by_rule.took_part),
+            (usize::from(self.has_scope), self.readings.by_rule.took_part),
             (comparison_start, self.readings.otherwise.took_part),
         ];
 

@@ -17,7 +17,7 @@ use crate::base::column;
 use crate::owners::masked_lists::{self, MaskedList};
 use crate::owners::rolls::{self, StoredRoll, overlaps};
 use crate::voting::polls::corrections::Corrections;
-use crate::voting::polls::extent::check_parts_on_roll;
+use crate::voting::polls::scope::check_parts_on_roll;
 use crate::voting::polls::holidays::add_missing_holidays;
 use crate::voting::polls::{
     Action, CommunityAccess, Context, Error, Fault, Poll, Refusal, WaiverReasons, apply,
@@ -32,7 +32,7 @@ pub fn publish_roll(
     poll: &mut Poll,
     version: &RollId,
 ) -> Result<()> {
-    let stored = match rolls::open_part(ctx, access.community(), version, &poll.extent) {
+    let stored = match rolls::open_part(ctx, access.community(), version, &poll.scope) {
         Err(Error::NotFound) => {
             return Err(
                 Refusal::Field { field: "roll_version", reason: FieldFault::Unknown }.into()
@@ -141,8 +141,8 @@ pub(super) fn apply_corrections(
         return Ok(());
     }
 
-    let old = rolls::open_part(ctx, access.community(), &published, &poll.extent)?;
-    let new = rolls::open_part(ctx, access.community(), &latest.id, &poll.extent)?;
+    let old = rolls::open_part(ctx, access.community(), &published, &poll.scope)?;
+    let new = rolls::open_part(ctx, access.community(), &latest.id, &poll.scope)?;
     let newer_versions = rolls::version::page(
         ctx,
         access,
@@ -151,7 +151,7 @@ pub(super) fn apply_corrections(
     )?;
     let are_all_corrections = newer_versions.iter().all(rolls::version::Version::is_amendment);
     // A new import does not affect this poll if all of its changes are outside the poll's scope.
-    if !are_all_corrections && !poll.extent.is_empty() && new.roll == old.roll {
+    if !are_all_corrections && !poll.scope.is_empty() && new.roll == old.roll {
         return Ok(());
     }
     if !are_all_corrections {
@@ -215,7 +215,7 @@ fn publish_masked_roll(ctx: &mut Context<'_>, poll: &Poll, stored: &StoredRoll) 
 /// Loads the published version of the roll and verifies its digests.
 pub(super) fn open(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<StoredRoll>> {
     let Some(version) = &poll.row.roll_version_id else { return Ok(None) };
-    Ok(Some(rolls::open_part(ctx, &poll.row.community_id, version, &poll.extent)?))
+    Ok(Some(rolls::open_part(ctx, &poll.row.community_id, version, &poll.scope)?))
 }
 
 /// Publishes the same roll again for its whole period, after the poll was moved back to
@@ -240,7 +240,7 @@ pub struct PublicRoll {
 pub fn load_public_roll(ctx: &mut Context<'_>, id: &PollId) -> Result<(Poll, Community, PublicRoll)> {
     let (poll, community, mut roll) = load_original_roll(ctx, id)?;
     if let Some(corrections) = Corrections::find(ctx, &poll)? {
-        roll.list = corrections.list(ctx, &poll.extent)?;
+        roll.list = corrections.list(ctx, &poll.scope)?;
         if let Some(digest) = roll.list.corrected_digest() {
             roll.digest = digest.to_string();
         }
@@ -279,7 +279,7 @@ pub(crate) fn load_original_roll(
 
         // A masked name does not show whether it is a placeholder.
         let version = poll.row.roll_version_id.as_ref().ok_or(refusal)?;
-        let roll = rolls::load_part(ctx, &community.id, version, &poll.extent)?;
+        let roll = rolls::load_part(ctx, &community.id, version, &poll.scope)?;
         Ok(rolls::unknown::label_voters(&roll, masked))
     })?;
     Ok((poll, community, PublicRoll { published_at, until, digest, list }))

@@ -16,8 +16,8 @@ use crate::{Fault, Result, ResultExt as _};
 pub struct SignedResult {
     pub participation: Participation,
     /// The buildings and stairwells that voted. Empty if the whole community did.
-    #[serde(default)]
-    extent: Vec<Part>,
+    #[serde(default, rename = "extent")]
+    scope: Vec<Part>,
     /// The totals for each item, in ballot order.
     pub items: Vec<ItemTotals>,
     /// The positions of the items that a ruling annulled.
@@ -32,7 +32,7 @@ impl SignedResult {
     pub(crate) fn parse(certificate: &str) -> Result<Self> {
         let mut result: Self = parse_payload(certificate)?;
         for (position, item) in result.items.iter_mut().enumerate() {
-            item.has_extent = !result.extent.is_empty();
+            item.has_scope = !result.scope.is_empty();
             if result.annulled.contains(&position) {
                 item.readings.by_rule.annul();
             }
@@ -100,7 +100,7 @@ pub struct ItemTotals {
     pub(super) sentences: Vec<ResultSentence>,
     /// Whether only part of the community voted.
     #[serde(skip)]
-    pub(super) has_extent: bool,
+    pub(super) has_scope: bool,
 }
 
 impl ItemTotals {

@@ -140,7 +140,7 @@ pub(super) fn check_convener(
             ctx,
             access,
             poll.origin.convener,
-            committee::is_community_wide(&poll.extent),
+            committee::is_community_wide(&poll.scope),
         )
     }
 }

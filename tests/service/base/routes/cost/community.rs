@@ -419,10 +419,10 @@ fn measure_signed_in_owner(world: &World<'_>, meter: &Meter<'_>, flats: usize) {
     meter.measure("public_resume_owners", "with a cookie", |_| drop(browser.resume()));
 
     let lists = format!("communities/{}/lists", world.community);
-    let extent: Vec<Value> = (2..=locate(flats - 1)[0])
+    let scope: Vec<Value> = (2..=locate(flats - 1)[0])
         .map(|building| json!({ "building": building.to_string() }))
         .collect();
-    let vote = json!({ "purpose": "signed_vote", "title": "加装电梯", "text": "见方案", "extent": extent, "days": 30,
+    let vote = json!({ "purpose": "signed_vote", "title": "加装电梯", "text": "见方案", "extent": scope, "days": 30,
         "convener": "residents_committee" });
     let vote = format!(
         "{lists}/{}",

@@ -88,7 +88,7 @@ impl<'s> SheetContext<'s> {
 
     /// Returns the label that printouts use for the eligible voters.
     const fn entitled_label(&self) -> &'static str {
-        if self.poll.extent.is_empty() { "全体业主" } else { "表决范围内的业主" }
+        if self.poll.scope.is_empty() { "全体业主" } else { "表决范围内的业主" }
     }
 
     /// Renders a sheet as a printable document.

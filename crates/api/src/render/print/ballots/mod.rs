@@ -49,7 +49,7 @@ impl<'h> Header<'h> {
     pub fn new(frame: &'h Frame, poll: &Poll) -> Self {
         Self {
             frame,
-            title: strip_rehearsal_mark(&poll.title_with_extent()),
+            title: strip_rehearsal_mark(&poll.title_with_scope()),
             from: polls::format_first_voting_day(poll).unwrap_or_default(),
             until: polls::format_voting_end(poll).unwrap_or_default(),
             boxes: poll.contact.as_ref().map(|contact| contact.boxes.clone()).unwrap_or_default(),

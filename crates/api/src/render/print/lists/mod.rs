@@ -8,7 +8,7 @@ mod table;
 pub use table::TableData;
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::duties::PhoneVotes;
-use yepiao_assembly::extent::add_to_title;
+use yepiao_assembly::scope::add_to_title;
 use yepiao_assembly::list::result::{name_verdict, write_disclosure};
 use yepiao_assembly::list::{Purpose, State};
 use yepiao_assembly::notice::draft::{beginning, spoken};
@@ -63,7 +63,7 @@ impl<'l> ListSheets<'l> {
 
         let community =
             community::by_id(ctx.conn, &list.row.community_id)?.ok_or(Error::NotFound)?;
-        let title = add_to_title(&list.content.title, &list.content.extent);
+        let title = add_to_title(&list.content.title, &list.content.scope);
         let issuer = format!(
             "{}{}",
             list.content.convener.signature(&community.name),

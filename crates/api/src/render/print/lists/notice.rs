@@ -30,10 +30,10 @@ impl ListSheets<'_> {
             ),
         };
 
-        let owners = if content.extent.is_empty() {
+        let owners = if content.scope.is_empty() {
             "全体".to_owned()
         } else {
-            extent_label(&content.extent)
+            extent_label(&content.scope)
         };
         let mut lines = vec![Line::Salutation(format!("{owners}业主："))];
         lines.extend(paragraphs.into_iter().map(Line::Text));

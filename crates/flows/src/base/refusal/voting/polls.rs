@@ -223,7 +223,7 @@ refusal_table! {
         ]
     ),
     /// The address is outside the poll's scope.
-    OutsideExtent => (
+    OutsideScope => (
         422,
         "outside_extent",
         [
@@ -232,7 +232,7 @@ refusal_table! {
         ]
     ),
     /// Part of the poll's scope has no voters on the roll.
-    ExtentEmpty => (
+    ScopeEmpty => (
         409,
         "extent_empty",
         [

@@ -113,7 +113,7 @@ pub(crate) fn summarize(
     ctx: &mut Context<'_>,
     community: &CommunityId,
     version: &RollId,
-    extent: &[Part],
+    scope: &[Part],
 ) -> Result<Summary> {
     let version = roll::by_id(ctx.conn, community, version)?.ok_or(Error::NotFound)?;
     let questions = search::load_questions(ctx, &version)?;
@@ -125,7 +125,7 @@ pub(crate) fn summarize(
         let mut all_units = Vec::new();
         for owner in &question.owners {
             let units: Vec<UnitAddress> =
-                owner.units.iter().filter(|unit| extent_covers(extent, unit)).cloned().collect();
+                owner.units.iter().filter(|unit| extent_covers(scope, unit)).cloned().collect();
             if owner.is_merged && units.len() > 1 {
                 summary.merged.push(units.clone());
             }

@@ -75,7 +75,7 @@ pub(super) fn import_roll(
 ) -> Result<String, Unusable> {
     let imports = format!("{community}/roll/imports");
     let answer =
-        chair.ask("POST", &imports, "", Some(("application/octet-stream", file.as_bytes())))?;
+        chair.request("POST", &imports, "", Some(("application/octet-stream", file.as_bytes())))?;
     let import = stage.client.json(&answer)?;
     let taken = chair.send(
         "POST",
@@ -164,14 +164,14 @@ pub(super) fn notice(stage: &Stage<'_>, kind: &str, gaps: &[(&str, &str)]) -> Re
         body.insert("window".into(), window.clone());
     }
     chair.send("PUT", &notice_path, "\"1\"", &body)?;
-    chair.ask("POST", &format!("{notice_path}/freeze"), "\"2\"", None)?;
+    chair.request("POST", &format!("{notice_path}/freeze"), "\"2\"", None)?;
 
     // Post two at a time, because the service limits concurrent uploads from one address.
     let places = list(&body, "places");
     places.par_iter().with_min_len(places.len().div_euclid(2)).try_for_each(|place| {
         let place = escaped(place.as_str().unwrap_or_default());
         let seen = format!("{notice_path}/postings?seen=hangs&place={place}");
-        chair.ask("POST", &seen, "", Some(("application/octet-stream", BOARD)))?;
+        chair.request("POST", &seen, "", Some(("application/octet-stream", BOARD)))?;
         Ok(())
     })
 }
@@ -202,7 +202,7 @@ pub(super) fn nominations(
         if let Some(portrait) = portraits.next() {
             let path = format!("api/v1/public/nominations/{}/photo", text(&created, "number"));
             let secret = text(&created, "secret");
-            stage.client.ask(
+            stage.client.request(
                 "POST",
                 &path,
                 &[("Yepiao-Secret", &secret)],
@@ -215,7 +215,7 @@ pub(super) fn nominations(
             |note| json!({ "verdict": "reject", "reasons": ["owes_property_fee"], "note": note }),
         );
         for member in stage.reviewers()? {
-            let looked = member.ask("POST", &format!("{nomination_path}/look"), "", None)?;
+            let looked = member.request("POST", &format!("{nomination_path}/look"), "", None)?;
             let verdict = rejected.clone().unwrap_or_else(|| json!({ "verdict": "accept" }));
             member.send("POST", &format!("{nomination_path}/reviews"), &looked.etag, &verdict)?;
         }

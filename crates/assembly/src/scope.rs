@@ -11,8 +11,8 @@ use crate::notice::{Kind, Notice, Part as NoticePart};
 pub const FEW_VOTERS: u64 = 30;
 
 /// Addresses a draft notice to the owners in scope, and states that only they may vote.
-pub fn add_to_notice(notice: &mut Notice, extent: &[Part]) {
-    if extent.is_empty() {
+pub fn add_to_notice(notice: &mut Notice, scope: &[Part]) {
+    if scope.is_empty() {
         return;
     }
 
@@ -20,9 +20,9 @@ pub fn add_to_notice(notice: &mut Notice, extent: &[Part]) {
     let needs_sentence = notice.kind != Kind::Result;
     for part in &mut notice.parts {
         if part.part == NoticePart::Salutation {
-            part.text = format!("{}全体业主：", shorten_label(extent));
+            part.text = format!("{}全体业主：", shorten_label(scope));
         } else if part.part == NoticePart::Matter && needs_sentence {
-            let label = extent_label(extent);
+            let label = extent_label(scope);
             part.text = format!(
                 "表决范围：{label}。只由范围内的业主表决，人数和面积都只算范围内的房屋。\n{}",
                 part.text

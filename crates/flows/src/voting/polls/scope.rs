@@ -6,7 +6,7 @@ use std::sync::Arc;
 use yepiao_store::ids::RollId;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::english::english_part;
-use yepiao_assembly::extent::{FEW_VOTERS, add_to_title};
+use yepiao_assembly::scope::{FEW_VOTERS, add_to_title};
 use yepiao_election::package::{Part, extent_label};
 use yepiao_election::roll::{Roll, UnitAddress};
 
@@ -18,24 +18,24 @@ use crate::{Explanation, Result};
 
 impl Poll {
     /// Returns the title for printouts and lists, including the scope if it is limited.
-    pub fn title_with_extent(&self) -> String {
-        add_to_title(&self.row.title, &self.extent)
+    pub fn title_with_scope(&self) -> String {
+        add_to_title(&self.row.title, &self.scope)
     }
 }
 
 /// Returns the index of the first building or stairwell that has no voters.
-fn find_empty_part(extent: &[Part], roll: &Roll) -> Option<usize> {
+fn find_empty_part(scope: &[Part], roll: &Roll) -> Option<usize> {
     let units = roll
         .voters()
         .iter()
         .flat_map(|voter| &voter.units)
         .filter_map(|unit| roll.units().get(*unit));
-    extent.iter().position(|part| !units.clone().any(|unit| part.covers(&unit.address)))
+    scope.iter().position(|part| !units.clone().any(|unit| part.covers(&unit.address)))
 }
 
 /// Validates a new scope. The scope determines who is on the roll, so it cannot change once the
 /// roll is published.
-pub(super) fn check_new_extent(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
+pub(super) fn check_new_scope(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     if poll.phase() != Phase::Draft {
         let messages = [
             "名册已经公示，表决范围不能再改；要改，请先在“进度”里退回草稿，改好后重新公示名册",
@@ -43,7 +43,7 @@ pub(super) fn check_new_extent(ctx: &mut Context<'_>, poll: &Poll) -> Result<()>
         ];
         return Err(Error::field("/extent", "extent_fixed", messages));
     }
-    if poll.extent.is_empty() {
+    if poll.scope.is_empty() {
         return Ok(());
     }
 
@@ -56,11 +56,11 @@ pub(super) fn check_new_extent(ctx: &mut Context<'_>, poll: &Poll) -> Result<()>
         return Err(Error::field("/extent", "no_roll", messages));
     };
 
-    let roll = rolls::load_part(ctx, community, &version.id, &poll.extent)?;
-    let Some(position) = find_empty_part(&poll.extent, &roll) else { return Ok(()) };
+    let roll = rolls::load_part(ctx, community, &version.id, &poll.scope)?;
+    let Some(position) = find_empty_part(&poll.scope, &roll) else { return Ok(()) };
 
-    let label = poll.extent.get(position).map(Part::label).unwrap_or_default();
-    let label_en = poll.extent.get(position).map(english_part).unwrap_or_default();
+    let label = poll.scope.get(position).map(Part::label).unwrap_or_default();
+    let label_en = poll.scope.get(position).map(english_part).unwrap_or_default();
     let messages = [
         format!("名册上的“{label}”没有有表决权的房屋；请照名册上的写法选楼栋和单元"),
         format!(
@@ -73,8 +73,8 @@ pub(super) fn check_new_extent(ctx: &mut Context<'_>, poll: &Poll) -> Result<()>
 /// Fails if any building or stairwell in the scope has no voters. The roll may have changed since
 /// the scope was entered.
 pub(super) fn check_parts_on_roll(poll: &Poll, roll: &Roll) -> Result<()> {
-    if find_empty_part(&poll.extent, roll).is_some() {
-        Err(Refusal::ExtentEmpty.into())
+    if find_empty_part(&poll.scope, roll).is_some() {
+        Err(Refusal::ScopeEmpty.into())
     } else {
         Ok(())
     }
@@ -92,16 +92,16 @@ impl Cached for HasEmptyPart {
 
 /// Whether [`check_parts_on_roll`] would refuse this version.
 pub(crate) fn has_empty_part(ctx: &mut Context<'_>, poll: &Poll, version: &RollId) -> Result<bool> {
-    if poll.extent.is_empty() {
+    if poll.scope.is_empty() {
         return Ok(false);
     }
 
     let cache: &Cache = ctx.cache;
     let found = cache.get_or_load(
-        &format!("{version} {:?}", poll.extent),
+        &format!("{version} {:?}", poll.scope),
         || -> Result<HasEmptyPart> {
-            let roll = rolls::load_part(ctx, &poll.row.community_id, version, &poll.extent)?;
-            Ok(HasEmptyPart(find_empty_part(&poll.extent, &roll).is_some()))
+            let roll = rolls::load_part(ctx, &poll.row.community_id, version, &poll.scope)?;
+            Ok(HasEmptyPart(find_empty_part(&poll.scope, &roll).is_some()))
         },
     )?;
     Ok(found.0)
@@ -122,13 +122,13 @@ pub(crate) fn load_voter_list(
     poll: &Poll,
     version: &RollId,
 ) -> Result<Arc<MaskedList>> {
-    rolls::version::load_masked_part(ctx, &poll.row.community_id, version, &poll.extent)
+    rolls::version::load_masked_part(ctx, &poll.row.community_id, version, &poll.scope)
 }
 
 /// Returns the number of voters in scope if it is so small that the totals could reveal their
 /// choices.
 pub(crate) fn count_few_voters(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<u64>> {
-    if poll.extent.is_empty() {
+    if poll.scope.is_empty() {
         return Ok(None);
     }
 
@@ -139,8 +139,8 @@ pub(crate) fn count_few_voters(ctx: &mut Context<'_>, poll: &Poll) -> Result<Opt
 
 /// Fails with an explanation if the address is outside the poll's scope. The result depends only on
 /// the address, so it does not reveal whether the flat exists.
-pub fn check_in_extent(ctx: &mut Context<'_>, poll: &Poll, typed: &UnitAddress) -> Result<()> {
-    if poll.extent.is_empty() {
+pub fn check_in_scope(ctx: &mut Context<'_>, poll: &Poll, typed: &UnitAddress) -> Result<()> {
+    if poll.scope.is_empty() {
         return Ok(());
     }
 
@@ -149,12 +149,12 @@ pub fn check_in_extent(ctx: &mut Context<'_>, poll: &Poll, typed: &UnitAddress) 
     let may_cover = |part: &Part| {
         part.covers(&unit) || (part.building == unit.building && unit.stair.is_empty())
     };
-    if unit.building.is_empty() || poll.extent.iter().any(may_cover) {
+    if unit.building.is_empty() || poll.scope.iter().any(may_cover) {
         return Ok(());
     }
 
-    let label = extent_label(&poll.extent);
-    let label_en = poll.extent.iter().map(english_part).collect::<Vec<_>>().join(" and ");
+    let label = extent_label(&poll.scope);
+    let label_en = poll.scope.iter().map(english_part).collect::<Vec<_>>().join(" and ");
     let messages = [
         format!("这次只由{label}的业主表决。您填的房号不在这个范围里，不用投票，不是名册漏登"),
         format!(
@@ -163,7 +163,7 @@ pub fn check_in_extent(ctx: &mut Context<'_>, poll: &Poll, typed: &UnitAddress) 
         ),
     ];
     Err(Error::Explained(
-        Refusal::OutsideExtent,
+        Refusal::OutsideScope,
         Box::new(Explanation { messages, latest: None, fields: Vec::new() }),
     ))
 }

@@ -45,13 +45,13 @@ impl Part {
 }
 
 /// Whether the unit is in scope. An empty scope covers the whole community.
-pub fn extent_covers(extent: &[Part], unit: &UnitAddress) -> bool {
-    extent.is_empty() || extent.iter().any(|part| part.covers(unit))
+pub fn extent_covers(scope: &[Part], unit: &UnitAddress) -> bool {
+    scope.is_empty() || scope.iter().any(|part| part.covers(unit))
 }
 
 /// Joins the parts' labels, as in `3栋、5栋2单元`.
-pub fn extent_label(extent: &[Part]) -> String {
-    extent.iter().map(Part::label).collect::<Vec<_>>().join("、")
+pub fn extent_label(scope: &[Part]) -> String {
+    scope.iter().map(Part::label).collect::<Vec<_>>().join("、")
 }
 
 /// Whether part of the community may decide this subject alone. Decisions on the committee, the

@@ -38,8 +38,8 @@ fn roof() -> Value {
     })
 }
 
-fn content(extent: &Value, item: &Value) -> Value {
-    json!({ "title": "屋顶维修", "extent": extent, "items": [item] })
+fn content(scope: &Value, item: &Value) -> Value {
+    json!({ "title": "屋顶维修", "extent": scope, "items": [item] })
 }
 
 fn building_3() -> Value {
@@ -142,8 +142,8 @@ fn the_scope_is_validated_on_entry_and_locked_when_the_roll_is_published(server:
     assert_eq!(column(&stairs["items"], "voters"), json!([[1, 2], [3], [1, 4]]));
     assert_eq!(column(&stairs["items"], "area_centi_m2"), json!([13_135, 9_040, 17_040]));
 
-    let refusal = |extent: Value, item: &Value| {
-        update(&poll, &content(&extent, item)).problem(422, "field_invalid")
+    let refusal = |scope: Value, item: &Value| {
+        update(&poll, &content(&scope, item)).problem(422, "field_invalid")
     };
     for unknown in [json!({ "building": "4" }), json!({ "building": "5", "stair": "2" })] {
         let refused = refusal(json!([{ "building": "3" }, unknown]), &roof());

@@ -93,7 +93,7 @@ fn find_draft_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
     }
 
     let undecided =
-        match overlaps::list_undecided(ctx, access.community(), &version.id, &poll.extent) {
+        match overlaps::list_undecided(ctx, access.community(), &version.id, &poll.scope) {
             // The roll was erased.
             Err(Error::Refused(_)) => return Ok(None),
             undecided => undecided?.len(),
@@ -101,7 +101,7 @@ fn find_draft_task(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Optio
     let namesakes = review::count_unanswered_namesakes(ctx, poll)?;
 
     Ok(Some(match undecided {
-        _ if polls::has_empty_part(ctx, poll, &version.id)? => words::CORRECT_EXTENT.build(),
+        _ if polls::has_empty_part(ctx, poll, &version.id)? => words::CORRECT_SCOPE.build(),
         // Merging namesakes changes which voters overlap.
         _ if namesakes > 0 => words::CHECK_NAMESAKES.build().with_count(namesakes),
         0 => words::PUBLISH_ROLL.build().with_step(StepAction::PublishRoll),
