@@ -19,7 +19,7 @@ const REACTIONS: &str = "crates/flows/src/reactions.rs";
 
 /// Items that `crates/flows/src/lib.rs` re-exports from areas after `base`. Using one counts as
 /// using its area.
-const REEXPORTED: [(&str, &str); 2] = [("CommunityAccess", "accounts"), ("Right", "accounts")];
+const REEXPORTED: [(&str, &str); 2] = [("CommunityAccess", "accounts"), ("Permission", "accounts")];
 
 /// A name that only some files may use.
 struct Restriction {
@@ -698,8 +698,8 @@ fn a_flow_cannot_import_from_a_later_area() {
     assert_violations(REACTIONS, "use crate::{base::fields, upkeep::retention};", &[]);
     assert_violations(
         "crates/flows/src/base/fields.rs",
-        "use crate::{Context, Right};",
-        &[(1, "yepiao_flows::Right")],
+        "use crate::{Context, Permission};",
+        &[(1, "yepiao_flows::Permission")],
     );
 
     let head = "crates/flows/src/lib.rs";
@@ -710,7 +710,7 @@ fn a_flow_cannot_import_from_a_later_area() {
     );
     assert_violations(
         head,
-        "pub(crate) mod voting; use accounts::roles::Right; use base::vault::Vault;",
+        "pub(crate) mod voting; use accounts::roles::Permission; use base::vault::Vault;",
         &[],
     );
 }

@@ -12,10 +12,10 @@
 //! or the machine and is only logged. An error rolls back the transaction, so a refusal that must
 //! be stored (such as a failed sign-in attempt) is returned inside `Ok` instead.
 //!
-//! [`access`](accounts::access) checks the rights of staff. A flow that acts for a staff member of
-//! a community takes an [`accounts::access::CommunityAccess`], which only that module can create.
-//! Other flows take a plain id: public reads, owners' requests, scheduled work, and helpers whose
-//! caller has checked the right. Terms and petitions also check roles themselves.
+//! [`access`](accounts::access) checks the permissions of staff. A flow that acts for a staff
+//! member of a community takes an [`accounts::access::CommunityAccess`], which only that module can
+//! create. Other flows take a plain id: public reads, owners' requests, scheduled work, and helpers
+//! whose caller has checked the permission. Terms and petitions also check roles themselves.
 //!
 //! This crate is internal to Yepiao and has no stable API.
 
@@ -34,7 +34,7 @@ pub mod voting;
 use std::num::TryFromIntError;
 
 pub use accounts::access::CommunityAccess;
-pub use accounts::roles::Right;
+pub use accounts::roles::Permission;
 use base::cache::Cache;
 pub(crate) use base::fault::Faults;
 pub use base::fault::{Fault, ResultExt, write_error};
@@ -138,8 +138,8 @@ pub struct Context<'w> {
     pub has_public_address: bool,
     /// The configured limits on SMS and files.
     pub budgets: base::budgets::Limits,
-    /// The rights that were checked so far in this transaction.
-    pub checked_rights: Vec<accounts::access::CheckedRight>,
+    /// The permissions that were checked so far in this transaction.
+    pub checked_permissions: Vec<accounts::access::CheckedPermission>,
     /// The id of the API token that the caller sent or signed in with, for the audit log.
     pub api_token: Option<ProgramTokenId>,
 }
@@ -179,7 +179,7 @@ impl<'w> Context<'w> {
             sms: owners::messages::Coverage::Notices,
             has_public_address: true,
             budgets: base::budgets::Limits::DEFAULT,
-            checked_rights: Vec::new(),
+            checked_permissions: Vec::new(),
             api_token: None,
         }
     }

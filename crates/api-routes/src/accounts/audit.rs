@@ -14,7 +14,7 @@ use yepiao_api::{
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_flows::accounts::access;
-use yepiao_flows::accounts::roles::Right;
+use yepiao_flows::accounts::roles::Permission;
 use yepiao_flows::upkeep::audit_list::{self, AuditRecord};
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting, send_list};
@@ -185,7 +185,7 @@ fn list_audit_entries(
         query.into_inner(),
         move |record| AuditEntry::new(record, include_names),
         move |ctx, caller, reader| {
-            let access = access::authorize(ctx, caller, &path.community, Right::ReadAudit)?;
+            let access = access::authorize(ctx, caller, &path.community, Permission::ReadAudit)?;
             let total = audit_list::count(ctx, &access)?;
             reader.read_with_total(ctx, access, Some(total), |ctx, access, [after], limit| {
                 let from: i64 = parse_cursor_key(&after, 0)?;

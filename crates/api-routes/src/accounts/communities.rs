@@ -10,7 +10,7 @@ use yepiao_api::{
     QueryParams, Router, add_routes, to_rfc3339,
 };
 use yepiao_assembly::unsupported_place::UnsupportedPlace;
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::communities::CommunitySearch;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::{access, communities};
@@ -273,7 +273,7 @@ fn create_in_office(
 )]
 fn show_community(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         community_reply(200, communities::get(ctx, &access)?)
     })
 }
@@ -297,7 +297,7 @@ fn update_community(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Change)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Change)?;
         community_reply(200, communities::update(ctx, &access, version?, body.read()?.into())?)
     })
 }
@@ -321,7 +321,7 @@ fn update_community(
 )]
 fn begin_rehearsal(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         created_reply(rehearsals::begin(ctx, &access)?)
     })
 }
@@ -340,7 +340,7 @@ fn begin_rehearsal(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer
 )]
 fn end_rehearsal(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         rehearsals::end(ctx, &access)?;
         Ok(reply::no_content())
     })

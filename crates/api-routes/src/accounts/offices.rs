@@ -10,7 +10,7 @@ use yepiao_api::{
     Answer, Body, Call, CommunityPath, NO_BODY, OfficePath, Page, PageQuery, PathParams,
     PendingAnswer, QueryParams, Result, Router, add_routes,
 };
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::offices::{self, OfficeInput};
 use yepiao_flows::accounts::{access, invite};
@@ -384,7 +384,7 @@ fn withdraw_office_invitation(call: Call, path: PathParams<OfficeInvitationPath>
 )]
 fn list_offices_above(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         reply::json(
             200,
             &OfficesAbove {
@@ -414,7 +414,7 @@ fn assign_office(
     body: Body<OfficeAssignment>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         access::require_operator(caller)?;
         offices::assign_community(ctx, &access, Some(&body.read()?.office))?;
         Ok(reply::no_content())
@@ -433,7 +433,7 @@ fn assign_office(
 )]
 fn leave_office(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         offices::assign_community(ctx, &access, None)?;
         Ok(reply::no_content())
     })

@@ -10,7 +10,7 @@ use yepiao_api::{
     QueryParams, Router, add_routes,
 };
 use yepiao_flows::Error;
-use yepiao_flows::accounts::roles::{Right, Role};
+use yepiao_flows::accounts::roles::{Permission, Role};
 use yepiao_flows::accounts::{access, invite, staff};
 use yepiao_flows::base::fields;
 use yepiao_store::TextEnum;
@@ -173,7 +173,7 @@ fn list_staff(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeStaff)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeStaff)?;
         let limit = page.fetch_limit()?;
         let [account, role] = page.after_key()?;
         let records = staff::page(ctx, &access, &account, &role, limit)?;
@@ -216,7 +216,7 @@ fn assign_buildings(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Staff)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Staff)?;
         let row = staff::find_membership(ctx, &access, &path.account, path.role()?)?;
         let version = version?;
         let row = staff::assign_buildings(
@@ -248,7 +248,7 @@ fn assign_buildings(
 fn remove_role(call: Call, path: PathParams<RolePath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Staff)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Staff)?;
         staff::find_membership(ctx, &access, &path.account, path.role()?)?;
         staff::remove(ctx, &access, &path.account, path.role()?, version?)?;
         Ok(reply::no_content())
@@ -269,7 +269,7 @@ fn remove_role(call: Call, path: PathParams<RolePath>) -> PendingAnswer {
 )]
 fn show_phone(call: Call, path: PathParams<AccountPath>, body: Body<Purpose>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeContacts)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeContacts)?;
         let phone = staff::read_phone(ctx, &access, &path.account, &body.read()?.purpose)?;
         reply::json(200, &Contact { phone: phone.map(|phone| phone.to_string()) })
     })
@@ -291,7 +291,7 @@ async fn create_reset_link(call: Call, path: PathParams<AccountPath>) -> Answer 
     let service = call.shared_service();
     let account = path.account.clone();
     let link = call.write_signed_in_reply(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Staff)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Staff)?;
         reply::json(201, &Link::new(&service, invite::create_reset(ctx, &access, &path.account)?))
     });
     staff_sms::send_reset_link(&call, link.await?, account).await
@@ -317,7 +317,7 @@ fn create_invitation(
 ) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Invite)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Invite)?;
         let NewInvitation { role, buildings, property_staff, name } = body.read()?;
 
         let invitation = if Grant::parse(&role) == Some(Grant::PropertyCompany) {
@@ -349,7 +349,7 @@ fn list_invitations(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Invite)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Invite)?;
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let records = invite::page(ctx, &access, &after, limit)?;
@@ -371,7 +371,7 @@ fn list_invitations(
 )]
 fn withdraw_invitation(call: Call, path: PathParams<InvitationPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Invite)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Invite)?;
         invite::withdraw(ctx, &access, &path.invitation)?;
         Ok(reply::no_content())
     })

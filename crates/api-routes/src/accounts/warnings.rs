@@ -4,7 +4,7 @@ use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::{Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339};
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::{access, warnings};
 
 /// The accounts that triggered the tasks `many_looks` and `accounts_outlived`.
@@ -44,7 +44,7 @@ pub(crate) fn routes(router: &mut Router) {
 )]
 fn show_account_warnings(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         let warnings::Warnings { many_looks, outlived } = warnings::load(ctx, &access)?;
         let to_view = |looks: warnings::ManyLooks| ManyLooks {
             name: looks.name,

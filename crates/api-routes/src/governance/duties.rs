@@ -5,7 +5,7 @@ use serde::Deserialize;
 use yepiao_store::ids::CommunityId;
 use yepiao_api::http::reply;
 use yepiao_api::{Call, NO_BODY, PathParams, PendingAnswer, Router, add_routes};
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::governance::duties;
 
@@ -38,7 +38,7 @@ struct DutyPath {
 )]
 fn tick_duty(call: Call, path: PathParams<DutyPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeFiling)?;
         duties::tick_duty(ctx, &access, &path.duty, &path.subject)?;
         Ok(reply::no_content())
     })
@@ -54,7 +54,7 @@ fn tick_duty(call: Call, path: PathParams<DutyPath>) -> PendingAnswer {
 )]
 fn untick_duty(call: Call, path: PathParams<DutyPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeFiling)?;
         duties::untick_duty(ctx, &access, &path.duty, &path.subject)?;
         Ok(reply::no_content())
     })

@@ -11,7 +11,7 @@ use yepiao_api::{
     QueryParams, Router, add_routes, to_rfc3339,
 };
 use yepiao_assembly::board::EntryKind;
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::governance::take_downs::copies::{self, Original, RetainedCopy};
 use yepiao_flows::governance::take_downs::listing::{self, SubjectName};
@@ -190,7 +190,7 @@ fn take_text_down(
     body: Body<NewTakeDown>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::TakeDown)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::TakeDown)?;
         let NewTakeDown { subject, id, number, scope, ground, reason } = body.read()?;
         let part = number.map_or(0, i64::from);
         let scope = scope.unwrap_or(Scope::Text);
@@ -224,7 +224,7 @@ fn take_text_down(
 )]
 fn undo_take_down(call: Call, path: PathParams<TakeDownPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::TakeDown)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::TakeDown)?;
         undo::undo(ctx, &access, &path.take_down)?;
         Ok(reply::no_content())
     })
@@ -243,7 +243,7 @@ fn undo_take_down(call: Call, path: PathParams<TakeDownPath>) -> PendingAnswer {
 )]
 async fn read_text_to_put_back(call: Call, path: PathParams<TakeDownPath>) -> Answer {
     let reply_future = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::TakeDown)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::TakeDown)?;
         let Original { title, text, annexes, .. } =
             undo::load_text_and_log_access(ctx, &access, &path.take_down)?;
         reply::json(200, &TextToPutBack { title, text, annexes: convert_all(&annexes) })
@@ -269,7 +269,7 @@ fn list_take_downs(
     query: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ReadTakenDown)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ReadTakenDown)?;
         let limit = query.fetch_limit()?;
         let [before] = query.after_key()?;
         let rows = listing::list_page(ctx, &access, &before, limit)?;
@@ -298,7 +298,7 @@ fn list_take_downs(
 )]
 async fn read_taken_down_text(call: Call, path: PathParams<TakeDownPath>) -> Answer {
     let reply_future = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ReadTakenDown)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ReadTakenDown)?;
         let (row, RetainedCopy { original, reason, readers: readings }) =
             copies::load_and_log_access(ctx, &access, &path.take_down)?;
 
@@ -344,7 +344,7 @@ async fn read_taken_down_text(call: Call, path: PathParams<TakeDownPath>) -> Ans
 )]
 async fn download_taken_down_file(call: Call, path: PathParams<TakenDownFilePath>) -> Answer {
     let pending = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ReadTakenDown)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ReadTakenDown)?;
         Ok(copies::load_file_and_log_access(ctx, &access, &path.take_down, &path.sha256)?)
     });
     let (file, bytes) = pending.await?;

@@ -13,7 +13,7 @@ use yepiao_api::{
 };
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::owners::{messages, sending};
 use yepiao_store::TextEnum;
@@ -146,7 +146,7 @@ fn list_messages(
     query: QueryParams<ListQuery<message::Message>>,
 ) -> PendingAnswer {
     send_list(call, query.into_inner(), Message::from, move |ctx, caller, list| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeMessages)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeMessages)?;
         let total = message::count_listed(ctx.conn, access.community())?;
         list.read_with_total(ctx, access, Some(total), |ctx, access, [after], rows| {
             Ok(messages::page(ctx, access, &after, rows)?)
@@ -168,7 +168,7 @@ fn list_messages(
 )]
 fn send_trial(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::TryMessages)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::TryMessages)?;
         reply::json(202, &Message::from(messages::send_test_message(ctx, &access)?))
     })
 }

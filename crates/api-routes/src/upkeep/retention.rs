@@ -8,7 +8,7 @@ use yepiao_api::{
     Body, Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, add_routes, to_rfc3339,
 };
 use yepiao_flows::accounts::access;
-use yepiao_flows::accounts::roles::Right;
+use yepiao_flows::accounts::roles::Permission;
 use yepiao_flows::upkeep::retention::erasure::{self, ScheduledErasure};
 use yepiao_flows::upkeep::retention::hold::{self, Hold};
 use yepiao_flows::upkeep::retention::table::{DATA_KINDS, DataKind};
@@ -136,7 +136,7 @@ pub(crate) fn routes(router: &mut Router) {
 )]
 fn show_retention(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeErasures)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeErasures)?;
         let upcoming_erasures = erasure::list_upcoming_erasures(ctx, &access)?
             .into_iter()
             .map(UpcomingErasure::from)
@@ -170,7 +170,7 @@ fn place_hold(
     body: Body<NewErasureHold>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::HoldErasure)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::HoldErasure)?;
         hold::place_hold(ctx, &access, &body.read()?.reason)?;
         Ok(reply::no_content())
     })
@@ -189,7 +189,7 @@ fn place_hold(
 )]
 fn lift_hold(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::HoldErasure)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::HoldErasure)?;
         hold::lift_hold(ctx, &access)?;
         Ok(reply::no_content())
     })

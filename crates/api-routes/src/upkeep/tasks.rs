@@ -9,7 +9,7 @@ use yepiao_api::views::tasks::CommunityTask;
 use yepiao_api::{Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::Purpose;
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::upkeep::tasks;
 use yepiao_store::TextEnum as _;
@@ -218,7 +218,7 @@ pub(crate) fn routes(router: &mut Router) {
 )]
 fn list_tasks(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         reply::json(200, &CommunityTasks::from(tasks::load(ctx, &access)?))
     })
 }

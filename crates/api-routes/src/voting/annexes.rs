@@ -8,7 +8,7 @@ use yepiao_api::http::download::send_annex;
 use yepiao_api::http::reply;
 use yepiao_api::state::uploads::Uploader;
 use yepiao_api::{Answer, Call, CommunityPath, PathParams, Router, add_routes};
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::base::files;
 use yepiao_flows::governance::take_downs;
@@ -72,13 +72,13 @@ struct AnnexFile {
 async fn upload_annex(call: Call, path: PathParams<CommunityPath>, payload: Payload) -> Answer {
     let community = path.community.clone();
     call.query_signed_in_value(move |ctx, caller| {
-        Ok(access::authorize(ctx, caller, &community, Right::Prepare).map(drop)?)
+        Ok(access::authorize(ctx, caller, &community, Permission::Prepare).map(drop)?)
     })
     .await?;
 
     let upload = call.receive_upload(payload, files::Kind::Annex, Uploader::Staff).await?;
     call.write_signed_in(Bytes::from(upload.digest()), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let file = annexes::upload(ctx, &access, &upload)?;
         reply::json(201, &AnnexFile { sha256: file.digest, bytes: file.bytes, media: file.media })
     })
@@ -101,7 +101,7 @@ async fn upload_annex(call: Call, path: PathParams<CommunityPath>, payload: Payl
 )]
 async fn download_annex(call: Call, path: PathParams<AnnexPath>) -> Answer {
     let pending = call.query_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         let (file, bytes) = annexes::open(ctx, access.community(), &path.sha256)?;
         take_downs::files::check_not_withheld(ctx, &file)?;
         Ok((file, bytes))

@@ -17,7 +17,7 @@ use yepiao_election::roll::masked_name;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::mandates::{self, Mandate, MandateState, Terms};
 use yepiao_flows::voting::polls;
-use yepiao_flows::{Context, Error, Refusal, Right};
+use yepiao_flows::{Context, Error, Refusal, Permission};
 use yepiao_store::voting::mandate::MandateKind;
 use zeroize::Zeroizing;
 
@@ -257,7 +257,7 @@ fn list_mandates(
 ) -> PendingAnswer {
     send_list(call, query.into_inner(), MandateView::from, move |ctx, caller, list| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeMandates)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeeMandates)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         list.read(ctx, access, |ctx, access, [after], rows| {
             Ok(mandates::list(ctx, access, &poll, &after, rows)?)
@@ -285,7 +285,7 @@ fn record_mandate(call: Call, path: PathParams<PollPath>, body: Body<NewMandate>
             caller,
             &path.community,
             &path.poll,
-            Right::HandOverPapers,
+            Permission::HandOverPapers,
         )?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         reply::json(
@@ -313,7 +313,7 @@ fn withdraw_mandate(call: Call, path: PathParams<MandatePath>) -> PendingAnswer 
             caller,
             &path.community,
             &path.poll,
-            Right::HandOverPapers,
+            Permission::HandOverPapers,
         )?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         mandates::withdraw(ctx, &access, &poll, &path.mandate)?;

@@ -7,7 +7,7 @@ use yepiao_api::http::reply;
 use yepiao_api::views::claims::{SecondReview, SecondVerdict};
 use yepiao_api::views::rolls::Address;
 use yepiao_api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes};
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::late_owners::{self, WaitingChange};
 use yepiao_flows::voting::polls;
@@ -60,7 +60,7 @@ struct OwnerChangeReview {
 )]
 fn list_owner_changes(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeClaims)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeClaims)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let to_view = |waiting: WaitingChange| OwnerChange {
@@ -93,7 +93,7 @@ fn review_owner_change(
     body: Body<OwnerChangeReview>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::DecideClaims)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::DecideClaims)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let OwnerChangeReview { change, verdict } = body.read()?;
 

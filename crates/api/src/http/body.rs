@@ -1,4 +1,4 @@
-//! Request bodies: JSON of limited size, parsed only after the caller's rights were checked.
+//! Request bodies: JSON of limited size, parsed only after the caller's permissions were checked.
 
 use std::future::Future;
 use std::marker::PhantomData;

@@ -12,7 +12,7 @@ use yepiao_store::voting::poll_staff;
 
 use crate::accounts::buildings::normalize_buildings;
 use crate::accounts::committee::guards;
-use crate::accounts::roles::{Right, Role, handles_votes, operator_has_right};
+use crate::accounts::roles::{Permission, Role, handles_votes, operator_has_permission};
 use crate::accounts::{program_tokens, roles};
 use crate::{Context, Error, Refusal, Result};
 
@@ -32,13 +32,15 @@ pub struct Caller {
     pub(crate) is_operator: bool,
 }
 
-/// A right that was checked for a request. The reply stored for an `Idempotency-Key` is sent again
-/// only if the caller still has all the rights that were checked for the original request.
+/// A permission that was checked for a request. The reply stored for an `Idempotency-Key` is sent
+/// again only if the caller still has all the permissions that were checked for the original
+/// request.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub enum CheckedRight {
+pub enum CheckedPermission {
     Community {
         id: CommunityId,
-        right: Right,
+        #[serde(rename = "right")]
+        permission: Permission,
         /// The buildings that the caller was limited to. `None` means all buildings.
         buildings: Option<Vec<String>>,
         #[serde(default)]
@@ -57,14 +59,15 @@ pub enum CheckedRight {
     },
 }
 
-impl CheckedRight {
-    /// Checks the right again. Returns the refusal that the request would get if it were made now.
+impl CheckedPermission {
+    /// Checks the permission again. Returns the refusal that the request would get if it were made
+    /// now.
     pub(crate) fn check(&self, ctx: &mut Context<'_>, caller: &Caller) -> Result<()> {
         match self {
-            Self::Community { id, right, buildings, poll } => {
+            Self::Community { id, permission, buildings, poll } => {
                 let access = match poll {
-                    Some(poll) => authorize_poll(ctx, caller, id, poll, *right)?,
-                    None => authorize(ctx, caller, id, *right)?,
+                    Some(poll) => authorize_poll(ctx, caller, id, poll, *permission)?,
+                    None => authorize(ctx, caller, id, *permission)?,
                 };
                 let covers_buildings = match (access.allowed_buildings(), buildings) {
                     (None, _) => true,
@@ -99,8 +102,8 @@ impl CheckedRight {
 pub struct CommunityAccess {
     caller: Caller,
     community: CommunityId,
-    /// The right that was checked.
-    right: Right,
+    /// The permission that was checked.
+    permission: Permission,
     roles: Vec<Role>,
     /// The buildings assigned to a canvasser. Ignored for other roles.
     buildings: Vec<String>,
@@ -118,9 +121,9 @@ impl CommunityAccess {
         &self.community
     }
 
-    /// The right that was checked.
-    pub const fn right(&self) -> Right {
-        self.right
+    /// The permission that was checked.
+    pub const fn permission(&self) -> Permission {
+        self.permission
     }
 
     pub fn roles(&self) -> &[Role] {
@@ -145,7 +148,7 @@ impl CommunityAccess {
         Ok(Self {
             caller: self.caller.clone(),
             community: self.community.clone(),
-            right: self.right,
+            permission: self.permission,
             roles,
             buildings: self.buildings.clone(),
             is_office_staff: self.is_office_staff,
@@ -187,7 +190,7 @@ impl CommunityAccess {
         }
 
         let roles = required_roles.iter().map(|role| role.as_str().to_owned()).collect();
-        ctx.checked_rights.push(CheckedRight::Poll { id: poll.to_owned(), roles });
+        ctx.checked_permissions.push(CheckedPermission::Poll { id: poll.to_owned(), roles });
         Ok(())
     }
 
@@ -197,12 +200,12 @@ impl CommunityAccess {
             || self.roles.iter().any(|&own_role| roles::may_grant(own_role, role))
     }
 
-    /// Whether the caller has this right in the community. Any right can be tested, not only the
-    /// one passed to `authorize`.
-    pub fn has_right(&self, right: Right) -> bool {
-        self.roles.iter().any(|&role| roles::has_right(role, right))
-            || (self.caller.is_operator && operator_has_right(right))
-            || (self.is_office_staff && roles::office_staff_has_right(right))
+    /// Whether the caller has this permission in the community. Any permission can be tested, not
+    /// only the one passed to `authorize`.
+    pub fn has_permission(&self, permission: Permission) -> bool {
+        self.roles.iter().any(|&role| roles::has_permission(role, permission))
+            || (self.caller.is_operator && operator_has_permission(permission))
+            || (self.is_office_staff && roles::office_staff_has_permission(permission))
     }
 
     /// Whether the caller may work in a building. The name must be spelled as on the roll.
@@ -272,13 +275,13 @@ pub(crate) fn is_valid(session: &session::Session, now: Millis) -> bool {
     session.ended.is_none() && session.expires_at > now
 }
 
-/// Checks a right in a community and returns the access. Callers without a role there get
+/// Checks a permission in a community and returns the access. Callers without a role there get
 /// [`Error::NotFound`], as if the community did not exist.
 pub fn authorize(
     ctx: &mut Context<'_>,
     caller: &Caller,
     community: &CommunityId,
-    right: Right,
+    permission: Permission,
 ) -> Result<CommunityAccess> {
     let memberships = membership::list_in_community(ctx.conn, community, &caller.account)?;
     let mut roles = Vec::with_capacity(memberships.len());
@@ -309,20 +312,20 @@ pub fn authorize(
     let access = CommunityAccess {
         caller: caller.clone(),
         community: community.to_owned(),
-        right,
+        permission,
         roles,
         buildings,
         is_office_staff,
     };
-    if !access.has_right(right) {
+    if !access.has_permission(permission) {
         return Err(Refusal::Forbidden.into());
     }
-    guards::check_right_not_suspended(ctx, &access)?;
+    guards::check_permission_not_suspended(ctx, &access)?;
 
     let buildings = access.allowed_buildings().map(<[String]>::to_vec);
-    ctx.checked_rights.push(CheckedRight::Community {
+    ctx.checked_permissions.push(CheckedPermission::Community {
         id: community.to_owned(),
-        right,
+        permission,
         buildings,
         poll: None,
     });
@@ -346,19 +349,19 @@ pub fn authorize_poll(
     caller: &Caller,
     community: &CommunityId,
     poll: &PollId,
-    right: Right,
+    permission: Permission,
 ) -> Result<CommunityAccess> {
-    let access = authorize(ctx, caller, community, right)?.restrict_to_poll(ctx, poll)?;
+    let access = authorize(ctx, caller, community, permission)?.restrict_to_poll(ctx, poll)?;
     // The caller does not have to be appointed in the poll to see data that is visible to all
     // staff.
-    if right != Right::See && !access.has_right(right) {
+    if permission != Permission::See && !access.has_permission(permission) {
         return Err(Refusal::NotServing.into());
     }
 
     let buildings = access.allowed_buildings().map(<[String]>::to_vec);
-    ctx.checked_rights.push(CheckedRight::Community {
+    ctx.checked_permissions.push(CheckedPermission::Community {
         id: community.to_owned(),
-        right,
+        permission,
         buildings,
         poll: Some(poll.to_owned()),
     });
@@ -398,18 +401,18 @@ impl From<&CommunityAccess> for IssueAccess {
     }
 }
 
-/// Like [`authorize`] with [`Right::HandleIssues`], but also admits the property company. This is
-/// the only check that admits it.
+/// Like [`authorize`] with [`Permission::HandleIssues`], but also admits the property company. This
+/// is the only check that admits it.
 pub fn authorize_issues(
     ctx: &mut Context<'_>,
     caller: &Caller,
     community: &CommunityId,
 ) -> Result<IssueAccess> {
-    match authorize(ctx, caller, community, Right::HandleIssues) {
+    match authorize(ctx, caller, community, Permission::HandleIssues) {
         Err(Error::NotFound | Error::Refused(Refusal::Forbidden))
             if company_staff::contains(ctx.conn, community, &caller.account)? =>
         {
-            ctx.checked_rights.push(CheckedRight::Company { id: community.to_owned() });
+            ctx.checked_permissions.push(CheckedPermission::Company { id: community.to_owned() });
             Ok(IssueAccess {
                 account: caller.account.clone(),
                 community: community.to_owned(),
@@ -454,7 +457,7 @@ pub fn authorize_office(ctx: &mut Context<'_>, caller: &Caller, id: &OfficeId) -
     }
 
     let office = office::by_id(ctx.conn, id)?.ok_or(Error::NotFound)?;
-    ctx.checked_rights.push(CheckedRight::Office { id: id.to_owned() });
+    ctx.checked_permissions.push(CheckedPermission::Office { id: id.to_owned() });
     Ok(OfficeAccess { caller: caller.clone(), office, is_staff })
 }
 
@@ -479,7 +482,7 @@ mod tests {
         CommunityAccess {
             caller,
             community: CommunityId::new("c"),
-            right: Right::See,
+            permission: Permission::See,
             roles: roles.to_vec(),
             buildings: vec!["3栋".into()],
             is_office_staff: false,

@@ -11,7 +11,7 @@ use yepiao_election::time::DAY_MS;
 use yepiao_store::accounts::membership;
 use yepiao_store::accounts::stored_reply::{self, ReplyRow};
 
-use crate::accounts::access::{Caller, CheckedRight};
+use crate::accounts::access::{Caller, CheckedPermission};
 use crate::base::token;
 use crate::{Context, Refusal, Result, StorageLocation};
 
@@ -33,9 +33,10 @@ pub struct Reply {
 struct StoredReply {
     #[serde(flatten)]
     reply: Reply,
-    /// The rights that were checked for the request. `None` in replies stored by older versions.
-    #[serde(default)]
-    rights: Option<Vec<CheckedRight>>,
+    /// The permissions that were checked for the request. `None` in replies stored by older
+    /// versions.
+    #[serde(default, rename = "rights")]
+    permissions: Option<Vec<CheckedPermission>>,
     /// Whether the caller was an operator.
     #[serde(default)]
     operator: bool,
@@ -87,7 +88,7 @@ impl IdempotentRequest {
 }
 
 /// Returns the stored reply to an earlier request with this key, if any. If the caller has lost a
-/// required right since then, the request is refused just like a new one, because replies can
+/// required permission since then, the request is refused just like a new one, because replies can
 /// contain phone numbers and slip links.
 pub fn find_reply(ctx: &mut Context<'_>, request: &IdempotentRequest) -> Result<Option<Reply>> {
     let Some(row) = stored_reply::find(ctx.conn, &request.scope, &request.key)? else {
@@ -107,24 +108,24 @@ pub fn find_reply(ctx: &mut Context<'_>, request: &IdempotentRequest) -> Result<
     let stored: StoredReply =
         ctx.vault.open_json(StorageLocation("answers.answer", &request.row_id()), &row.answer)?;
     if let Some(caller) = &request.caller {
-        check_rights(ctx, caller, &stored)?;
+        check_permissions(ctx, caller, &stored)?;
     }
     Ok(Some(stored.reply))
 }
 
-/// Checks that the caller still has the rights that the original request required.
-fn check_rights(ctx: &mut Context<'_>, caller: &Caller, stored: &StoredReply) -> Result<()> {
-    let Some(rights) = &stored.rights else {
-        // This reply was stored without a list of rights. It expires within a day. Until then, the
-        // caller needs some role.
+/// Checks that the caller still has the permissions that the original request required.
+fn check_permissions(ctx: &mut Context<'_>, caller: &Caller, stored: &StoredReply) -> Result<()> {
+    let Some(permissions) = &stored.permissions else {
+        // This reply was stored without a list of permissions. It expires within a day. Until then,
+        // the caller needs some role.
         let is_staff = caller.is_operator
             || !membership::list_by_account(ctx.conn, &caller.account)?.is_empty();
         return if is_staff { Ok(()) } else { Err(Refusal::Forbidden.into()) };
     };
-    if stored.operator && !caller.is_operator && rights.is_empty() {
+    if stored.operator && !caller.is_operator && permissions.is_empty() {
         return Err(Refusal::Forbidden.into());
     }
-    rights.iter().try_for_each(|right| right.check(ctx, caller))
+    permissions.iter().try_for_each(|permission| permission.check(ctx, caller))
 }
 
 /// Deletes replies older than a day. This matters because some replies contain printed slips with
@@ -138,7 +139,7 @@ pub fn save(ctx: &mut Context<'_>, request: &IdempotentRequest, reply: &Reply) -
 
     let operator = request.caller.as_ref().is_some_and(|caller| caller.is_operator);
     let stored =
-        StoredReply { reply: reply.clone(), rights: Some(ctx.checked_rights.clone()), operator };
+        StoredReply { reply: reply.clone(), permissions: Some(ctx.checked_permissions.clone()), operator };
     let sealed = ctx.vault.seal_json(
         ctx.rng,
         StorageLocation("answers.answer", &request.row_id()),

@@ -10,7 +10,7 @@ use zeroize::Zeroizing;
 use crate::accounts::access::{self, Caller, CommunityAccess, OfficeAccess};
 use crate::accounts::audit::{self, Action};
 use crate::accounts::join::MAX_NAME_LEN;
-use crate::accounts::roles::{Right, Role, handles_votes};
+use crate::accounts::roles::{Permission, Role, handles_votes};
 use crate::accounts::sign_in_log::{self, Origin, SignInEvent};
 use crate::accounts::staff::LockOut;
 use crate::accounts::{committee, roles};
@@ -347,7 +347,7 @@ pub fn create_from_cli(
 
 /// Creates a password reset link for a staff member. The caller must be allowed to grant every role
 /// that the account has in any community. Otherwise a chair could take over an account that has
-/// more rights elsewhere.
+/// more permissions elsewhere.
 pub fn create_reset(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
@@ -423,7 +423,7 @@ fn create_reset_link(
 pub fn withdraw(ctx: &mut Context<'_>, access: &CommunityAccess, id: &InvitationId) -> Result<()> {
     committee::check_may_change_staff(ctx, access)?;
     let grant = invitation::find_grant(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
-    if !access.has_right(Right::Staff) && grant != Grant::Role(Role::Chair) {
+    if !access.has_permission(Permission::Staff) && grant != Grant::Role(Role::Chair) {
         return Err(Refusal::NotSuperior.into());
     }
 
@@ -456,7 +456,7 @@ pub const fn state(invitation: &Invitation, now: i64) -> InvitationState {
     }
 }
 
-/// Marks a link as withdrawn if its creator no longer has the right to create it. Otherwise a
+/// Marks a link as withdrawn if its creator no longer has permission to create it. Otherwise a
 /// dismissed staff member could use their own link to regain access.
 pub(crate) fn withdraw_if_unauthorised(ctx: &mut Context<'_>, link: &mut Invitation) -> Result<()> {
     if link.ended.is_none() && !is_inviter_authorised(ctx, link)? {

@@ -146,7 +146,7 @@ fn consume_invitation(ctx: &mut Context<'_>, secret: &str) -> Result<Invitation>
     require_valid_link(ctx, row.map(|row| Invitation { ended: None, ..row }))
 }
 
-/// Returns the link if it exists and its creator still has the right to create such a link.
+/// Returns the link if it exists and its creator still has permission to create such a link.
 fn require_valid_link(ctx: &mut Context<'_>, row: Option<Invitation>) -> Result<Invitation> {
     let mut row = row.ok_or(Refusal::InvitationWorthless)?;
     invite::withdraw_if_unauthorised(ctx, &mut row)?;

@@ -1,8 +1,8 @@
 //! API tokens, for clients that cannot enter a second factor. A client sends its token as a bearer
 //! token, or signs in with it instead of the password.
 //!
-//! A token acts as its account, so it is never a second person and has no rights of its own. It
-//! cannot create another token or change the password, because both need the password.
+//! A token acts as its account, so it is never a second person and has no permissions of its own.
+//! It cannot create another token or change the password, because both need the password.
 
 use yepiao_store::ids::{AccountId, ProgramTokenId};
 use yepiao_election::time::HOUR_MS;
@@ -118,7 +118,7 @@ pub fn open_session(
         return Ok(None);
     }
 
-    // A session has all of its account's rights.
+    // A session has all of its account's permissions.
     if row.scope == TokenScope::ReadOnly {
         return Ok(Some(Err(Refusal::TokenReadOnly)));
     }

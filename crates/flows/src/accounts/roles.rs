@@ -1,21 +1,21 @@
-//! Roles, their rights, and which roles exclude each other. This module has only the rules and no
-//! database access.
+//! Roles, their permissions, and which roles exclude each other. This module has only the rules and
+//! no database access.
 
 use serde::{Deserialize, Serialize};
 pub use yepiao_store::accounts::membership::Role;
 
-/// A right that roles can have.
+/// A permission that roles can have.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Right {
+pub enum Permission {
     /// See the community.
     See,
-    /// Change the community's data. An office's staff have this right too.
+    /// Change the community's data. An office's staff have this permission too.
     Change,
     SeeStaff,
     /// Assign buildings, reset passwords and remove roles, within the limits of [`may_grant`].
     Staff,
-    /// Create, list and withdraw invitations. Office staff also have this right, but only to invite
-    /// chairs.
+    /// Create, list and withdraw invitations. Office staff also have this permission, but only to
+    /// invite chairs.
     Invite,
     /// See a staff member's contact data. Each access is logged.
     SeeContacts,
@@ -108,67 +108,67 @@ pub enum Right {
     ReadTakenDown,
 }
 
-impl Right {
-    /// Whether this right can still be used after a poll's personal data are erased.
+impl Permission {
+    /// Whether this permission can still be used after a poll's personal data are erased.
     pub(crate) const fn applies_after_erasure(self) -> bool {
         matches!(self, Self::See | Self::SeeObjections)
     }
 }
 
-pub const fn has_right(role: Role, right: Right) -> bool {
-    match right {
-        Right::See | Right::ReadRecord => true,
-        Right::SeeErasures => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
-        Right::HoldErasure => matches!(role, Role::Chair | Role::Supervisor),
-        Right::SeeStaff => !matches!(role, Role::Canvasser),
-        Right::Change | Right::Staff | Right::Invite | Right::Conduct | Right::TryMessages => {
+pub const fn has_permission(role: Role, permission: Permission) -> bool {
+    match permission {
+        Permission::See | Permission::ReadRecord => true,
+        Permission::SeeErasures => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
+        Permission::HoldErasure => matches!(role, Role::Chair | Role::Supervisor),
+        Permission::SeeStaff => !matches!(role, Role::Canvasser),
+        Permission::Change | Permission::Staff | Permission::Invite | Permission::Conduct | Permission::TryMessages => {
             matches!(role, Role::Chair)
         }
-        Right::Prepare
-        | Right::AnswerObjections
-        | Right::DecideClaims
-        | Right::ReviewNominations => {
+        Permission::Prepare
+        | Permission::AnswerObjections
+        | Permission::DecideClaims
+        | Permission::ReviewNominations => {
             matches!(role, Role::Chair | Role::Member)
         }
-        Right::SeeContacts
-        | Right::SeeObjections
-        | Right::SeeClaims
-        | Right::SeeNominations
-        | Right::SeeMessages => {
+        Permission::SeeContacts
+        | Permission::SeeObjections
+        | Permission::SeeClaims
+        | Permission::SeeNominations
+        | Permission::SeeMessages => {
             matches!(role, Role::Chair | Role::Member | Role::Supervisor)
         }
         // Supervisors reply on behalf of the residents' committee and the party branch.
-        Right::HandleIssues => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
-        Right::PostNotices => !matches!(role, Role::Teller | Role::Auditor),
-        Right::SeeTerm => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
-        Right::KeepTerm => matches!(role, Role::Chair | Role::Supervisor),
-        Right::ImportRoll => matches!(role, Role::Chair | Role::Member),
-        Right::SeeImports => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
-        Right::SeeRoll => !matches!(role, Role::Canvasser),
-        Right::SeeUnits => !matches!(role, Role::Auditor),
-        Right::LookAtOwners => {
+        Permission::HandleIssues => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
+        Permission::PostNotices => !matches!(role, Role::Teller | Role::Auditor),
+        Permission::SeeTerm => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
+        Permission::KeepTerm => matches!(role, Role::Chair | Role::Supervisor),
+        Permission::ImportRoll => matches!(role, Role::Chair | Role::Member),
+        Permission::SeeImports => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
+        Permission::SeeRoll => !matches!(role, Role::Canvasser),
+        Permission::SeeUnits => !matches!(role, Role::Auditor),
+        Permission::LookAtOwners => {
             matches!(role, Role::Chair | Role::Member | Role::Supervisor | Role::Canvasser)
         }
-        Right::DeliverSlips => !matches!(role, Role::Supervisor | Role::Auditor),
-        Right::SeeTurnout => !matches!(role, Role::Auditor),
-        Right::Attest | Right::HandOverPapers => handles_votes(role),
+        Permission::DeliverSlips => !matches!(role, Role::Supervisor | Role::Auditor),
+        Permission::SeeTurnout => !matches!(role, Role::Auditor),
+        Permission::Attest | Permission::HandOverPapers => handles_votes(role),
         // Owners who oppose the chair need a witness whom the chair did not choose.
-        Right::CheckOwners => handles_votes(role) || matches!(role, Role::Supervisor),
-        Right::EmptyBoxes => matches!(role, Role::Teller | Role::Chair),
-        Right::HandlePapers => matches!(role, Role::Teller),
-        Right::SeeLines | Right::SeePetitions => {
+        Permission::CheckOwners => handles_votes(role) || matches!(role, Role::Supervisor),
+        Permission::EmptyBoxes => matches!(role, Role::Teller | Role::Chair),
+        Permission::HandlePapers => matches!(role, Role::Teller),
+        Permission::SeeLines | Permission::SeePetitions => {
             matches!(role, Role::Chair | Role::Member | Role::Supervisor)
         }
-        Right::SeePetitioners | Right::SeeCastDetails | Right::ReadTakenDown => {
+        Permission::SeePetitioners | Permission::SeeCastDetails | Permission::ReadTakenDown => {
             matches!(role, Role::Supervisor)
         }
-        Right::TakeDown => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
-        Right::EnterLines => matches!(role, Role::Chair | Role::Member | Role::Canvasser),
-        Right::SeeMandates => !matches!(role, Role::Auditor),
-        Right::SeeFiling => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
-        Right::Rule => !matches!(role, Role::Canvasser | Role::Auditor),
-        Right::SeePapers => !matches!(role, Role::Canvasser),
-        Right::ReadAudit => matches!(role, Role::Chair | Role::Supervisor | Role::Auditor),
+        Permission::TakeDown => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
+        Permission::EnterLines => matches!(role, Role::Chair | Role::Member | Role::Canvasser),
+        Permission::SeeMandates => !matches!(role, Role::Auditor),
+        Permission::SeeFiling => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
+        Permission::Rule => !matches!(role, Role::Canvasser | Role::Auditor),
+        Permission::SeePapers => !matches!(role, Role::Canvasser),
+        Permission::ReadAudit => matches!(role, Role::Chair | Role::Supervisor | Role::Auditor),
     }
 }
 
@@ -178,27 +178,27 @@ pub(crate) const fn may_grant(role: Role, other: Role) -> bool {
     matches!(role, Role::Chair) && !matches!(other, Role::Chair | Role::Supervisor)
 }
 
-/// Whether an operator has this right in every community. Operators may set up a community and
+/// Whether an operator has this permission in every community. Operators may set up a community and
 /// appoint the people responsible, but may not see personal data. They only run the server; the
 /// owners run the election.
-pub const fn operator_has_right(right: Right) -> bool {
+pub const fn operator_has_permission(permission: Permission) -> bool {
     matches!(
-        right,
-        Right::See
-            | Right::Change
-            | Right::SeeStaff
-            | Right::Staff
-            | Right::Invite
-            | Right::SeeMessages
-            | Right::TryMessages
-            | Right::TakeDown
-            | Right::Rule
+        permission,
+        Permission::See
+            | Permission::Change
+            | Permission::SeeStaff
+            | Permission::Staff
+            | Permission::Invite
+            | Permission::SeeMessages
+            | Permission::TryMessages
+            | Permission::TakeDown
+            | Permission::Rule
     )
 }
 
-/// Whether the staff of a subdistrict or district office have this right in its communities.
-pub const fn office_staff_has_right(right: Right) -> bool {
-    has_right(Role::Supervisor, right) || matches!(right, Right::Invite | Right::Change)
+/// Whether the staff of a subdistrict or district office have this permission in its communities.
+pub const fn office_staff_has_permission(permission: Permission) -> bool {
+    has_permission(Role::Supervisor, permission) || matches!(permission, Permission::Invite | Permission::Change)
 }
 
 /// Whether this role handles slips, ballots or counts. People with an interest in the outcome must
@@ -265,15 +265,15 @@ mod tests {
 
     #[test]
     fn the_operator_sees_no_personal_data() {
-        for right in [
-            Right::SeeContacts,
-            Right::ReadAudit,
-            Right::SeeImports,
-            Right::SeeRoll,
-            Right::SeeUnits,
-            Right::LookAtOwners,
+        for permission in [
+            Permission::SeeContacts,
+            Permission::ReadAudit,
+            Permission::SeeImports,
+            Permission::SeeRoll,
+            Permission::SeeUnits,
+            Permission::LookAtOwners,
         ] {
-            assert!(!operator_has_right(right), "{right:?}");
+            assert!(!operator_has_permission(permission), "{permission:?}");
         }
     }
 

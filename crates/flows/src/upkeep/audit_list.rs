@@ -14,7 +14,7 @@ use yepiao_store::voting::nomination;
 
 use crate::accounts::audit;
 use crate::voting::nominations;
-use crate::{CommunityAccess, Context, Result, Right};
+use crate::{CommunityAccess, Context, Result, Permission};
 
 /// An audit entry with its ids resolved to names and addresses.
 pub struct AuditRecord {
@@ -44,7 +44,7 @@ pub fn page(
         account::names(ctx.conn, &account_ids)?.into_iter().collect();
 
     let mut units = HashMap::new();
-    if access.has_right(Right::SeeUnits) {
+    if access.has_permission(Permission::SeeUnits) {
         let flats = list_object_ids(&entries, "roll_unit");
         let claims = list_object_ids(&entries, "claim");
         let unit_addresses = roll_unit::addresses(ctx.conn, access.community(), &Vec::from_iter(&flats))?;
@@ -58,7 +58,7 @@ pub fn page(
     }
 
     let mut nominee_names = HashMap::new();
-    if access.has_right(Right::SeeNominations) {
+    if access.has_permission(Permission::SeeNominations) {
         let ids = list_object_ids(&entries, "nomination");
         for row in nomination::by_ids(ctx.conn, &Vec::from_iter(&ids))? {
             if let Some((name, unit)) = nominations::nominee(ctx, &row)? {

@@ -21,7 +21,7 @@ use crate::accounts::audit::{self, Action};
 use crate::accounts::communities;
 use crate::accounts::join::PHONE_COLUMN;
 use crate::accounts::rehearsal::{MAX_STAFF, add_title_prefix};
-use crate::accounts::roles::Right;
+use crate::accounts::roles::Permission;
 use crate::owners::rolls;
 use crate::{Context, Refusal, Result, StorageLocation};
 
@@ -66,7 +66,7 @@ pub fn begin(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Communit
     }
 
     let rehearsal_access =
-        access::authorize(ctx, access.caller(), &rehearsal.id, Right::ImportRoll)?;
+        access::authorize(ctx, access.caller(), &rehearsal.id, Permission::ImportRoll)?;
     let caller_account = &access.caller().account;
     let sealed_phone = account::by_id(ctx.conn, caller_account)?.and_then(|account| account.phone);
     let phone = sealed_phone

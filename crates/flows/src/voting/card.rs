@@ -14,7 +14,7 @@ use crate::owners::rolls::units::{self, UnitSummary};
 use crate::voting::opening::deliveries::{self, SlipSummary};
 use crate::voting::paper::{self, PaperSummary};
 use crate::voting::polls::{self, Poll};
-use crate::{CommunityAccess, Context, Error, Result, Right};
+use crate::{CommunityAccess, Context, Error, Result, Permission};
 
 /// Maximum number of polls in a flat's overview.
 const MAX_POLLS: i64 = 20;
@@ -66,10 +66,10 @@ pub fn load_overview(
     let current_voter = find_voter(ctx, access, &latest_roll.id, &address)?;
 
     let mut poll_statuses = Vec::new();
-    if access.has_right(Right::SeeTurnout) {
+    if access.has_permission(Permission::SeeTurnout) {
         for id in task::active_poll_ids(ctx.conn, access.community(), MAX_POLLS)? {
             let access = &access.restrict_to_poll(ctx, &id)?;
-            if !access.has_right(Right::SeeTurnout) {
+            if !access.has_permission(Permission::SeeTurnout) {
                 continue;
             }
 
@@ -90,7 +90,7 @@ pub fn load_overview(
                 .transpose()?
                 .flatten();
             let papers = match number {
-                Some(number) if access.has_right(Right::HandlePapers) => {
+                Some(number) if access.has_permission(Permission::HandlePapers) => {
                     load_voter_papers(ctx, access, &poll, number)?
                 }
                 _ => None,
@@ -106,13 +106,13 @@ pub fn load_overview(
     }
 
     let UnitAddress { building, stair, room } = &address;
-    let claims = match access.has_right(Right::SeeClaims) {
+    let claims = match access.has_permission(Permission::SeeClaims) {
         true => Some(claim::list_by_unit(ctx.conn, access.community(), building, stair, room)?),
         false => None,
     };
     Ok(FlatOverview {
         unit,
-        voter: current_voter.filter(|_| access.has_right(Right::SeeRoll)),
+        voter: current_voter.filter(|_| access.has_permission(Permission::SeeRoll)),
         claims,
         polls: poll_statuses,
     })

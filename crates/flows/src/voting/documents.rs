@@ -18,7 +18,7 @@ use crate::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::voting::paper::hand_out_lists;
 use crate::voting::polls::Poll;
 use crate::voting::{filing, mandates, paper};
-use crate::{CommunityAccess, Context, Error, Refusal, Result, Right};
+use crate::{CommunityAccess, Context, Error, Refusal, Result, Permission};
 
 /// The folder for photos taken when the ballot boxes are opened.
 pub const BALLOT_BOX_FOLDER: &str = "boxes";
@@ -41,8 +41,8 @@ pub fn check_access(
     folder: &str,
     operation: Operation,
 ) -> Result<()> {
-    let require_right = |view_right, edit_right| {
-        if access.has_right(if operation == Operation::View { view_right } else { edit_right }) {
+    let require_permission = |view_permission, edit_permission| {
+        if access.has_permission(if operation == Operation::View { view_permission } else { edit_permission }) {
             Ok(())
         } else {
             Err(Refusal::Forbidden)
@@ -50,7 +50,7 @@ pub fn check_access(
     };
 
     let is_locked = if let Some(id) = folder.strip_prefix(mandates::FOLDER_PREFIX) {
-        require_right(Right::SeeMandates, Right::HandOverPapers)?;
+        require_permission(Permission::SeeMandates, Permission::HandOverPapers)?;
         let mandate = mandates::load(ctx, access, poll, &MandateId::new(id))?;
         if operation != Operation::View {
             mandates::check_appointed(ctx, access, poll)?;
@@ -62,8 +62,8 @@ pub fn check_access(
     } else if folder.starts_with(hand_out_lists::FOLDER_PREFIX) {
         // The preparatory group may add a forgotten photo for the filing.
         let is_for_filing = match operation {
-            Operation::View => access.has_right(Right::SeeFiling),
-            Operation::Add => access.has_right(Right::Prepare),
+            Operation::View => access.has_permission(Permission::SeeFiling),
+            Operation::Add => access.has_permission(Permission::Prepare),
             Operation::Remove => false,
         };
         if !is_for_filing {
@@ -78,9 +78,9 @@ pub fn check_access(
         let is_added_for_filing = folder == BALLOT_BOX_FOLDER
             && operation == Operation::Add
             && poll.phase() >= Phase::Closed
-            && access.has_right(Right::Prepare);
+            && access.has_permission(Permission::Prepare);
         if !is_added_for_filing {
-            require_right(Right::SeePapers, Right::HandlePapers)?;
+            require_permission(Permission::SeePapers, Permission::HandlePapers)?;
             if operation != Operation::View {
                 paper::check_teller(ctx, access, poll)?;
             }
@@ -92,7 +92,7 @@ pub fn check_access(
             || operation == Operation::Remove
                 && (folder == OFFLINE_FORMS_FOLDER || poll.phase() > Phase::Closed)
     } else {
-        require_right(Right::SeeFiling, Right::Prepare)?;
+        require_permission(Permission::SeeFiling, Permission::Prepare)?;
         let is_standard =
             list_papers(&poll.items, poll.rules.rules()).iter().any(|paper| paper.key == folder);
         if !is_standard

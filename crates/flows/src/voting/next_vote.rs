@@ -20,7 +20,7 @@ use crate::owners::rolls;
 use crate::voting::notices;
 use crate::voting::opening::service_key;
 use crate::voting::polls::{self, Poll, PollContent};
-use crate::{CommunityAccess, Context, Error, Refusal, Result, Right};
+use crate::{CommunityAccess, Context, Error, Refusal, Result, Permission};
 
 /// The settings that a new poll inherits from an earlier one, apart from the contact details.
 pub struct Handover {
@@ -137,7 +137,7 @@ fn list_returning_staff(
     last: &Poll,
 ) -> Result<Vec<StaffMember>> {
     let mut staff = Vec::new();
-    if !access.has_right(Right::Conduct) {
+    if !access.has_permission(Permission::Conduct) {
         return Ok(staff);
     }
 

@@ -23,7 +23,7 @@ use crate::voting::counting::{self, Progress};
 use crate::voting::paper::offline;
 use crate::voting::polls::{Milestone, Poll, list_milestones, notice_posted_since};
 use crate::voting::{nominations, opening, polls, rulings};
-use crate::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, Right};
+use crate::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, Permission};
 
 const HALF_HOUR_MS: Millis = 30 * 60_000;
 
@@ -152,7 +152,7 @@ pub fn load_timeline(
         next.map(|next| if is_rehearsal { adjust_for_rehearsal(next, ctx.now) } else { next });
 
     let progress =
-        if access.has_right(Right::SeeTurnout) { load_phase_progress(ctx, poll)? } else { None };
+        if access.has_permission(Permission::SeeTurnout) { load_phase_progress(ctx, poll)? } else { None };
     Ok(Timeline { milestones: list_milestones(ctx, poll)?, next, progress })
 }
 

@@ -173,7 +173,7 @@ fn a_delivery_reported_by_two_phones_is_recorded_once(server: &Server) {
     assert!(own[0]["serial"].is_string() && doors(&open)["doors"][0]["serial"].is_null());
 }
 
-fn revoking_a_role_ends_its_rights_in_a_poll(server: &Server) {
+fn revoking_a_role_ends_its_permissions_in_a_poll(server: &Server) {
     let open = Open::new(server, 4);
     let poll = &open.poll;
     let voter = &open.voters[0];
@@ -355,7 +355,7 @@ stories!(
     a_request_made_at_the_door_is_a_task_until_it_is_fulfilled,
     a_home_that_got_a_paper_ballot_needs_no_delivery_notice,
     a_delivery_reported_by_two_phones_is_recorded_once,
-    revoking_a_role_ends_its_rights_in_a_poll,
+    revoking_a_role_ends_its_permissions_in_a_poll,
     the_delivery_register_lists_recipients_attempts_and_the_public_notice,
     reminders_go_to_owners_who_asked_and_to_non_voters_in_a_chosen_stairwell
 );

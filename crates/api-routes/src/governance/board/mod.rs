@@ -23,7 +23,7 @@ use yepiao_flows::governance::board::{self, FinalCost, NewEntry, PollChange, Pol
 use yepiao_flows::governance::duties;
 use yepiao_flows::governance::take_downs::{self, Request};
 use yepiao_flows::voting::shares;
-use yepiao_flows::{Error, Right};
+use yepiao_flows::{Error, Permission};
 use yepiao_store::TextEnum as _;
 use yepiao_store::governance::take_down::{Ground, Scope, Subject};
 
@@ -249,7 +249,7 @@ fn list_board(
     query: QueryParams<BoardQuery>,
 ) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         reply::json(200, &query.load_page(ctx, access.community())?)
     })
 }
@@ -277,7 +277,7 @@ fn post_entry(
     body: Body<NewBoardEntry, MAX_ENTRY_BYTES>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let entry = board::post_staff_entry(ctx, &access, body.read()?.parse()?)?;
         let location = format!("/api/v1/communities/{}/board/{}", path.community, entry.row.id);
         Ok(reply::with_header(
@@ -306,7 +306,7 @@ fn preview_entry(
     body: Body<BoardWords, MAX_ENTRY_BYTES>,
 ) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let BoardWords { text } = body.read()?;
         let found =
             Person::default().find_in(&text).into_iter().filter_map(|(_, bytes)| text.get(bytes));
@@ -327,7 +327,7 @@ fn preview_entry(
 )]
 fn show_board_defaults(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
 
         let works = shares::list_approved_costs(ctx, access.community())?.into_iter().map(
             |(poll, poll_title, cost)| ApprovedProject {
@@ -387,7 +387,7 @@ fn show_board_defaults(call: Call, path: PathParams<CommunityPath>) -> PendingAn
 fn print_stair_poster(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         let community = communities::get(ctx, &access)?;
         Ok(reply::page(&render_stair_poster(ctx, &service, &community)?.to_html()))
     })
@@ -403,7 +403,7 @@ fn print_stair_poster(call: Call, path: PathParams<CommunityPath>) -> PendingAns
 )]
 fn show_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         let entry = board::load_entry(ctx, access.community(), &path.entry)?;
         reply::json(200, &BoardEntry::new(ctx, entry)?)
     })
@@ -420,7 +420,7 @@ fn show_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
 fn print_entry(call: Call, path: PathParams<EntryPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         let community = communities::get(ctx, &access)?;
         let entry = board::load_entry(ctx, access.community(), &path.entry)?;
         Ok(reply::page(&render_entry(ctx, &service, &community, &entry)?.to_html()))
@@ -446,7 +446,7 @@ fn take_entry_down(
     body: Body<BoardTakeDown>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let BoardTakeDown { only_files, ground, reason } = body.read()?;
         let id = path.entry.clone();
         let scope = if only_files { Scope::Files } else { Scope::Text };

@@ -8,7 +8,7 @@ use yepiao_api::{
     Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router,
     add_routes,
 };
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::governance::issues::company;
 use yepiao_store::accounts::company_staff::CompanyAccount;
@@ -57,7 +57,7 @@ fn list_company_staff(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeStaff)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeStaff)?;
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let rows = company::list_accounts(ctx, &access, &after, limit)?;
@@ -82,7 +82,7 @@ fn list_company_staff(
 )]
 fn remove_company_staff(call: Call, path: PathParams<CompanyAccountPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Staff)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Staff)?;
         company::remove_account(ctx, &access, &path.account)?;
         Ok(reply::no_content())
     })

@@ -18,7 +18,7 @@ use yepiao_flows::governance::issues::handle::{self, Assignment, ReplyInput};
 use yepiao_flows::governance::issues::links::{self, Link};
 use yepiao_flows::governance::issues::{self, IssueProgress, ReporterDetail};
 use yepiao_flows::governance::take_downs::{self, Request};
-use yepiao_flows::{Context, Right};
+use yepiao_flows::{Context, Permission};
 use yepiao_store::governance::issue::Issue;
 use yepiao_store::governance::take_down::{Scope, Subject};
 
@@ -355,7 +355,7 @@ fn assign_issue(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let staff = access::authorize(ctx, caller, &path.community, Right::HandleIssues)?;
+        let staff = access::authorize(ctx, caller, &path.community, Permission::HandleIssues)?;
         let access = IssueAccess::from(&staff);
         let row = handle::lock_issue(ctx, &access, parse_number(&path.issue)?)?;
         let version = version?;
@@ -411,7 +411,7 @@ fn reply_to_issue(
 )]
 fn take_down_issue_reply(call: Call, path: PathParams<IssueReplyPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let staff = access::authorize(ctx, caller, &path.community, Right::HandleIssues)?;
+        let staff = access::authorize(ctx, caller, &path.community, Permission::HandleIssues)?;
         let id = path.issue.clone();
         let part = parse_number(&path.reply)?;
         let request = Request {
@@ -440,7 +440,7 @@ fn take_down_issue_reply(call: Call, path: PathParams<IssueReplyPath>) -> Pendin
 )]
 fn link_issue(call: Call, path: PathParams<IssuePath>, body: Body<NewIssueLink>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let staff = access::authorize(ctx, caller, &path.community, Right::HandleIssues)?;
+        let staff = access::authorize(ctx, caller, &path.community, Permission::HandleIssues)?;
         let access = IssueAccess::from(&staff);
         let row = handle::lock_issue(ctx, &access, parse_number(&path.issue)?)?;
 

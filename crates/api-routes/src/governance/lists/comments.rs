@@ -10,7 +10,7 @@ use yepiao_api::{Answer, Body, Call, PathParams, PendingAnswer, Router, add_rout
 use yepiao_flows::accounts::access;
 use yepiao_flows::governance::lists;
 use yepiao_flows::governance::lists::comments::{self, AnswerInput, Comment};
-use yepiao_flows::{self as flows, Context, Right};
+use yepiao_flows::{self as flows, Context, Permission};
 
 /// A comment on a draft, without the owner's name.
 #[derive(Serialize, ToSchema)]
@@ -136,7 +136,7 @@ pub(super) fn routes(router: &mut Router) {
 )]
 async fn list_comments(call: Call, path: PathParams<ListPath>) -> Answer {
     let reply_future = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeLines)?;
         let list = lists::load_for_staff(ctx, &access, &path.list)?;
         let comments = comments::load_and_log_access(ctx, &access, &list)?;
         reply::json(200, &ListComments::new(ctx, &list.row.id, comments.len(), comments)?)
@@ -161,7 +161,7 @@ fn answer_comment(
     body: Body<NewListCommentAnswer>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::AnswerObjections)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::AnswerObjections)?;
         let list = lists::lock_for_staff(ctx, &access, &path.list)?;
         let NewListCommentAnswer { adopted, reason, summary } = body.read()?;
         let input = AnswerInput { is_adopted: adopted, reason, summary };

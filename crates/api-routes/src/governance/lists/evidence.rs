@@ -6,7 +6,7 @@ use yepiao_api::http::reply;
 use yepiao_api::views::lists::ListPath;
 use yepiao_api::{Answer, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes};
 use yepiao_assembly::list::{Purpose, State};
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::governance::lists::receipts::{self, ReceiptPlace};
 use yepiao_flows::governance::lists::{self, evidence};
@@ -98,7 +98,7 @@ async fn download_public_evidence(call: Call, path: PathParams<ListPath>) -> Ans
 )]
 async fn download_full_evidence(call: Call, path: PathParams<ListPath>) -> Answer {
     let file_future = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeLines)?;
         let list = lists::lock_for_staff(ctx, &access, &path.list)?;
         Ok(evidence::pack_and_log_access(ctx, &access, &list)?)
     });

@@ -24,7 +24,7 @@ use yepiao_flows::governance::lists::lines::{
     self, Evidence, LineContent, LineDetails, NewLine, OwnerComment, RankedLine, Response,
 };
 use yepiao_flows::governance::lists::{self, scans};
-use yepiao_flows::{Error, Right};
+use yepiao_flows::{Error, Permission};
 use yepiao_store::Millis;
 use yepiao_store::base::file::{File, StoredMediaType};
 
@@ -404,7 +404,7 @@ fn list_households(
     query: QueryParams<HouseholdQuery>,
 ) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::LookAtOwners)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::LookAtOwners)?;
         let list = lists::load_for_staff(ctx, &access, &path.list)?;
         let households = match fields::query("q", query.q.as_deref())?
             .filter(|words| !words.trim().is_empty())
@@ -435,7 +435,7 @@ fn list_households(
 )]
 fn enter_line(call: Call, path: PathParams<ListPath>, body: Body<NewListLine>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::EnterLines)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::EnterLines)?;
         let list = lists::lock_for_staff(ctx, &access, &path.list)?;
 
         let line = body.read()?;
@@ -466,7 +466,7 @@ fn enter_line(call: Call, path: PathParams<ListPath>, body: Body<NewListLine>) -
 )]
 async fn list_lines(call: Call, path: PathParams<ListPath>) -> Answer {
     let reply_future = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeLines)?;
         let list = lists::load_for_staff(ctx, &access, &path.list)?;
         reply::json(
             200,
@@ -496,14 +496,14 @@ async fn upload_scan(call: Call, path: PathParams<ListPath>, payload: Payload) -
     let community = path.community.clone();
     let id = path.list.clone();
     let access_check = call.query_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &community, Right::EnterLines)?;
+        let access = access::authorize(ctx, caller, &community, Permission::EnterLines)?;
         Ok(lists::load_for_staff(ctx, &access, &id).map(drop)?)
     });
     access_check.await?;
 
     let upload = call.receive_upload(payload, files::Kind::ListScan, Uploader::Staff).await?;
     call.write_signed_in(Bytes::from(upload.digest()), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::EnterLines)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::EnterLines)?;
         let list = lists::lock_for_staff(ctx, &access, &path.list)?;
         reply::json(201, &ListScan::from(scans::upload_scan(ctx, &access, &list, &upload)?))
     })
@@ -520,7 +520,7 @@ async fn upload_scan(call: Call, path: PathParams<ListPath>, payload: Payload) -
 )]
 fn list_scans(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeLines)?;
         let list = lists::load_for_staff(ctx, &access, &path.list)?;
         reply::json(200, &ListScans { items: convert_all(scans::list_scans(ctx, &list)?) })
     })
@@ -542,7 +542,7 @@ fn list_scans(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
 )]
 async fn download_scan(call: Call, path: PathParams<ScanPath>) -> Answer {
     let scan_future = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeLines)?;
         let list = lists::load_for_staff(ctx, &access, &path.list)?;
         Ok(scans::load_and_log_access(ctx, &access, &list, &path.scan)?)
     });

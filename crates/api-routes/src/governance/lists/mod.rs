@@ -27,7 +27,7 @@ use yepiao_election::outcome::Subject;
 use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::governance::lists::{self, NamedList, draft, ending, steps};
-use yepiao_flows::{Context, Refusal, Right};
+use yepiao_flows::{Context, Refusal, Permission};
 
 const DEFAULT_DAYS: u16 = 7;
 
@@ -188,7 +188,7 @@ fn respond_with_lists(ctx: &mut Context<'_>, lists: &[NamedList]) -> Result<Repl
 async fn list_lists(call: Call, path: PathParams<CommunityPath>) -> Answer {
     close_due_lists(&call, &path.community).await;
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         let lists = lists::list_for_staff(ctx, &access)?;
         respond_with_lists(ctx, &lists)
     })
@@ -218,7 +218,7 @@ fn create_list(
     body: Body<NewNamedList, LARGE_BODY_LIMIT>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let (purpose, content) = body.read()?.into_parts();
         let list = draft::create_draft(ctx, &access, purpose, content)?;
         respond_with_list(ctx, 201, &list)
@@ -236,7 +236,7 @@ fn create_list(
 async fn show_list(call: Call, path: PathParams<ListPath>) -> Answer {
     close_due_lists(&call, &path.community).await;
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         let list = lists::load_for_staff(ctx, &access, &path.list)?;
         respond_with_list(ctx, 200, &list)
     })
@@ -262,7 +262,7 @@ fn update_list(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let mut list = lists::lock_for_staff(ctx, &access, &path.list)?;
         if version? != list.row.version {
             return Err(Refusal::Stale.into());
@@ -284,7 +284,7 @@ fn update_list(
 )]
 fn delete_list(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let list = lists::lock_for_staff(ctx, &access, &path.list)?;
         draft::delete_draft(ctx, &access, &list)?;
         Ok(reply::no_content())
@@ -309,7 +309,7 @@ fn delete_list(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
 )]
 fn publish_list(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let mut list = lists::lock_for_staff(ctx, &access, &path.list)?;
         steps::publish_list(ctx, &access, &mut list)?;
         respond_with_list(ctx, 200, &list)
@@ -332,7 +332,7 @@ fn publish_list(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
 )]
 fn close_list(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let mut list = lists::lock_for_ending(ctx, &access, &path.list)?;
         ending::close_list(ctx, &access, &mut list)?;
         respond_with_list(ctx, 200, &list)
@@ -363,7 +363,7 @@ fn cancel_list(
     body: Body<ListCancellation>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let mut list = lists::lock_for_ending(ctx, &access, &path.list)?;
         ending::cancel_list(ctx, &access, &mut list, &body.read()?.reason)?;
         respond_with_list(ctx, 200, &list)
@@ -382,7 +382,7 @@ fn cancel_list(
 )]
 fn show_progress(call: Call, path: PathParams<ListPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeLines)?;
         let list = lists::load_for_staff(ctx, &access, &path.list)?;
         reply::json(200, &TotalsView::new(&list, lists::lines::load_current_totals(ctx, &list)?))
     })

@@ -13,7 +13,7 @@ use yepiao_assembly::spelling::sum::find_only_sum;
 use yepiao_flows::accounts::access;
 use yepiao_flows::governance::lists;
 use yepiao_flows::governance::lists::shares::{self, FlatShare, ShareSummary};
-use yepiao_flows::{Error, Right};
+use yepiao_flows::{Error, Permission};
 
 /// A total cost, and the flats that share it.
 #[derive(Deserialize, ToSchema)]
@@ -136,7 +136,7 @@ pub(super) fn routes(router: &mut Router) {
 )]
 async fn show_list_shares(call: Call, path: PathParams<ListPath>) -> Answer {
     let form_future = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeLines)?;
         let list = lists::load_for_staff(ctx, &access, &path.list)?;
         let published_shares = shares::find_summary(ctx, &list)?.map(PublicListShares::from);
         Ok(CostShareForm {
@@ -167,7 +167,7 @@ fn save_list_shares(
     body: Body<NewListShares, LARGE_BODY_LIMIT>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let list = lists::lock_for_staff(ctx, &access, &path.list)?;
         let NewListShares { amount, payers } = body.read()?;
         reply::json(

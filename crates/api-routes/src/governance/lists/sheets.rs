@@ -11,7 +11,7 @@ use yepiao_api::views::lists::ListPath;
 use yepiao_api::{Answer, Call, PathParams, Result, Router, add_routes};
 use yepiao_flows::accounts::access;
 use yepiao_flows::governance::lists::{self, NamedList, table};
-use yepiao_flows::{CommunityAccess, Context, Right, write_error};
+use yepiao_flows::{CommunityAccess, Context, Permission, write_error};
 
 /// Path parameters of a sheet of a list.
 #[derive(Deserialize, utoipa::IntoParams)]
@@ -81,11 +81,11 @@ fn render_sheet(
     responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
 )]
 async fn print_list_sheet(call: Call, path: PathParams<ListSheetPath>) -> Answer {
-    let right =
-        if matches!(path.sheet, ListSheetName::Table) { Right::SeeLines } else { Right::See };
+    let permission =
+        if matches!(path.sheet, ListSheetName::Table) { Permission::SeeLines } else { Permission::See };
     let service = call.shared_service();
     let html_future = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, right)?;
+        let access = access::authorize(ctx, caller, &path.community, permission)?;
         render_sheet(ctx, &service, &access, &path)
     });
     let html = html_future.await?;
@@ -111,7 +111,7 @@ async fn print_list_sheet(call: Call, path: PathParams<ListSheetPath>) -> Answer
 async fn export_list_table(call: Call, path: PathParams<ListPath>) -> Answer {
     let service = call.shared_service();
     let workbook_future = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeLines)?;
         let list = lists::lock_for_staff(ctx, &access, &path.list)?;
         let data = load_table_and_log_access(ctx, &access, &list)?;
         let remarks = table::load_remarks(ctx, &list)?;

@@ -11,7 +11,7 @@ use yepiao_api::views::rolls::Address;
 use yepiao_api::{Answer, Call, PathParams, Router, add_routes, to_rfc3339};
 use yepiao_assembly::list::table::TableRow;
 use yepiao_assembly::list::{LineMark, Way};
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::governance::lists;
 use yepiao_flows::governance::lists::table::{self, FinalTable};
@@ -69,7 +69,7 @@ async fn load_table_and_log_access(
     path: PathParams<ListPath>,
 ) -> Result<(FinalTable, String), Problem> {
     let table_future = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeLines)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeLines)?;
         let list = lists::lock_for_staff(ctx, &access, &path.list)?;
         Ok((
             table::load_and_log_access(ctx, &access, &list)?,

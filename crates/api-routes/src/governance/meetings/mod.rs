@@ -23,7 +23,7 @@ use yepiao_flows::governance::duties;
 use yepiao_flows::governance::meetings::minutes::{self, MinutesInput};
 use yepiao_flows::governance::meetings::plan::{self, PlanInput};
 use yepiao_flows::governance::meetings::{self, Meeting, evidence};
-use yepiao_flows::{Error, Refusal, Right};
+use yepiao_flows::{Error, Refusal, Permission};
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(
@@ -192,7 +192,7 @@ fn list_meetings(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeFiling)?;
         let limit = page.fetch_limit()?;
         let [day, id] = page.after_key()?;
         let rows = meetings::list_meetings(ctx, &access, &day, &id, limit)?;
@@ -224,7 +224,7 @@ fn create_meeting(
     body: Body<MeetingPlan>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let meeting = plan::create_meeting(ctx, &access, &body.read()?.into())?;
         respond_with_meeting(ctx, &access, 201, &meeting)
     })
@@ -244,7 +244,7 @@ fn create_meeting(
 )]
 fn show_meeting_attendance(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeFiling)?;
         let law_and_date = meetings::load_law_and_date(ctx, &access)?;
         let stored_term = committee::find_current(ctx, access.community())?;
         let absences = stored_term
@@ -290,7 +290,7 @@ fn show_meeting_attendance(call: Call, path: PathParams<CommunityPath>) -> Pendi
 )]
 fn show_meeting(call: Call, path: PathParams<MeetingPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeFiling)?;
         let meeting = meetings::load_meeting(ctx, &access, &path.meeting)?;
         respond_with_meeting(ctx, &access, 200, &meeting)
     })
@@ -317,7 +317,7 @@ fn update_meeting(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let meeting =
             plan::update_meeting(ctx, &access, &path.meeting, version?, &body.read()?.into())?;
         respond_with_meeting(ctx, &access, 200, &meeting)
@@ -334,7 +334,7 @@ fn update_meeting(
 )]
 fn discard_meeting(call: Call, path: PathParams<MeetingPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         plan::discard_meeting(ctx, &access, &path.meeting)?;
         Ok(reply::no_content())
     })
@@ -358,7 +358,7 @@ fn discard_meeting(call: Call, path: PathParams<MeetingPath>) -> PendingAnswer {
 fn post_meeting_agenda(call: Call, path: PathParams<MeetingPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let meeting = plan::post_agenda(ctx, &access, &path.meeting, version?)?;
         respond_with_meeting(ctx, &access, 200, &meeting)
     })
@@ -384,7 +384,7 @@ fn cancel_meeting(
     body: Body<MeetingCancellation>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let meeting = plan::cancel_meeting(ctx, &access, &path.meeting, &body.read()?.reason)?;
         respond_with_meeting(ctx, &access, 200, &meeting)
     })
@@ -414,7 +414,7 @@ fn record_meeting(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let meeting =
             minutes::record_minutes(ctx, &access, &path.meeting, version?, &body.read()?.into())?;
         respond_with_meeting(ctx, &access, 200, &meeting)
@@ -432,7 +432,7 @@ fn record_meeting(
 fn print_meeting_minutes(call: Call, path: PathParams<MeetingPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeFiling)?;
         let community = communities::get(ctx, &access)?;
         let meeting = meetings::load_meeting(ctx, &access, &path.meeting)?;
         let minutes = meeting.minutes.as_ref().ok_or(Error::Refused(Refusal::MeetingState))?;
@@ -459,7 +459,7 @@ fn print_meeting_minutes(call: Call, path: PathParams<MeetingPath>) -> PendingAn
 fn post_meeting_resolutions(call: Call, path: PathParams<MeetingPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let meeting = minutes::post_resolutions(ctx, &access, &path.meeting, version?)?;
         respond_with_meeting(ctx, &access, 200, &meeting)
     })
@@ -490,14 +490,14 @@ async fn add_meeting_scan(call: Call, path: PathParams<MeetingPath>, payload: Pa
     let community = path.community.clone();
     let meeting = path.meeting.clone();
     call.query_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &community, Permission::Prepare)?;
         Ok(meetings::load_meeting(ctx, &access, &meeting).map(drop)?)
     })
     .await?;
 
     let upload = call.receive_upload(payload, files::Kind::Document, Uploader::Staff).await?;
     call.write_signed_in(Bytes::from(upload.digest()), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let meeting = minutes::add_scan(ctx, &access, &path.meeting, &upload)?;
         respond_with_meeting(ctx, &access, 201, &meeting)
     })
@@ -520,7 +520,7 @@ async fn add_meeting_scan(call: Call, path: PathParams<MeetingPath>, payload: Pa
 )]
 async fn download_meeting_scan(call: Call, path: PathParams<MeetingScanPath>) -> Answer {
     let scan_future = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeFiling)?;
         Ok(minutes::load_scan_and_log_access(ctx, &access, &path.meeting, &path.file)?)
     });
     let (file, bytes) = scan_future.await?;
@@ -545,7 +545,7 @@ async fn download_meeting_scan(call: Call, path: PathParams<MeetingScanPath>) ->
 )]
 async fn download_meeting_evidence(call: Call, path: PathParams<MeetingPath>) -> Answer {
     let zip_future = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeFiling)?;
         Ok(evidence::pack_and_log_access(ctx, &access, &path.meeting)?)
     });
     Ok(reply::file("application/zip", "evidence.zip", &zip_future.await?))
@@ -563,7 +563,7 @@ async fn download_meeting_evidence(call: Call, path: PathParams<MeetingPath>) ->
 )]
 fn remove_meeting_scan(call: Call, path: PathParams<MeetingScanPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         minutes::remove_scan(ctx, &access, &path.meeting, &path.file)?;
         Ok(reply::no_content())
     })

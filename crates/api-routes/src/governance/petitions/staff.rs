@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::render::print::petitions::render_table;
 use yepiao_api::{Answer, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes};
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::governance::petitions::{evidence, supervision};
 
@@ -38,7 +38,7 @@ pub(super) fn routes(router: &mut Router) {
 )]
 fn list_petitions(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeePetitions)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeePetitions)?;
         let petitions = supervision::list_visible_petitions(ctx, &access)?;
         let may_read_names = supervision::may_read_names(&access);
         let viewer = if may_read_names { ViewerRole::Supervisor } else { ViewerRole::Anybody };
@@ -62,7 +62,7 @@ fn list_petitions(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer 
 )]
 async fn read_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
     let details = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeePetitioners)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeePetitioners)?;
         let petition = supervision::load_and_record_access(ctx, &access, &path.petition)?;
         reply::json(200, &PetitionDetails::new(ctx, &petition, ViewerRole::Supervisor)?)
     });
@@ -86,7 +86,7 @@ async fn read_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
 )]
 async fn download_petition_evidence(call: Call, path: PathParams<PetitionPath>) -> Answer {
     let file_future = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeePetitioners)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeePetitioners)?;
         let petition = supervision::load_and_record_access(ctx, &access, &path.petition)?;
         Ok(evidence::pack_for_supervisor(ctx, &petition)?)
     });
@@ -104,7 +104,7 @@ async fn download_petition_evidence(call: Call, path: PathParams<PetitionPath>) 
 async fn print_petition(call: Call, path: PathParams<PetitionPath>) -> Answer {
     let service = call.shared_service();
     let page = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeePetitioners)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeePetitioners)?;
         let petition = supervision::load_and_record_access(ctx, &access, &path.petition)?;
         Ok(reply::page(&render_table(ctx, &service, &petition, true)?.to_html()))
     });

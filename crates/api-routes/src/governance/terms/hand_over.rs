@@ -8,7 +8,7 @@ use yepiao_api::render::print::frame::Frame;
 use yepiao_api::render::print::hand_over::render_hand_over;
 use yepiao_api::{Call, NO_BODY, PathParams, PendingAnswer, Router, add_routes};
 use yepiao_assembly::convener::Convener;
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::{access, committee, communities};
 use yepiao_flows::governance::terms;
 
@@ -49,7 +49,7 @@ pub(super) fn routes(router: &mut Router) {
 fn print_hand_over(call: Call, path: PathParams<TermPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeTerm)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeTerm)?;
         let stored_term = committee::load_term(ctx, access.community(), &path.term)?;
         let parties = terms::load_hand_over_parties(ctx, &stored_term)?;
         let frame = Frame::for_community(

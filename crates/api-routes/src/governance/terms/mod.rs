@@ -26,7 +26,7 @@ use yepiao_flows::accounts::access::{self, Caller, CommunityAccess};
 use yepiao_flows::accounts::committee::{self, PollPurpose, StoredTerm};
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::governance::terms::{self, CommitteePollRequest, NewMember, Submission};
-use yepiao_flows::{Context, Error, Refusal, Right};
+use yepiao_flows::{Context, Error, Refusal, Permission};
 
 /// Path parameters of a term.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
@@ -249,7 +249,7 @@ fn lock_term(
     community: &CommunityId,
     id: &TermId,
 ) -> Result<(CommunityAccess, StoredTerm)> {
-    let access = access::authorize(ctx, caller, community, Right::KeepTerm)?;
+    let access = access::authorize(ctx, caller, community, Permission::KeepTerm)?;
     let stored_term = committee::lock_term(ctx, &access, id)?;
     Ok((access, stored_term))
 }
@@ -286,7 +286,7 @@ fn list_terms(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeTerm)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeTerm)?;
         let limit = page.fetch_limit()?;
         let [before] = page.after_key()?;
 
@@ -334,7 +334,7 @@ fn list_terms(
 )]
 fn create_term(call: Call, path: PathParams<CommunityPath>, body: Body<NewTerm>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::KeepTerm)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::KeepTerm)?;
 
         let NewTerm { starts_on, ends_on, seats, members, alternates, .. } = body.read()?;
         let starts_on = parse_day("starts_on", &starts_on)?;
@@ -579,7 +579,7 @@ fn begin_poll(
     body: Body<NewTermPoll, LARGE_BODY_LIMIT>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let stored_term = committee::lock_term(ctx, &access, &path.term)?;
 
         let NewTermPoll { purpose, recalls } = body.read()?;

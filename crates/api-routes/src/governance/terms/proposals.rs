@@ -9,7 +9,7 @@ use yepiao_assembly::term::proposal::{Change, Side};
 use yepiao_assembly::term::{Term, notices};
 use yepiao_flows::accounts::access;
 use yepiao_flows::governance::terms::{self, OpenProposal};
-use yepiao_flows::{Context, Error, Right};
+use yepiao_flows::{Context, Error, Permission};
 use yepiao_store::accounts::account;
 use yepiao_store::accounts::membership::Role;
 
@@ -112,7 +112,7 @@ pub(super) fn routes(router: &mut Router) {
 )]
 fn list_term_proposals(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         let mut proposals = Vec::new();
         if let Some(stored_term) = terms::find_term_for_proposals(ctx, &access)? {
             for open in terms::list_open_proposals(ctx, &access, &stored_term)? {
@@ -135,7 +135,7 @@ fn list_term_proposals(call: Call, path: PathParams<CommunityPath>) -> PendingAn
 )]
 fn confirm_term_proposal(call: Call, path: PathParams<ProposalPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         terms::confirm_proposal(ctx, &access, &path.proposal)?;
         Ok(reply::no_content())
     })
@@ -151,7 +151,7 @@ fn confirm_term_proposal(call: Call, path: PathParams<ProposalPath>) -> PendingA
 )]
 fn reject_term_proposal(call: Call, path: PathParams<ProposalPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         terms::reject_proposal(ctx, &access, &path.proposal)?;
         Ok(reply::no_content())
     })

@@ -20,7 +20,7 @@ use yepiao_flows::accounts::access;
 use yepiao_flows::owners::claims::{self, DocumentData, RollChange};
 use yepiao_flows::owners::rolls::{Owner, UnitContent};
 use yepiao_flows::voting::late_owners;
-use yepiao_flows::{Context, Error, FieldFault, Refusal, Right};
+use yepiao_flows::{Context, Error, FieldFault, Refusal, Permission};
 use yepiao_store::owners::claim;
 use zeroize::Zeroizing;
 
@@ -309,7 +309,7 @@ fn list_claims(
     query: QueryParams<ListQuery<claim::Claim>>,
 ) -> PendingAnswer {
     send_list(call, query.into_inner(), Claim::from, move |ctx, caller, reader| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeClaims)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeClaims)?;
         reader.read(ctx, access, |ctx, access, [after], limit| {
             Ok(claims::page(ctx, access, &after, limit)?)
         })
@@ -334,7 +334,7 @@ fn list_claims(
 )]
 fn show_claim(call: Call, path: PathParams<ClaimPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeClaims)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeClaims)?;
         let details = claims::get_details(ctx, &access, &path.claim)?;
         let version = details.claim.version;
 
@@ -396,7 +396,7 @@ fn show_claim(call: Call, path: PathParams<ClaimPath>) -> PendingAnswer {
 async fn download_file(call: Call, path: PathParams<ClaimFilePath>) -> Answer {
     let (row, bytes) = call
         .write_signed_in_value(move |ctx, caller| {
-            let access = access::authorize(ctx, caller, &path.community, Right::SeeClaims)?;
+            let access = access::authorize(ctx, caller, &path.community, Permission::SeeClaims)?;
             Ok(claims::get_file(ctx, &access, &path.claim, &path.file)?)
         })
         .await?;
@@ -425,7 +425,7 @@ fn confirm_claim(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::DecideClaims)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::DecideClaims)?;
         let version = version?;
         let request = body.read()?;
 
@@ -462,7 +462,7 @@ fn confirm_claim(
 fn reject_claim(call: Call, path: PathParams<ClaimPath>, body: Body<Rejection>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::DecideClaims)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::DecideClaims)?;
         let version = version?;
         let Rejection { reason, answer } = body.read()?;
 

@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::claims::SecondVerdict;
 use yepiao_api::{Body, Call, PathParams, PendingAnswer, Router, add_routes};
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::late_owners;
 
@@ -41,7 +41,7 @@ fn review_late_owner(
     body: Body<NewSecondReview>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::DecideClaims)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::DecideClaims)?;
         late_owners::review_claim(ctx, &access, &path.claim, body.read()?.verdict.into())?;
         Ok(reply::no_content())
     })

@@ -9,7 +9,7 @@ use yepiao_api::{Call, CommunityPath, PathParams, PendingAnswer, QueryParams, Ro
 use yepiao_assembly::course::Phase;
 use yepiao_election::log::opening::Maker;
 use yepiao_flows::accounts::access;
-use yepiao_flows::accounts::roles::Right;
+use yepiao_flows::accounts::roles::Permission;
 use yepiao_flows::voting::card::{self, FlatPollStatus};
 
 use crate::owners::rolls::units::RollUnit;
@@ -105,7 +105,7 @@ fn show_card(
     query: QueryParams<AddressQuery>,
 ) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeUnits)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeUnits)?;
         let details = card::load_overview(ctx, &access, &query.unit)?;
         let view = FlatDetails {
             unit: details.unit.into(),

@@ -16,7 +16,7 @@ use yepiao_assembly::roll_import::{Field, Preview, RowPosition, Topic};
 use yepiao_flows::accounts::access;
 use yepiao_flows::owners::rolls::decide_batch::{self, NewBatchDecision};
 use yepiao_flows::owners::rolls::import::{self, ImportDraft, RecordedDecision};
-use yepiao_flows::{FieldFault, Refusal, Right};
+use yepiao_flows::{FieldFault, Refusal, Permission};
 
 use crate::owners::rolls::decisions::{check_change, parse_action};
 use crate::owners::rolls::imports::ImportPath;
@@ -294,7 +294,7 @@ async fn decide_cause(
     let checked = checked.await?;
 
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ImportRoll)?;
         let version = version?;
         import::check_open(ctx, &access, &path.import, version)?;
         body.read()?;

@@ -13,7 +13,7 @@ use yepiao_assembly::roll_import::{self, Field, RowCode, RowPosition};
 use yepiao_flows::accounts::access::{self, Caller};
 use yepiao_flows::owners::rolls::decide;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
-use yepiao_flows::{FieldFault, Refusal, Right};
+use yepiao_flows::{FieldFault, Refusal, Permission};
 
 use crate::owners::rolls::imports::ImportPath;
 use crate::owners::rolls::views::ColumnMapping;
@@ -152,7 +152,7 @@ where
     F: FnOnce(ImportDraft, decide::DecisionOrigin) -> Result<T> + Send + 'static,
 {
     let loaded_import = call.query_signed_in_value(move |ctx, caller: &Caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ImportRoll)?;
         let (_, draft) = import::load(ctx, &access, &path.import)?;
         let origin =
             decide::DecisionOrigin { id: ctx.new_uuid(), by: caller.account.clone(), at: ctx.now };
@@ -200,7 +200,7 @@ async fn set_columns(
     let checked = checked.await?;
 
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ImportRoll)?;
         let version = version?;
         import::check_open(ctx, &access, &path.import, version)?;
         body.read()?;
@@ -239,7 +239,7 @@ async fn decide_row(call: Call, path: PathParams<ImportPath>, body: Body<NewDeci
     let checked = checked.await?;
 
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ImportRoll)?;
         let version = version?;
         import::check_open(ctx, &access, &path.import, version)?;
         body.read()?;
@@ -266,7 +266,7 @@ async fn decide_row(call: Call, path: PathParams<ImportPath>, body: Body<NewDeci
 fn undo_decision(call: Call, path: PathParams<DecisionPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ImportRoll)?;
         let (_, Some(draft)) = import::load(ctx, &access, &path.import)? else {
             // As on the other routes, report a missing version before reporting that the import has
             // ended.

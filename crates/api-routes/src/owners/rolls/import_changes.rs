@@ -10,7 +10,7 @@ use yepiao_api::{
 use yepiao_election::roll::Change;
 use yepiao_flows::accounts::access;
 use yepiao_flows::owners::rolls::import_changes::{compare_with_latest, predict_import};
-use yepiao_flows::{FieldFault, Refusal, Right};
+use yepiao_flows::{FieldFault, Refusal, Permission};
 
 use crate::owners::rolls::imports::ImportPath;
 use crate::owners::rolls::rows::load_preview;
@@ -93,7 +93,7 @@ async fn list_import_changes(
 ) -> Answer {
     let (draft, preview) = load_preview(&call, path.clone()).await?;
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeImports)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeImports)?;
 
         let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
         let limit = page.fetch_limit()?;

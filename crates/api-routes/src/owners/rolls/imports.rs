@@ -23,7 +23,7 @@ use yepiao_flows::owners::rolls::complete::{CheckedImport, PreparedImport, Repla
 use yepiao_flows::owners::rolls::create::SavedVersion;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
 use yepiao_flows::owners::rolls::{complete, upload};
-use yepiao_flows::{Error, Refusal, Right};
+use yepiao_flows::{Error, Refusal, Permission};
 use yepiao_store::TextEnum;
 use yepiao_store::owners::roll_import::{Import, ImportStatus, ImportSummary};
 
@@ -290,10 +290,10 @@ pub(super) async fn start_import(
     payload: web::Payload,
     read: impl FnOnce(&[u8]) -> Result<upload::File> + Send + 'static,
 ) -> Answer {
-    // Check the caller's rights before reading the large request body.
+    // Check the caller's permissions before reading the large request body.
     let path_copy = path.clone();
     call.query_signed_in_value(move |ctx, caller| {
-        Ok(access::authorize(ctx, caller, &path_copy.community, Right::ImportRoll).map(drop)?)
+        Ok(access::authorize(ctx, caller, &path_copy.community, Permission::ImportRoll).map(drop)?)
     })
     .await?;
 
@@ -305,7 +305,7 @@ pub(super) async fn start_import(
         .map_err(|failure| call.problem(failure))?;
 
     call.write_signed_in(bytes, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ImportRoll)?;
         let row = upload::begin(ctx, &access, &file)?;
 
         let version = row.version;
@@ -335,7 +335,7 @@ fn list_imports(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeImports)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeImports)?;
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let records = import::page(ctx, &access, &after, limit)?;
@@ -368,7 +368,7 @@ fn list_imports(
 )]
 async fn show_import(call: Call, path: PathParams<ImportPath>) -> Answer {
     let loaded_import = call.query_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeImports)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeImports)?;
         Ok(import::load(ctx, &access, &path.import)?)
     });
     let (row, draft) = loaded_import.await?;
@@ -427,7 +427,7 @@ async fn complete_import(
     write_row_batches(&call, &path, version, &prepared).await?;
 
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ImportRoll)?;
         let version = version?;
         import::check_open(ctx, &access, &path.import, version)?;
         body.read()?;
@@ -463,7 +463,7 @@ async fn prepare_import(
     let path = path.clone();
     let body = body.clone();
     call.query_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ImportRoll)?;
         let CompleteImportBody {
             over: overwrites,
             keep_others,
@@ -501,7 +501,7 @@ async fn write_row_batches(
         let path = path.clone();
         let prepared = prepared.clone();
         call.write_signed_in_value(move |ctx, caller| {
-            let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+            let access = access::authorize(ctx, caller, &path.community, Permission::ImportRoll)?;
             import::check_open(ctx, &access, &path.import, version?)?;
             Ok(complete::write_batch(ctx, &access, prepared.get()?, batch)?)
         })
@@ -524,7 +524,7 @@ async fn write_row_batches(
 fn discard_import(call: Call, path: PathParams<ImportPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ImportRoll)?;
         let version = version?;
         import::check_open(ctx, &access, &path.import, version)?;
         complete::discard_import(ctx, &access, &path.import, version)?;

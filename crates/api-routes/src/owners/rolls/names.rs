@@ -5,7 +5,7 @@ use yepiao_api::{Answer, Call, Result};
 use yepiao_assembly::roll_import::{Field, Preview, discreet, discreet_name};
 use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::idempotency::Reply;
-use yepiao_flows::accounts::roles::Right;
+use yepiao_flows::accounts::roles::Permission;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
 
 use crate::owners::rolls::imports::ImportPath;
@@ -61,8 +61,8 @@ pub(super) async fn respond_with_names(
 
     let community = path.community.clone();
     let may_import = call.query_signed_in_value(move |ctx, caller| {
-        Ok(access::authorize(ctx, caller, &community, Right::SeeImports)?
-            .has_right(Right::ImportRoll))
+        Ok(access::authorize(ctx, caller, &community, Permission::SeeImports)?
+            .has_permission(Permission::ImportRoll))
     });
 
     let mut names =
@@ -73,7 +73,7 @@ pub(super) async fn respond_with_names(
 
     if reply.is_ok() && revealed > 0 {
         call.write_signed_in_value(move |ctx, caller| {
-            let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+            let access = access::authorize(ctx, caller, &path.community, Permission::ImportRoll)?;
             Ok(import::record_names_export(ctx, &access, &path.import, revealed)?)
         })
         .await?;

@@ -10,7 +10,7 @@ use yepiao_api::{
 };
 use yepiao_flows::accounts::access;
 use yepiao_flows::owners::rolls::namesakes::{self, QuestionDetails, Verdict};
-use yepiao_flows::{Error, Right};
+use yepiao_flows::{Error, Permission};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, list_namesakes, answer_namesakes);
@@ -139,7 +139,7 @@ fn parse_answer(index: usize, answer: NamesakeAnswer) -> Result<namesakes::Answe
 )]
 fn list_namesakes(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeImports)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeImports)?;
         let (base, questions) = namesakes::read_questions(ctx, &access)?;
         let items = questions.into_iter().map(NamesakeQuestion::from).collect();
         reply::json(200, &NamesakeQuestions { base: base.into(), items })
@@ -164,7 +164,7 @@ fn answer_namesakes(
     body: Body<NamesakeAnswers>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ImportRoll)?;
         let NamesakeAnswers { base, answers } = body.read()?;
         let answers =
             answers.into_iter().enumerate().map(|(index, answer)| parse_answer(index, answer));

@@ -8,7 +8,7 @@ use yepiao_api::{Answer, Body, Call, Code, PathParams, QueryParams, Router, add_
 use yepiao_assembly::roll_import::{
     Action, Cause, Field, Offer, OfferKind, Preview, Question, RowPosition,
 };
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::owners::rolls::decide_batch::{self, ChosenOffer};
 use yepiao_flows::owners::rolls::import;
@@ -284,7 +284,7 @@ async fn answer_question(
     let checked = checked.await?;
 
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ImportRoll)?;
         let version = version?;
         import::check_open(ctx, &access, &path.import, version)?;
         body.read()?;

@@ -11,7 +11,7 @@ use yepiao_api::{Answer, Call, PathParams, QueryParams, Router, add_routes};
 use yepiao_assembly::roll_import::{self, RowPosition};
 use yepiao_flows::accounts::access;
 use yepiao_flows::owners::rolls::{decide_batch, import};
-use yepiao_flows::{ResultExt as _, Right};
+use yepiao_flows::{ResultExt as _, Permission};
 
 use crate::owners::rolls::causes::BulkDecisionResult;
 use crate::owners::rolls::decisions::check_change;
@@ -58,7 +58,7 @@ async fn download_questions(
 ) -> Answer {
     let import_path = path.clone();
     let draft = call.query_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &import_path.community, Right::ImportRoll)?;
+        let access = access::authorize(ctx, caller, &import_path.community, Permission::ImportRoll)?;
         Ok(import::load_draft(ctx, &access, &import_path.import)?)
     });
     let draft = draft.await?;
@@ -76,7 +76,7 @@ async fn download_questions(
     let (rows, bytes) = workbook.await?.map_err(|failure| call.problem(failure))?;
 
     call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ImportRoll)?;
         Ok(import::record_workbook_export(ctx, &access, &path.import, rows)?)
     })
     .await?;
@@ -107,10 +107,10 @@ async fn download_questions(
 )]
 async fn upload_answers(call: Call, path: PathParams<ImportPath>, payload: web::Payload) -> Answer {
     let version = call.if_match_version();
-    // Check the caller's rights before reading the large request body.
+    // Check the caller's permissions before reading the large request body.
     let import_path = path.clone();
     call.query_signed_in_value(move |ctx, caller| {
-        Ok(access::authorize(ctx, caller, &import_path.community, Right::ImportRoll).map(drop)?)
+        Ok(access::authorize(ctx, caller, &import_path.community, Permission::ImportRoll).map(drop)?)
     })
     .await?;
 
@@ -123,7 +123,7 @@ async fn upload_answers(call: Call, path: PathParams<ImportPath>, payload: web::
     let checked = checked.await?;
 
     call.write_signed_in(bytes, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ImportRoll)?;
         let version = version?;
         import::check_open(ctx, &access, &path.import, version)?;
         let checked = checked.get()?;

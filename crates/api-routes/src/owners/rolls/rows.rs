@@ -14,7 +14,7 @@ use yepiao_assembly::roll_import::{self, Preview, RowPosition as Row};
 use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
-use yepiao_flows::{FieldFault, Refusal, Right};
+use yepiao_flows::{FieldFault, Refusal, Permission};
 
 use crate::owners::rolls::imports::ImportPath;
 use crate::owners::rolls::names::{NameMasker, respond_with_names};
@@ -151,7 +151,7 @@ pub(super) async fn load_preview(
     path: ImportPath,
 ) -> Result<(ImportDraft, Preview), Problem> {
     let draft = call.query_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeImports)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeImports)?;
         Ok(import::load_draft(ctx, &access, &path.import)?)
     });
     let draft = draft.await?;
@@ -346,7 +346,7 @@ async fn list_corrections(
 async fn show_row(call: Call, path: PathParams<ImportPath>, body: Body<RowSelector>) -> Answer {
     let import_path = path.clone();
     let draft = call.query_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &import_path.community, Right::ImportRoll)?;
+        let access = access::authorize(ctx, caller, &import_path.community, Permission::ImportRoll)?;
         Ok(import::load_draft(ctx, &access, &import_path.import)?)
     });
     let draft = draft.await?;
@@ -356,7 +356,7 @@ async fn show_row(call: Call, path: PathParams<ImportPath>, body: Body<RowSelect
     let (draft, preview) = result.map_err(|refusal| call.problem(refusal.into()))?;
 
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ImportRoll)?;
         let RowSelector { table, line } = body.read()?;
         let cells =
             import::read_row(ctx, &access, &path.import, Row { table, line }, &draft, &preview)?;

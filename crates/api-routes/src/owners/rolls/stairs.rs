@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::{Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes};
 use yepiao_assembly::scope::FEW_VOTERS;
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::owners::rolls::stairs::{self, Stair};
 
@@ -48,7 +48,7 @@ struct RollStairs {
 )]
 fn list_stairs(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeRoll)?;
         let to_view = |Stair { building, name, area, voters }| RollStair {
             building,
             stair: name,

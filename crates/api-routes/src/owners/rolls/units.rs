@@ -18,7 +18,7 @@ use yepiao_flows::owners::rolls::correct::{
     CorrectedOwner, Correction, correct, predict_correction,
 };
 use yepiao_flows::owners::rolls::units::{self, UnitSummary};
-use yepiao_flows::{Context, Error, Right};
+use yepiao_flows::{Context, Error, Permission};
 use yepiao_store::TextEnum;
 use zeroize::Zeroizing;
 
@@ -186,7 +186,7 @@ fn list_units(
     query: QueryParams<ListQuery<UnitSummary>>,
 ) -> PendingAnswer {
     send_list(call, query.into_inner(), RollUnit::from, move |ctx, caller, list| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeUnits)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeUnits)?;
         let total = filter.building.is_none().then(|| units::count(ctx, &access)).transpose()?;
         list.read_with_total(ctx, access, total, |ctx, access, [after], limit| {
             Ok(units::page(ctx, access, filter.building.as_deref(), &after, limit)?)
@@ -205,7 +205,7 @@ fn list_units(
 )]
 fn list_buildings(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeUnits)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeUnits)?;
         let items = units::buildings(ctx, &access)?
             .into_iter()
             .map(|(name, units)| Building { name, units })
@@ -232,7 +232,7 @@ fn show_owners(
     body: Body<LookupPurposeBody>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::LookAtOwners)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::LookAtOwners)?;
         let details = units::read_owners(ctx, &access, &path.unit, &body.read()?.purpose)?;
 
         let owners = details.owners.into_iter().map(|owner| UnitOwner {
@@ -341,7 +341,7 @@ fn correct_unit(
     body: Body<UnitCorrection>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ImportRoll)?;
         let (correction, reason) = body.read()?.into_parts();
         let version = correct(ctx, &access, &path.unit, correction.as_ref(), &reason)?;
         reply::json(200, &RollVersion::from_row(&version)?)
@@ -366,7 +366,7 @@ fn preview_correction(
     body: Body<UnitCorrection>,
 ) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ImportRoll)?;
         let (correction, reason) = body.read()?.into_parts();
         reply::json(
             200,

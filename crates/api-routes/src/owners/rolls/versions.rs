@@ -11,7 +11,7 @@ use yepiao_api::{
 };
 use yepiao_election::language::Text;
 use yepiao_election::roll::{Change, Finding};
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::owners::rolls;
 use yepiao_flows::owners::rolls::create::SavedVersion;
@@ -223,7 +223,7 @@ fn list_versions(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeRoll)?;
         let limit = page.fetch_limit()?;
         let [before_number] = page.after_key()?;
         let before_number: i64 = parse_cursor_key(&before_number, i64::MAX)?;
@@ -247,7 +247,7 @@ fn list_versions(
 )]
 fn show_version(call: Call, path: PathParams<VersionPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        access::authorize(ctx, caller, &path.community, Right::SeeRoll)?;
+        access::authorize(ctx, caller, &path.community, Permission::SeeRoll)?;
         let (row, roll) = version::load_roll(ctx, &path.community, &path.version)?;
 
         let mut findings = std::collections::BTreeMap::new();
@@ -283,7 +283,7 @@ fn list_changes(
     query: QueryParams<BaseVersionQuery>,
 ) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeRoll)?;
         let page = PageQuery::new(query.cursor.clone(), query.limit.clone());
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
@@ -326,7 +326,7 @@ fn list_overlaps(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeImports)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeImports)?;
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let offset: usize = parse_cursor_key(&after, 0)?;
@@ -358,7 +358,7 @@ fn decide_overlap(
     body: Body<OverlapReason>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ImportRoll)?;
         let roll = rolls::open(ctx, &path.community, &path.version)?;
         let overlap = overlaps::decide(ctx, &access, &roll, &path.pair, &body.read()?.reason)?;
         reply::json(201, &Overlap::from(overlap))
@@ -400,7 +400,7 @@ fn restore_version(
     body: Body<RestoreVersionBody>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ImportRoll)?;
         let RestoreVersionBody { base, reason } = body.read()?;
         let saved = restore::restore(ctx, &access, &path.version, &base, &reason)?;
         let status = if matches!(saved, SavedVersion::Created(_)) { 201 } else { 200 };
@@ -421,7 +421,7 @@ fn restore_version(
 )]
 fn preview_restoration(call: Call, path: PathParams<VersionPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ImportRoll)?;
         reply::json(
             200,
             &RollEffects::from(restore::predict_restoration(ctx, &access, &path.version)?),

@@ -9,7 +9,7 @@ use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_flows::accounts::access;
 use yepiao_flows::owners::rolls::voters::{VoterPager, VoterSummary};
-use yepiao_flows::{Context, Error, Right};
+use yepiao_flows::{Context, Error, Permission};
 use zeroize::Zeroizing;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting, send_list};
@@ -88,7 +88,7 @@ fn list_voters(
         query.into_inner(),
         |voter| RollVoter::from(voter.masked),
         move |ctx, caller, list| {
-            let access = access::authorize(ctx, caller, &path.community, Right::SeeRoll)?;
+            let access = access::authorize(ctx, caller, &path.community, Permission::SeeRoll)?;
             let voters = VoterPager::load(ctx, &access, &path.version, list.is_name_search())?;
             list.read_with_total(
                 ctx,

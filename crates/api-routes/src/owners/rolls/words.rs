@@ -8,7 +8,7 @@ use yepiao_api::{
     Call, Code, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, add_routes,
 };
 use yepiao_flows::accounts::access;
-use yepiao_flows::accounts::roles::Right;
+use yepiao_flows::accounts::roles::Permission;
 use yepiao_flows::owners::rolls::words;
 
 /// Path parameters of a saved word replacement.
@@ -63,7 +63,7 @@ pub(super) fn routes(router: &mut Router) {
 )]
 fn list_words(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeImports)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeImports)?;
         let rows = words::list(ctx, &access)?.into_iter();
         let words = rows.map(|row| WordReplacement {
             id: row.id,
@@ -90,7 +90,7 @@ fn list_words(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
 )]
 fn delete_replacement(call: Call, path: PathParams<ReplacementPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ImportRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ImportRoll)?;
         if words::delete(ctx, &access, &path.word)? {
             Ok(reply::no_content())
         } else {

@@ -7,7 +7,7 @@ use yepiao_api::{
     Answer, Body, Call, PathParams, PendingAnswer, PollPath, PublicPollPath, Router, add_routes,
     to_rfc3339,
 };
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::casting::reminders;
 use yepiao_flows::voting::polls;
@@ -104,7 +104,7 @@ fn remind_stair(
     body: Body<NewStairReminder>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let NewStairReminder { building, stair } = body.read()?;
         reply::json(
@@ -125,7 +125,7 @@ fn remind_stair(
 fn list_reminders(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeeTurnout)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let (requested, stairs) = reminders::reminder_summary(ctx, &access, &poll)?;
         reply::json(

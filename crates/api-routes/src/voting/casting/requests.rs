@@ -12,7 +12,7 @@ use yepiao_api::{
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_election::roll::UnitAddress;
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::casting::callbacks;
 use yepiao_flows::voting::casting::requests::{self, PendingRequest, RequestKind, Way};
@@ -253,7 +253,7 @@ fn list_requests(
 ) -> PendingAnswer {
     send_list(call, query.into_inner(), VoterRequest::from, move |ctx, caller, list| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::DeliverSlips)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         list.read(ctx, access, |ctx, access, [after], limit| {
             let remaining = requests::list(ctx, access, &poll)?
@@ -277,7 +277,7 @@ fn list_requests(
 fn show_callbacks(call: Call, path: PathParams<VoterRequestPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::DeliverSlips)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let callbacks =
@@ -303,7 +303,7 @@ fn show_callbacks(call: Call, path: PathParams<VoterRequestPath>) -> PendingAnsw
 fn finish_request(call: Call, path: PathParams<VoterRequestPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::DeliverSlips)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         requests::mark_done(ctx, &access, &poll, &path.request)?;
         Ok(reply::no_content())

@@ -10,7 +10,7 @@ use yepiao_api::{
 };
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::{access, staff};
 use yepiao_flows::voting::casting::turnout::{self, Turnout};
 use yepiao_flows::voting::log;
@@ -148,7 +148,7 @@ async fn show_turnout(call: Call, path: PathParams<PublicPollPath>) -> Answer {
 async fn count_by_stair(call: Call, path: PathParams<PollPath>) -> Answer {
     let stairs = call.query_signed_in_value(move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeeTurnout)?;
         let stairs = turnout::by_stair(ctx, &access, &path.poll)?.into_iter();
         let canvassers_by_building = staff::canvassers_by_building(ctx, &access)?;
 
@@ -182,7 +182,7 @@ async fn count_by_stair(call: Call, path: PathParams<PollPath>) -> Answer {
 fn count_by_day(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeeTurnout)?;
         let turnout::DailyTurnout { took_part, entitled } =
             turnout::daily_turnout(ctx, &access, &path.poll)?;
 

@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::{Body, Call, PathParams, PendingAnswer, Router, add_routes};
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::casting::void;
 use yepiao_flows::voting::polls;
@@ -65,7 +65,7 @@ fn void_ballot(
     body: Body<VoidBallotBody>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let index = void::void(ctx, &access, &poll, path.number, &body.read()?.reason)?;
         reply::json(200, &VoidedBallot { index })

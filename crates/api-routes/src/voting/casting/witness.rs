@@ -7,7 +7,7 @@ use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rolls::Address;
 use yepiao_api::{Answer, Body, Call, Failure, PathParams, PollPath, Router, add_routes};
 use yepiao_flows::accounts::access;
-use yepiao_flows::accounts::roles::Right;
+use yepiao_flows::accounts::roles::Permission;
 use yepiao_flows::voting::casting::witness;
 
 pub(super) fn routes(router: &mut Router) {
@@ -58,7 +58,7 @@ struct ExpectedVoter {
 )]
 async fn look_up_voter(call: Call, path: PathParams<PollPath>, body: Body<Attestation>) -> Answer {
     let result = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Attest)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Attest)?;
         let Attestation { serial, pairing } = body.read()?;
         Ok(witness::look_up(ctx, &access, &path.poll, &serial, &pairing)?)
     });
@@ -88,7 +88,7 @@ async fn look_up_voter(call: Call, path: PathParams<PollPath>, body: Body<Attest
 )]
 async fn attest_voter(call: Call, path: PathParams<PollPath>, body: Body<Attestation>) -> Answer {
     let result = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Attest)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Attest)?;
         let Attestation { serial, pairing } = body.read()?;
         Ok(witness::confirm(ctx, &access, &path.poll, &serial, &pairing)?)
     });

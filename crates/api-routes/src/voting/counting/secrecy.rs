@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::{Answer, Call, PathParams, PollPath, Router, add_routes};
 use yepiao_election::exposure::{count_unique, is_small};
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::{polls, secrecy};
 
@@ -62,7 +62,7 @@ impl ExposedVoters {
 async fn show_secrecy(call: Call, path: PathParams<PollPath>) -> Answer {
     let pending = call.query_signed_in_value(move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let areas = secrecy::read_areas(ctx, &poll.row.id)?;
         Ok((secrecy::read_totals(ctx, &poll, &areas)?, areas))

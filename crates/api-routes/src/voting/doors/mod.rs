@@ -12,7 +12,7 @@ use yepiao_api::outside::gateway::host;
 use yepiao_api::{
     Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes, to_rfc3339,
 };
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::doors::photos;
 use yepiao_flows::voting::doors::unreachable::{self, DeliveryNotices};
@@ -72,7 +72,7 @@ pub(crate) fn routes(router: &mut Router) {
 fn list_doors(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeeTurnout)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let households = doors::list(ctx, &access, &poll, Filter::default())?;
         let notice_index = DeliveryNotices::read(ctx, &poll)?;
@@ -109,7 +109,7 @@ fn set_photo_rule(
     body: Body<NewPhotoRule>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         photos::set_rule(ctx, &access, &poll, body.read()?.photo_rule)?;
         Ok(reply::no_content())
@@ -130,7 +130,7 @@ fn set_photo_rule(
 fn draft_delivery_notice(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let draft = unreachable::draft_notice(ctx, &access, &poll, host(service.public_url()))?;
         reply::json(201, &DeliveryNotice { notice: draft.row.id.into() })

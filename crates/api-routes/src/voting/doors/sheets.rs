@@ -7,7 +7,7 @@ use yepiao_api::render::print::frame::Frame;
 use yepiao_api::{
     Answer, Call, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes,
 };
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::doors::{self, register};
 use yepiao_flows::voting::opening::deliveries::Filter;
@@ -51,7 +51,7 @@ fn print_lists(
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeeTurnout)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let households = doors::list(ctx, &access, &poll, query.filter())?;
         let frame = Frame::for_poll(ctx, &service, &poll)?;
@@ -78,7 +78,7 @@ async fn print_register(
     let service = call.shared_service();
     let page = call.write_signed_in_value(move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::LookAtOwners)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::LookAtOwners)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let lines = register::read(ctx, &access, &poll, query.filter())?;
         let frame = Frame::for_poll(ctx, &service, &poll)?;

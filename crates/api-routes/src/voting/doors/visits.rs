@@ -15,7 +15,7 @@ use yepiao_flows::base::files;
 use yepiao_flows::voting::doors::photos;
 use yepiao_flows::voting::doors::visits::{self, Recipient, VisitReport};
 use yepiao_flows::voting::polls;
-use yepiao_flows::{FieldFault, Refusal, Right};
+use yepiao_flows::{FieldFault, Refusal, Permission};
 use yepiao_store::voting::visit::Outcome;
 
 use crate::voting::doors::views::HouseholdView;
@@ -136,7 +136,7 @@ async fn record_visit(
             caller,
             &path_copy.community,
             &path_copy.poll,
-            Right::DeliverSlips,
+            Permission::DeliverSlips,
         )?;
         polls::load(ctx, &access, &path_copy.poll)?;
         Ok(body.read()?.parse()?)
@@ -151,7 +151,7 @@ async fn record_visit(
 
     call.write_signed_in(raw, move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::DeliverSlips)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         reply::json(
             200,
@@ -176,7 +176,7 @@ async fn record_visit(
 fn withdraw_visit(call: Call, path: PathParams<VisitPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::DeliverSlips)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         reply::json(200, &HouseholdView::from(visits::withdraw(ctx, &access, &poll, &path.visit)?))
     })
@@ -201,7 +201,7 @@ fn withdraw_visit(call: Call, path: PathParams<VisitPath>) -> PendingAnswer {
 async fn show_visit_photo(call: Call, path: PathParams<VisitPath>) -> Answer {
     let photo = call.write_signed_in_value(move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::LookAtOwners)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::LookAtOwners)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         Ok(photos::open(ctx, &access, &poll, &path.visit)?)
     });

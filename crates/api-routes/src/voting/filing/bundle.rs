@@ -29,7 +29,7 @@ use yepiao_flows::voting::polls::{self, Poll};
 use yepiao_flows::voting::{
     annexes, counting, documents, filing, mandates, notices, paper, shares,
 };
-use yepiao_flows::{Context, Error, Fault, Right, write_error};
+use yepiao_flows::{Context, Error, Fault, Permission, write_error};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, ZipWriter};
 
@@ -57,7 +57,7 @@ pub(super) fn routes(router: &mut Router) {
 )]
 async fn download_bundle(call: Call, path: PathParams<PollPath>) -> Answer {
     let pending = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeFiling)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         counting::certified_result(ctx, &path.poll)?;
 

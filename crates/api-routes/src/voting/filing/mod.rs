@@ -16,7 +16,7 @@ use yepiao_flows::voting::documents::list as list_documents;
 use yepiao_flows::voting::filing::{self, ChecklistItem, OfficeEvent, OfficeExchange};
 use yepiao_flows::voting::memos::Memo;
 use yepiao_flows::voting::polls;
-use yepiao_flows::{FieldFault, Refusal, Right};
+use yepiao_flows::{FieldFault, Refusal, Permission};
 
 /// The keys that can appear in `gaps`. Clients consider the filing complete if `gaps` is empty, so
 /// checks that were added in later releases are reported in `warnings` instead.
@@ -158,7 +158,7 @@ impl OfficeContactView {
 )]
 fn show_filing(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeFiling)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeFiling)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let mut checklist = Vec::new();
@@ -216,7 +216,7 @@ fn show_filing(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 )]
 fn write_minutes(call: Call, path: PathParams<PollPath>, body: Body<Minutes>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let Minutes { host, recorder, guests, remarks } = body.read()?;
         filing::write_minutes(
@@ -247,7 +247,7 @@ fn record_dealing(
     body: Body<NewOfficeContact>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
         let NewOfficeContact { event, at, office, text, .. } = body.read()?;
@@ -277,7 +277,7 @@ fn record_dealing(
 )]
 fn remove_dealing(call: Call, path: PathParams<OfficeContactPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         filing::remove_office_exchange(ctx, &access, &poll, &path.dealing)?;
         Ok(reply::no_content())

@@ -13,7 +13,7 @@ use yepiao_api::{
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
 use yepiao_election::roll::masked_name;
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::owners::identity_checks::{self, Check, CheckState, RevocationScope};
 use yepiao_flows::voting::casting::ballot_access;
@@ -119,7 +119,7 @@ fn list_checks(
     query: QueryParams<ListQuery<Check>>,
 ) -> PendingAnswer {
     send_list(call, query.into_inner(), CheckedOwner::from, move |ctx, caller, list| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeClaims)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeClaims)?;
         let total = identity_check::count_between(ctx.conn, access.community(), 0, i64::MAX)?;
         list.read_with_total(ctx, access, Some(total), |ctx, access, [after], rows| {
             // The key is empty on the first page.
@@ -149,7 +149,7 @@ fn revoke_checks(
     body: Body<CheckRevocation>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         let CheckRevocation { check, all_by_witness } = body.read()?;
         let scope = if all_by_witness == Some(true) {
             RevocationScope::SameWitness

@@ -13,7 +13,7 @@ use yepiao_flows::accounts::access;
 use yepiao_flows::voting::casting::advance_check::{self, Step};
 use yepiao_flows::voting::casting::ballot_access;
 use yepiao_flows::voting::polls::check_offer;
-use yepiao_flows::{Refusal, Right};
+use yepiao_flows::{Refusal, Permission};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, look_up_check, confirm_check, decline_check);
@@ -50,8 +50,8 @@ fn run_step(
 ) -> PendingAnswer {
     call.write_signed_in_or_refuse(body.raw_bytes(), move |ctx, caller| {
         let mut access = match &poll {
-            Some(poll) => access::authorize_poll(ctx, caller, &community, poll, Right::Attest)?,
-            None => access::authorize(ctx, caller, &community, Right::CheckOwners)?,
+            Some(poll) => access::authorize_poll(ctx, caller, &community, poll, Permission::Attest)?,
+            None => access::authorize(ctx, caller, &community, Permission::CheckOwners)?,
         };
         let CheckSerial { serial } = body.read()?;
 
@@ -59,10 +59,10 @@ fn run_step(
         if poll.is_none()
             && let Some(running) = check_offer::find_governing_poll(ctx, &access)?
         {
-            if !access.has_right(Right::Attest) {
+            if !access.has_permission(Permission::Attest) {
                 return Err(Refusal::NotServing.into());
             }
-            access = access::authorize_poll(ctx, caller, &community, &running, Right::Attest)?;
+            access = access::authorize_poll(ctx, caller, &community, &running, Permission::Attest)?;
             poll = Some(running);
         }
 

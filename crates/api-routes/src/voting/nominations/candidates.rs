@@ -15,7 +15,7 @@ use yepiao_flows::accounts::access;
 use yepiao_flows::voting::nominations::order::{self, CandidateDraw, ListedCandidate};
 use yepiao_flows::voting::nominations::{self, OrderMethod};
 use yepiao_flows::voting::polls;
-use yepiao_flows::{Error, FieldFault, Refusal, Right};
+use yepiao_flows::{Error, FieldFault, Refusal, Permission};
 
 /// Why sorting names by stroke count (姓氏笔画) does not give a definite order.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -237,7 +237,7 @@ fn split_doubt(doubt: Doubt) -> (DoubtKind, Option<char>) {
 )]
 fn propose_candidates(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeNominations)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeNominations)?;
         let proposal = order::preview_candidate_list(ctx, &access, &path.poll)?;
 
         let to_group = |(members, doubt): (Vec<ListedCandidate>, Option<Doubt>)| {
@@ -277,7 +277,7 @@ fn propose_candidates(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 )]
 fn announce_lot(call: Call, path: PathParams<PollPath>, body: Body<NewLot>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
         let (source, seed_from) = body.read()?.parse()?;
         let lot = order::announce_draw(ctx, &access, &path.poll, &source, seed_from)?;
@@ -299,7 +299,7 @@ fn announce_lot(call: Call, path: PathParams<PollPath>, body: Body<NewLot>) -> P
 )]
 fn enter_seed(call: Call, path: PathParams<PollPath>, body: Body<NewSeed>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
         let NewSeed { seed } = body.read()?;
         reply::json(200, &Lot::from(order::enter_seed(ctx, &access, &path.poll, &seed)?))
@@ -333,7 +333,7 @@ fn publish_candidates(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
         let version = version?;
         let CandidatePublication { rule, order, reason } = body.read()?;
@@ -375,7 +375,7 @@ fn strike_candidate(
     body: Body<CandidateDisqualification>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
         let CandidateDisqualification { name, cause, reason } = body.read()?;

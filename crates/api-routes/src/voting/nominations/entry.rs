@@ -10,7 +10,7 @@ use yepiao_api::{
     Answer, Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes,
 };
 use yepiao_assembly::nomination::Origin;
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::base::files::Kind;
 use yepiao_flows::voting::nominations::{self, PaperNomination};
@@ -107,7 +107,7 @@ fn record_nomination(
     body: Body<NewNomination>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ReviewNominations)?;
         polls::load(ctx, &access, &path.poll)?;
 
         let NewNomination { origin, unit, name, id_number, phone, form } = body.read()?;
@@ -151,7 +151,7 @@ fn record_identity(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ReviewNominations)?;
         polls::load(ctx, &access, &path.poll)?;
 
         let version = version?;
@@ -196,7 +196,7 @@ async fn record_photo(call: Call, path: PathParams<NominationPath>, payload: Pay
     let version = call
         .query_signed_in_value(move |ctx, caller| {
             let access =
-                access::authorize(ctx, caller, &path_copy.community, Right::ReviewNominations)?;
+                access::authorize(ctx, caller, &path_copy.community, Permission::ReviewNominations)?;
             let version = version?;
             nominations::check_unchanged(
                 ctx,
@@ -211,7 +211,7 @@ async fn record_photo(call: Call, path: PathParams<NominationPath>, payload: Pay
 
     let upload = call.receive_upload(payload, Kind::Nomination, Uploader::Staff).await?;
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ReviewNominations)?;
         nomination_reply(nominations::replace_photo(
             ctx,
             &access,
@@ -246,7 +246,7 @@ async fn record_photo(call: Call, path: PathParams<NominationPath>, payload: Pay
 fn record_withdrawal(call: Call, path: PathParams<NominationPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ReviewNominations)?;
         polls::load(ctx, &access, &path.poll)?;
         nomination_reply(nominations::record_paper_withdrawal(
             ctx,

@@ -17,7 +17,7 @@ use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::audit::Action;
 use yepiao_flows::voting::nominations::{self, Content, ReviewInput};
 use yepiao_flows::voting::polls;
-use yepiao_flows::{Context, Error, Right};
+use yepiao_flows::{Context, Error, Permission};
 use yepiao_store::Millis;
 use yepiao_store::accounts::membership::Role;
 use yepiao_store::voting::nomination::Nomination as Row;
@@ -303,7 +303,7 @@ fn list_nominations(
 ) -> PendingAnswer {
     let to_view = |NominationRow { row, name }| Nomination { name, ..row.into() };
     send_list(call, query.into_inner(), to_view, move |ctx, caller, list| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeNominations)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeNominations)?;
         let selection = list.read(ctx, access, |ctx, access, [after], rows| {
             let items =
                 nominations::page(ctx, access, &path.poll, &after, rows)?.into_iter().map(|row| {
@@ -335,7 +335,7 @@ fn list_nominations(
 )]
 fn show_nomination(call: Call, path: PathParams<NominationPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeNominations)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeNominations)?;
         let details = nominations::get_details(ctx, &access, &path.poll, &path.nomination)?;
         let version = details.stored.row.version;
 
@@ -379,7 +379,7 @@ fn show_nomination(call: Call, path: PathParams<NominationPath>) -> PendingAnswe
 async fn show_photo(call: Call, path: PathParams<PhotoPath>) -> Answer {
     let (row, bytes) = call
         .write_signed_in_value(move |ctx, caller| {
-            let access = access::authorize(ctx, caller, &path.community, Right::SeeNominations)?;
+            let access = access::authorize(ctx, caller, &path.community, Permission::SeeNominations)?;
             Ok(nominations::get_photo(ctx, &access, &path.poll, &path.nomination, &path.photo)?)
         })
         .await?;
@@ -415,7 +415,7 @@ fn review_nomination(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ReviewNominations)?;
         polls::load(ctx, &access, &path.poll)?;
         let version = version?;
 
@@ -456,7 +456,7 @@ fn review_nomination(
 fn reopen_review(call: Call, path: PathParams<NominationPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ReviewNominations)?;
         polls::load(ctx, &access, &path.poll)?;
         nomination_reply(nominations::reset_reviews(
             ctx,

@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use yepiao_api::views::rolls::Unit;
 use yepiao_api::{Body, Call, PathParams, PendingAnswer, Router, add_routes};
 use yepiao_election::roll::UnitAddress;
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::nominations::{self, RemovalCause};
 use yepiao_flows::voting::polls;
@@ -64,7 +64,7 @@ fn remove_nominee(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
         let version = version?;
 
@@ -108,7 +108,7 @@ fn match_nominee(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
         let version = version?;
 

@@ -17,7 +17,7 @@ use yepiao_flows::accounts::audit::Action;
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
 use yepiao_flows::voting::nominations::{self, FormState, ListedForm, SentForm};
 use yepiao_flows::voting::polls;
-use yepiao_flows::{Context, Error, Right};
+use yepiao_flows::{Context, Error, Permission};
 use zeroize::Zeroizing;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting, send_list};
@@ -174,7 +174,7 @@ fn list_forms(
     query: QueryParams<ListQuery<ListedForm>>,
 ) -> PendingAnswer {
     send_list(call, query.into_inner(), UncheckedForm::from, move |ctx, caller, list| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeNominations)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeNominations)?;
         let selection = list.read(ctx, access, |ctx, access, [after], rows| {
             Ok(nominations::list_forms(ctx, access, &path.poll, &after, rows)?)
         })?;
@@ -209,7 +209,7 @@ fn dismiss_form(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::ReviewNominations)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::ReviewNominations)?;
         polls::load(ctx, &access, &path.poll)?;
         let version = version?;
 

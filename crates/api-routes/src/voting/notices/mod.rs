@@ -24,7 +24,7 @@ use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::voting::notices::Audience;
 use yepiao_flows::voting::{notices, polls};
-use yepiao_flows::{Context, Right};
+use yepiao_flows::{Context, Permission};
 
 /// Path parameters of a notice.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
@@ -143,7 +143,7 @@ fn list_notices(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
 
@@ -177,7 +177,7 @@ fn list_notices(
 fn create_notice(call: Call, path: PathParams<PollPath>, body: Body<NewNotice>) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let NewNotice { kind, corrects, delivery, .. } = body.read()?;
@@ -206,7 +206,7 @@ fn create_notice(call: Call, path: PathParams<PollPath>, body: Body<NewNotice>) 
 )]
 fn show_notice(call: Call, path: PathParams<NoticePath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let notice = notices::load(ctx, &poll, &path.notice)?;
         notice_reply(ctx, &poll, 200, notice)
@@ -232,7 +232,7 @@ fn print_sheet(
 ) -> PendingAnswer {
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeRoll)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeRoll)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let notice = notices::load(ctx, &poll, &path.notice)?;
         Ok(reply::page_with_photos(
@@ -267,7 +267,7 @@ fn update_notice(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let notice = notices::load(ctx, &poll, &path.notice)?;
 
@@ -298,7 +298,7 @@ fn update_notice(
 fn discard_notice(call: Call, path: PathParams<NoticePath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let notice = notices::load(ctx, &poll, &path.notice)?;
         notices::discard(ctx, &access, &notice, version?)?;
@@ -321,7 +321,7 @@ fn discard_notice(call: Call, path: PathParams<NoticePath>) -> PendingAnswer {
 fn freeze_notice(call: Call, path: PathParams<NoticePath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let notice = notices::load(ctx, &poll, &path.notice)?;
         let notice = notices::freeze(ctx, &access, &poll, notice, version?)?;

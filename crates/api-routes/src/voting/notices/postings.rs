@@ -17,7 +17,7 @@ use yepiao_assembly::notice::posting::Seen;
 use yepiao_flows::accounts::access;
 use yepiao_flows::base::files;
 use yepiao_flows::voting::{notices, polls};
-use yepiao_flows::{FieldFault, Refusal, Right};
+use yepiao_flows::{FieldFault, Refusal, Permission};
 use yepiao_store::voting::notice as rows;
 
 use crate::voting::notices::NoticePath;
@@ -106,7 +106,7 @@ fn list_postings(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
 
@@ -149,7 +149,7 @@ async fn record_posting(
             caller,
             &path_copy.community,
             &path_copy.poll,
-            Right::PostNotices,
+            Permission::PostNotices,
         )?;
         let poll = polls::load(ctx, &access, &path_copy.poll)?;
         Ok(notices::load(ctx, &poll, &path_copy.notice).map(drop)?)
@@ -174,7 +174,7 @@ async fn record_posting(
 
     call.write_signed_in(request_bytes, move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::PostNotices)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::PostNotices)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let notice = notices::load(ctx, &poll, &path.notice)?;
 
@@ -211,7 +211,7 @@ async fn record_posting(
 async fn show_photo(call: Call, path: PathParams<PostingPath>) -> Answer {
     let pending = call.write_signed_in_value(move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::PostNotices)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::PostNotices)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let notice = notices::load(ctx, &poll, &path.notice)?;
         Ok::<_, Failure>(notices::open_photo(ctx, &access, &notice, &path.posting)?)

@@ -14,7 +14,7 @@ use yepiao_api::{
 };
 use yepiao_assembly::search::Search;
 use yepiao_election::language::Text;
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::doors::{register, visits};
 use yepiao_flows::voting::opening::deliveries::{
@@ -200,7 +200,7 @@ fn record_delivery(
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::DeliverSlips)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let NewDelivery { serial, how: method, at, by: delivered_by } = body.read()?;
@@ -246,7 +246,7 @@ fn withdraw_delivery(
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::DeliverSlips)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::DeliverSlips)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         visits::withdraw_delivery(ctx, &access, &poll, &path.delivery, body.read()?.because)?;
         Ok(reply::no_content())
@@ -267,7 +267,7 @@ fn withdraw_delivery(
 fn count_deliveries(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeeTurnout)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let stairs = deliveries::count_slips_by_stairwell(ctx, &access, &poll)?.into_iter().map(
@@ -325,7 +325,7 @@ fn list_deliveries(
 ) -> PendingAnswer {
     send_list(call, query.into_inner(), SlipListItem::from, move |ctx, caller, list| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeeTurnout)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeeTurnout)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let filter = deliveries::Filter {

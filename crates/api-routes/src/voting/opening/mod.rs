@@ -22,7 +22,7 @@ use yepiao_crypto::hash::Digest;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::opening::schedule;
 use yepiao_flows::voting::{opening, polls};
-use yepiao_flows::{Context, Error, Right};
+use yepiao_flows::{Context, Error, Permission};
 use yepiao_store::voting::opening::Opening as Row;
 use yepiao_store::voting::timer::TimerAction;
 
@@ -158,7 +158,7 @@ fn prepare_opening(
 ) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
@@ -191,7 +191,7 @@ fn prepare_opening(
 )]
 fn show_opening(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         polls::load(ctx, &access, &path.poll)?;
         let row = opening::find_opening_row(ctx, &path.poll)?.ok_or(Error::NotFound)?;
         opening_reply(ctx, 200, &row)
@@ -214,7 +214,7 @@ fn show_opening(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 fn extend_voting(call: Call, path: PathParams<PollPath>, body: Body<NewEnd>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
         let mut poll = polls::lock_at_version(ctx, &access, &path.poll, version?)?;
 

@@ -26,7 +26,7 @@ use yepiao_flows::voting::opening::voters::VoterFilter;
 use yepiao_flows::voting::opening::{remote, slip_origins};
 use yepiao_flows::voting::polls::Poll;
 use yepiao_flows::voting::{polls, shares};
-use yepiao_flows::{Context, Error, Refusal, ResultExt as _, Right};
+use yepiao_flows::{Context, Error, Refusal, ResultExt as _, Permission};
 use zeroize::Zeroizing;
 
 /// Selects the slips to print, and sets the contact details printed on them for owners who do not
@@ -136,7 +136,7 @@ pub(super) fn routes(router: &mut Router) {
 fn print_slips(call: Call, path: PathParams<PollPath>, body: Body<VoterQuery>) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let filter = body.read()?.into();
@@ -175,7 +175,7 @@ async fn print_sheet(call: Call, path: PathParams<PollPath>, body: Body<SheetReq
     let service = call.shared_service();
     let body_copy = body.clone();
     let pending = call.write_signed_in_reply(body_copy.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let SheetRequest { building, stair, number, numbers, boxes, contact, hours, size } =
@@ -311,7 +311,7 @@ fn reissue_slip(call: Call, path: PathParams<VoterPath>, body: Body<NewSlip>) ->
 fn send_slip(call: Call, path: PathParams<VoterPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         slip_origins::record(ctx, &poll.row.id, service.web_origin())?;
@@ -348,7 +348,7 @@ fn change_slip(
     body: &Body<NewSlip>,
     f: impl FnOnce(&mut Context<'_>, &CommunityAccess, &Poll, VoidReason) -> Result<(), Error>,
 ) -> Result<Reply> {
-    let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+    let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
     polls::load(ctx, &access, &path.poll)?;
     let poll = polls::lock(ctx, &access, &path.poll)?;
     f(ctx, &access, &poll, body.read()?.because)?;
@@ -375,7 +375,7 @@ fn change_slip(
 async fn download_qr_code(call: Call, path: PathParams<VoterPath>) -> Answer {
     let service = call.shared_service();
     let png = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let filter = VoterFilter { number: Some(path.number), ..VoterFilter::default() };

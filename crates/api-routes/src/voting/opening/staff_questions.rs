@@ -7,7 +7,7 @@ use yepiao_api::{Body, Call, PathParams, PendingAnswer, PollPath, Router, add_ro
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::polls::{self, Poll};
 use yepiao_flows::voting::team::{self, StaffQuestionKind};
-use yepiao_flows::{CommunityAccess, Context, Right};
+use yepiao_flows::{CommunityAccess, Context, Permission};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, show_staff_questions, confirm_staff_question);
@@ -96,9 +96,9 @@ fn load_questions(
 )]
 fn show_staff_questions(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::Rule)?;
+        access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::Rule)?;
         // The console asks on every page, including for erased polls and members who face recall.
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         reply::json(200, &load_questions(ctx, &access, &poll)?)
     })
@@ -122,7 +122,7 @@ fn confirm_staff_question(
     body: Body<StaffConfirmation>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::Rule)?;
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::Rule)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         team::confirm_question(ctx, &access, &poll, &body.read()?.question)?;
         reply::json(200, &load_questions(ctx, &access, &poll)?)

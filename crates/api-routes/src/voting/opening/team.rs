@@ -14,7 +14,7 @@ use yepiao_flows::voting::polls;
 use yepiao_flows::voting::team::{
     self, Colleague, KeyHolders, Member, MemberState, Person, TeamInput,
 };
-use yepiao_flows::{Error, Right};
+use yepiao_flows::{Error, Permission};
 use yepiao_store::voting::team::Side;
 
 use super::trustees::{TrusteeLink, to_trustee_link};
@@ -157,7 +157,7 @@ fn to_invitation(service: &Service, place: i64, link: &InvitationLink) -> TeamIn
 fn name_team(call: Call, path: PathParams<PollPath>, body: Body<NewTeam>) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
@@ -182,7 +182,7 @@ fn name_team(call: Call, path: PathParams<PollPath>, body: Body<NewTeam>) -> Pen
 )]
 fn show_team(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeStaff)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeStaff)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let members = team::list(ctx, &poll)?.into_iter().map(TeamMember::from).collect();
         reply::json(200, &Team { members })
@@ -202,7 +202,7 @@ fn show_team(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 fn renew_team_invitation(call: Call, path: PathParams<TeamMemberPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let link = team::renew_invitation(ctx, &access, &poll, path.place)?;
         reply::json(201, &to_invitation(&service, path.place, &link))
@@ -222,7 +222,7 @@ fn renew_team_invitation(call: Call, path: PathParams<TeamMemberPath>) -> Pendin
 fn create_own_link(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let link = team::create_own_trustee_link(ctx, &access, &poll)?;
         reply::json(201, &to_trustee_link(&service, link))

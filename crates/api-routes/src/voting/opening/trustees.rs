@@ -13,7 +13,7 @@ use yepiao_crypto::hash::Digest;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::opening::trustees::{self, CeremonyState, Link};
 use yepiao_flows::voting::polls;
-use yepiao_flows::{Error, Right};
+use yepiao_flows::{Error, Permission};
 
 /// The trustees to appoint for a poll.
 #[derive(Deserialize, ToSchema)]
@@ -173,7 +173,7 @@ fn appoint_trustees(
 ) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
@@ -201,7 +201,7 @@ fn appoint_trustees(
 )]
 fn show_trustees(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         polls::load(ctx, &access, &path.poll)?;
         reply::json(200, &load_ceremony(ctx, &path.poll)?)
     })
@@ -221,7 +221,7 @@ fn show_trustees(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 fn replace_link(call: Call, path: PathParams<TrusteePath>) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let link = trustees::renew_link(ctx, &access, &poll, path.place)?;
         reply::json(201, &to_trustee_link(&service, link))

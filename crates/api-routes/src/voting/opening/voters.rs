@@ -20,7 +20,7 @@ use yepiao_flows::voting::opening::voters::{
     self, CredentialSource, FrozenVoters, PreparedVoterList,
 };
 use yepiao_flows::voting::polls;
-use yepiao_flows::{Error, Refusal, Right};
+use yepiao_flows::{Error, Refusal, Permission};
 
 /// Maximum size of `points.json`: 16 MiB, enough for 100,000 voters.
 const MAX_POINTS_FILE_BYTES: usize = 16 << 20;
@@ -103,7 +103,7 @@ async fn freeze_voters(call: Call, path: PathParams<PollPath>, body: Body<NewVot
     let path_copy = path.clone();
     let body_copy = body.clone();
     let pending_list = call.query_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path_copy.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path_copy.community, Permission::Conduct)?;
         let poll = polls::load(ctx, &access, &path_copy.poll)?;
         let issuer = match body_copy.read()? {
             NewVoters::Authority { .. } => CredentialSource::Authority,
@@ -123,7 +123,7 @@ async fn freeze_voters(call: Call, path: PathParams<PollPath>, body: Body<NewVot
         let path_copy = path.clone();
         let prepared = prepared.clone();
         call.write_signed_in_value(move |ctx, caller| {
-            let access = access::authorize(ctx, caller, &path_copy.community, Right::Conduct)?;
+            let access = access::authorize(ctx, caller, &path_copy.community, Permission::Conduct)?;
             let poll = polls::lock(ctx, &access, &path_copy.poll)?;
             let prepared = Result::as_ref(&prepared).map_err(|refusal| *refusal)?;
             Ok(voters::write_batch(ctx, &access, &poll, prepared, batch)?)
@@ -132,7 +132,7 @@ async fn freeze_voters(call: Call, path: PathParams<PollPath>, body: Body<NewVot
     }
 
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let prepared = Result::as_ref(&prepared).map_err(|refusal| *refusal)?;
@@ -152,7 +152,7 @@ async fn freeze_voters(call: Call, path: PathParams<PollPath>, body: Body<NewVot
 )]
 fn show_voters(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         polls::load(ctx, &access, &path.poll)?;
         voters_reply(200, voters::find_frozen_list(ctx, &path.poll)?.ok_or(Error::NotFound)?)
     })
@@ -173,7 +173,7 @@ fn show_voters(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 fn export_voters(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let body = voters::export_voter_list(ctx, &access, &poll, service.web_origin())?;
         Ok(Reply { status: 200, headers: Vec::new(), body })
@@ -201,7 +201,7 @@ async fn import_credentials(call: Call, path: PathParams<PollPath>, payload: Pay
     // Check the caller's permissions before receiving the large body.
     let path_copy = path.clone();
     call.query_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path_copy.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path_copy.community, Permission::Conduct)?;
         Ok(polls::load(ctx, &access, &path_copy.poll).map(drop)?)
     })
     .await?;
@@ -218,7 +218,7 @@ async fn import_credentials(call: Call, path: PathParams<PollPath>, payload: Pay
     })?;
 
     call.write_signed_in(bytes, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         voters_reply(200, voters::import(ctx, &access, &poll, &points)?)
     })

@@ -7,7 +7,7 @@ use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::{Body, Call, PathParams, PendingAnswer, PollPath, Router, add_routes};
 use yepiao_assembly::course::Phase;
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::documents;
 use yepiao_flows::voting::paper::balance::{self, BoxBalance, BoxState};
@@ -181,7 +181,7 @@ impl BallotBox {
 fn show_boxes(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let openings = boxes::list(ctx, &poll)?.into_iter().map(|opening| {
@@ -237,7 +237,7 @@ fn show_boxes(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 fn confirm_box(call: Call, path: PathParams<PollPath>, body: Body<NewBoxSeal>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::EmptyBoxes)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::EmptyBoxes)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
         let NewBoxSeal { name, sealed_at, envelopes, late, reason } = body.read()?;
@@ -268,7 +268,7 @@ fn record_box_opening(
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::EmptyBoxes)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::EmptyBoxes)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
         let BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark } =

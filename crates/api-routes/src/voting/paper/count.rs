@@ -17,7 +17,7 @@ use yepiao_api::{
 };
 use yepiao_election::paper::{Pile, QuestionTotals, Serials, Teller};
 use yepiao_election::weight::Weight;
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::base::files;
@@ -309,7 +309,7 @@ pub(super) fn routes(router: &mut Router) {
 fn show_papers(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let own_step = paper::find_own_step(ctx, &access, &poll)?;
@@ -411,7 +411,7 @@ fn submit_totals(
 fn show_totals(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let totals = paper::totals(ctx, &poll)?;
@@ -439,7 +439,7 @@ fn print_sheet(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let paper::SheetData { serials, tellers, ballot_questions, questions } =
@@ -508,7 +508,7 @@ async fn upload_scan(call: Call, path: PathParams<PollPath>, payload: Payload) -
 async fn show_scan(call: Call, path: PathParams<PollPath>) -> Answer {
     let pending = call.write_signed_in_value(move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let scan = paper::scan(ctx, &poll)?;
         audit::record_in_community(ctx, &access, Action::LookedAtPaperSheet, &path.poll, &[])?;

@@ -8,7 +8,7 @@ use yepiao_api::views::voters::VoterQuery;
 use yepiao_api::{
     Body, Call, Code, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes,
 };
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::{paper, polls};
 
@@ -48,7 +48,7 @@ fn print_forms(
     let service = call.shared_service();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::HandlePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let (package, forms) =

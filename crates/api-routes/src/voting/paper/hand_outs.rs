@@ -7,7 +7,7 @@ use yepiao_api::state::clock::to_rfc3339;
 use yepiao_api::{
     Body, Call, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes,
 };
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::paper::hand_out_lists::{self, Addressee};
 use yepiao_flows::voting::{documents, polls};
@@ -144,7 +144,7 @@ fn show_hand_outs(
             caller,
             &path.community,
             &path.poll,
-            Right::HandOverPapers,
+            Permission::HandOverPapers,
         )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
@@ -190,7 +190,7 @@ fn record_hand_out(
             caller,
             &path.community,
             &path.poll,
-            Right::HandOverPapers,
+            Permission::HandOverPapers,
         )?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 

@@ -29,7 +29,7 @@ use yepiao_flows::voting::paper::{
     Verdict,
 };
 use yepiao_flows::voting::polls;
-use yepiao_flows::{FieldFault, Refusal, Right};
+use yepiao_flows::{FieldFault, Refusal, Permission};
 use yepiao_store::voting::paper::{InvalidReason, PaperStatus};
 
 use crate::list::{
@@ -280,7 +280,7 @@ pub(crate) fn routes(router: &mut Router) {
 fn create_papers(call: Call, path: PathParams<PollPath>, body: Body<NewPapers>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::HandlePapers)?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let serials = paper::create_stock(ctx, &access, &poll, body.read()?.count)?;
@@ -308,7 +308,7 @@ fn create_papers(call: Call, path: PathParams<PollPath>, body: Body<NewPapers>) 
 fn issue_papers(call: Call, path: PathParams<PollPath>, body: Body<NewIssue>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::HandlePapers)?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
@@ -366,7 +366,7 @@ fn record_handover(
             caller,
             &path.community,
             &path.poll,
-            Right::HandOverPapers,
+            Permission::HandOverPapers,
         )?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
@@ -403,7 +403,7 @@ fn receive_paper(
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::EmptyBoxes)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::EmptyBoxes)?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
@@ -439,7 +439,7 @@ fn list_papers(
 ) -> PendingAnswer {
     send_list(call, query.into_inner(), PaperListItem::from, move |ctx, caller, list| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::HandlePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let total = paper::count_printed(ctx, &poll)?;

@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::{Body, Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes};
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::paper::offline::{self, EntryOutcome};
 use yepiao_flows::voting::polls;
@@ -79,7 +79,7 @@ enum EnvelopeEntryResult {
 fn show_offline(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::HandlePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let waiting = offline::list_pending_serials(ctx, &access, &poll)?.into_iter();
@@ -109,7 +109,7 @@ fn show_offline(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 fn prepare_offline(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::HandlePapers)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         offline::record_form_request(ctx, &access, &poll)?;
         Ok(reply::no_content())
@@ -136,7 +136,7 @@ fn enter_envelope(
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::HandlePapers)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
         let NewEnvelopeEntry { serial, envelope, received_at } = body.read()?;
@@ -172,7 +172,7 @@ fn discard_entries(
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::HandlePapers)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::HandlePapers)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         offline::discard(ctx, &access, &poll, &body.read()?.serial)?;
         Ok(reply::no_content())

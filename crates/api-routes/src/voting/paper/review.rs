@@ -12,7 +12,7 @@ use yepiao_flows::voting::paper::EnvelopeVerdict;
 use yepiao_flows::voting::paper::doubles::{self, Double};
 use yepiao_flows::voting::paper::rejections::{self, Rejection};
 use yepiao_flows::voting::polls::{self, Poll};
-use yepiao_flows::{Context, Error, Right};
+use yepiao_flows::{Context, Error, Permission};
 use yepiao_store::voting::paper::InvalidReason;
 
 use super::{PaperSerialBody, ReceivedPaperView};
@@ -155,7 +155,7 @@ struct NewReversal {
 fn show_envelope_review(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::EmptyBoxes)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::EmptyBoxes)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let account = &access.caller().account;
 
@@ -193,7 +193,7 @@ fn reverse_rejection(
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::EmptyBoxes)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::EmptyBoxes)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
         let NewReversal { serial, envelope } = body.read()?;
@@ -221,7 +221,7 @@ fn choose_envelope(
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::EmptyBoxes)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::EmptyBoxes)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
         doubles::choose(ctx, &access, &poll, &body.read()?.serial)?;

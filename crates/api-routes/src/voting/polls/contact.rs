@@ -2,7 +2,7 @@
 
 use yepiao_api::views::polls::{Poll, PollContact, poll_reply};
 use yepiao_api::{Body, Call, PathParams, PendingAnswer, PollPath, Router, add_routes};
-use yepiao_flows::accounts::roles::Right;
+use yepiao_flows::accounts::roles::Permission;
 use yepiao_flows::voting::polls;
 
 use crate::voting::polls::lock_for_update;
@@ -27,7 +27,7 @@ pub(super) fn routes(router: &mut Router) {
 fn set_contact(call: Call, path: PathParams<PollPath>, body: Body<PollContact>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Prepare, version)?;
+        let (access, mut poll) = lock_for_update(ctx, caller, &path, Permission::Prepare, version)?;
         polls::set_contact(ctx, &access, &mut poll, body.read()?.into())?;
         poll_reply(200, &poll)
     })

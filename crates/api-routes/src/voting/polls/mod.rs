@@ -37,7 +37,7 @@ use yepiao_election::package::{AgendaMatter, ChoiceItem};
 use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::access::{Caller, CommunityAccess};
 use yepiao_flows::voting::polls;
-use yepiao_flows::{Context, Right};
+use yepiao_flows::{Context, Permission};
 use yepiao_store::base::cursor::TimeCursor;
 
 /// A poll's texts and questions.
@@ -286,10 +286,10 @@ fn lock_for_update(
     ctx: &mut Context<'_>,
     caller: &Caller,
     path: &PollPath,
-    right: Right,
+    permission: Permission,
     version: Result<i64, Code>,
 ) -> Result<(CommunityAccess, polls::Poll)> {
-    let access = access::authorize(ctx, caller, &path.community, right)?;
+    let access = access::authorize(ctx, caller, &path.community, permission)?;
     polls::load(ctx, &access, &path.poll)?;
     let poll = polls::lock_at_version(ctx, &access, &path.poll, version?)?;
     Ok((access, poll))
@@ -332,7 +332,7 @@ fn list_polls(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         let limit = page.fetch_limit()?;
         let (at, id) = parse_cursor(&page)?;
         reply::json(
@@ -370,7 +370,7 @@ fn create_poll(
     body: Body<PollBody, LARGE_BODY_LIMIT>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
         let poll = polls::create(ctx, &access, body.read()?.into(), None)?;
         let location = format!("/api/v1/communities/{}/polls/{}", path.community, poll.row.id);
         Ok(reply::with_header(poll_reply(201, &poll)?, "Location", location))
@@ -388,7 +388,7 @@ fn create_poll(
 )]
 fn show_poll(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         poll_reply(200, &polls::load(ctx, &access, &path.poll)?)
     })
 }
@@ -412,7 +412,7 @@ fn update_poll(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Prepare, version)?;
+        let (access, mut poll) = lock_for_update(ctx, caller, &path, Permission::Prepare, version)?;
         polls::update(ctx, &access, &mut poll, body.read()?.into())?;
         poll_reply(200, &poll)
     })

@@ -10,7 +10,7 @@ use yepiao_assembly::convener::Convener;
 use yepiao_flows::accounts::access::{self, Caller, CommunityAccess};
 use yepiao_flows::accounts::roles::Role;
 use yepiao_flows::voting::{next_vote, polls};
-use yepiao_flows::{Context, Right};
+use yepiao_flows::{Context, Permission};
 
 use crate::voting::polls::PollBody;
 use crate::voting::polls::rules::CommunityRules;
@@ -123,8 +123,8 @@ fn load_last_poll(
     caller: &Caller,
     path: &PollPath,
 ) -> Result<(CommunityAccess, polls::Poll)> {
-    let access = access::authorize(ctx, caller, &path.community, Right::Prepare)?;
-    let reader = access::authorize(ctx, caller, &path.community, Right::See)?;
+    let access = access::authorize(ctx, caller, &path.community, Permission::Prepare)?;
+    let reader = access::authorize(ctx, caller, &path.community, Permission::See)?;
     Ok((access, polls::load(ctx, &reader, &path.poll)?))
 }
 

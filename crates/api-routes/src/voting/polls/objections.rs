@@ -23,7 +23,7 @@ use yepiao_flows::owners::raisers;
 use yepiao_flows::voting::casting::cast_details::{Cast, VoterCasts};
 use yepiao_flows::voting::objections::{self, ObjectionInput, is_after_announcement};
 use yepiao_flows::voting::polls;
-use yepiao_flows::{Context, Error, Right};
+use yepiao_flows::{Context, Error, Permission};
 use yepiao_store::TextEnum;
 use yepiao_store::voting::objection::{Objection, ObjectionDecision, ObjectionTopic};
 use zeroize::Zeroizing;
@@ -431,7 +431,7 @@ fn list_objections(
     query: QueryParams<ListQuery<Objection>>,
 ) -> PendingAnswer {
     send_list(call, query.into_inner(), ObjectionListItem::from, move |ctx, caller, list| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeObjections)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeObjections)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         list.read(ctx, access, |ctx, _, [after], rows| {
             Ok(objections::page(ctx, &poll, filter.answered, parse_cursor_key(&after, 0)?, rows)?)
@@ -452,7 +452,7 @@ fn list_objections(
 )]
 fn show_objection(call: Call, path: PathParams<ObjectionPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeObjections)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeObjections)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let objection = objections::find(ctx, &poll, path.parse_number()?)?;
 
@@ -488,7 +488,7 @@ fn show_objection(call: Call, path: PathParams<ObjectionPath>) -> PendingAnswer 
 )]
 fn show_objected_ballots(call: Call, path: PathParams<ObjectionPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeCastDetails)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeCastDetails)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let objection = objections::find(ctx, &poll, path.parse_number()?)?;
 
@@ -527,7 +527,7 @@ fn answer_objection(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::AnswerObjections)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::AnswerObjections)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let number = path.parse_number()?;
         objections::find(ctx, &poll, number)?;
@@ -561,7 +561,7 @@ fn answer_objections(
     body: Body<BulkAnswerBody>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::AnswerObjections)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::AnswerObjections)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let BulkAnswerBody { numbers, answer } = body.read()?;
         reply::json(

@@ -17,7 +17,7 @@ use yepiao_assembly::relay::Enterer;
 use yepiao_flows::voting::polls::Meeting;
 use yepiao_flows::voting::review::ReviewOptions;
 use yepiao_flows::voting::{disclosure, notices, polls, review};
-use yepiao_flows::{Error, Right};
+use yepiao_flows::{Error, Permission};
 
 use crate::voting::polls::lock_for_update;
 use crate::voting::polls::reasons::{OverrideReasons, merge_reasons};
@@ -117,7 +117,7 @@ fn preview_step(
     let version = call.if_match_version();
     let service = call.shared_service();
     call.dry_run_signed_in(move |ctx, caller| {
-        let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Conduct, version)?;
+        let (access, mut poll) = lock_for_update(ctx, caller, &path, Permission::Conduct, version)?;
         let step = body.read()?;
         let meeting = match &step {
             PreviewStepBody::Announce { opens, closes, .. } => Some(parse_meeting(opens, closes)?),

@@ -6,7 +6,7 @@ use yepiao_api::views::polls::{Poll, poll_reply};
 use yepiao_api::{
     Call, NO_BODY, PathParams, PendingAnswer, PollPath, QueryParams, Router, add_routes,
 };
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::{polls, restart};
 
@@ -50,7 +50,7 @@ fn restart_poll(
     query: QueryParams<RestartQuery>,
 ) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
         let last = polls::lock(ctx, &access, &path.poll)?;
 

@@ -2,7 +2,7 @@
 
 use yepiao_api::views::polls::{Poll, poll_reply};
 use yepiao_api::{Call, NO_BODY, PathParams, PendingAnswer, PollPath, Router, add_routes};
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::{polls, ties};
 
@@ -25,7 +25,7 @@ pub(super) fn routes(router: &mut Router) {
 )]
 fn create_revote(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
         let tied_poll = polls::lock(ctx, &access, &path.poll)?;
         poll_reply(201, &ties::create_revote(ctx, &access, &tied_poll)?)
@@ -48,7 +48,7 @@ fn create_revote(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 )]
 fn create_run_off(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
         let first_round = polls::lock(ctx, &access, &path.poll)?;
         poll_reply(201, &ties::create_run_off(ctx, &access, &first_round)?)

@@ -13,7 +13,7 @@ use yepiao_assembly::pasted::clean_text;
 use yepiao_election::rules::{Adjustment, Basis, Cited, cited};
 use yepiao_flows::accounts::{access, communities, community_rules};
 use yepiao_flows::voting::polls;
-use yepiao_flows::{Error, Fault, Right};
+use yepiao_flows::{Error, Fault, Permission};
 
 use crate::voting::polls::lock_for_update;
 
@@ -164,7 +164,7 @@ pub(super) fn routes(router: &mut Router) {
 )]
 fn show_community_rules(call: Call, path: PathParams<CommunityPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         let community = communities::get(ctx, &access)?;
         reply::json(
             200,
@@ -193,7 +193,7 @@ fn save_community_rules(
     body: Body<RuleOverridesBody>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         community_rules::save_community_rules(
             ctx,
             &access,
@@ -219,7 +219,7 @@ fn save_community_rules(
 )]
 fn show_rules(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         reply::json(200, &build_rules_view(&polls::load(ctx, &access, &path.poll)?)?)
     })
 }
@@ -249,7 +249,7 @@ fn choose_rules(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Conduct, version)?;
+        let (access, mut poll) = lock_for_update(ctx, caller, &path, Permission::Conduct, version)?;
         let adjustments: Vec<Adjustment> =
             body.read()?.changes.into_iter().map(Adjustment::from).collect();
         polls::choose_variants(ctx, &access, &mut poll, &adjustments)?;

@@ -8,7 +8,7 @@ use yepiao_api::{
     Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Router,
     add_routes, to_rfc3339,
 };
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::polls;
 use yepiao_store::accounts::membership::Role;
@@ -70,7 +70,7 @@ fn list_staff(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::SeeStaff)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::SeeStaff)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let limit = page.fetch_limit()?;
@@ -106,7 +106,7 @@ fn list_staff(
 )]
 fn appoint_member(call: Call, path: PathParams<StaffRolePath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         polls::appoint(ctx, &access, &poll, &path.account, &path.role)?;
         Ok(reply::no_content())
@@ -126,7 +126,7 @@ fn appoint_member(call: Call, path: PathParams<StaffRolePath>) -> PendingAnswer 
 )]
 fn dismiss_member(call: Call, path: PathParams<StaffRolePath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         polls::dismiss(ctx, &access, &poll, &path.account, &path.role)?;
         Ok(reply::no_content())

@@ -12,7 +12,7 @@ use yepiao_api::{
     Router, add_routes, parse_cursor_key,
 };
 use yepiao_assembly::course::Phase;
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::governance::terms;
 use yepiao_flows::voting::opening::schedule;
@@ -193,7 +193,7 @@ fn list_steps(
     page: QueryParams<PageQuery>,
 ) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::See)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::See)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let limit = page.fetch_limit()?;
         let after = parse_cursor(&page)?;
@@ -220,7 +220,7 @@ fn publish_roll(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Conduct, version)?;
+        let (access, mut poll) = lock_for_update(ctx, caller, &path, Permission::Conduct, version)?;
         polls::publish_roll(ctx, &access, &mut poll, &body.read()?.roll_version)?;
         poll_reply(200, &poll)
     })
@@ -246,7 +246,7 @@ fn announce_meeting(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Conduct, version)?;
+        let (access, mut poll) = lock_for_update(ctx, caller, &path, Permission::Conduct, version)?;
 
         let Announcement { opens, closes, keep_roll, override_reason, override_reasons } =
             body.read()?;
@@ -285,7 +285,7 @@ fn open_nomination(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Conduct, version)?;
+        let (access, mut poll) = lock_for_update(ctx, caller, &path, Permission::Conduct, version)?;
         polls::open_nomination(ctx, &access, &mut poll, body.read()?.into())?;
         poll_reply(200, &poll)
     })
@@ -310,7 +310,7 @@ fn open_nomination(
 fn open_voting(call: Call, path: PathParams<PollPath>, body: Body<AdvanceBody>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Conduct, version)?;
+        let (access, mut poll) = lock_for_update(ctx, caller, &path, Permission::Conduct, version)?;
         schedule::open_voting(ctx, &access, &mut poll, body.read()?.into())?;
         poll_reply(200, &poll)
     })
@@ -331,7 +331,7 @@ fn open_voting(call: Call, path: PathParams<PollPath>, body: Body<AdvanceBody>) 
 fn go_back(call: Call, path: PathParams<PollPath>, body: Body<GoBackBody>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Conduct, version)?;
+        let (access, mut poll) = lock_for_update(ctx, caller, &path, Permission::Conduct, version)?;
 
         let GoBackBody { to, reason } = body.read()?;
         let target_phase = match to {
@@ -359,7 +359,7 @@ fn go_back(call: Call, path: PathParams<PollPath>, body: Body<GoBackBody>) -> Pe
 fn cancel_poll(call: Call, path: PathParams<PollPath>, body: Body<Cancellation>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Conduct, version)?;
+        let (access, mut poll) = lock_for_update(ctx, caller, &path, Permission::Conduct, version)?;
         polls::cancel(ctx, &access, &mut poll, &body.read()?.reason)?;
         poll_reply(200, &poll)
     })
@@ -379,7 +379,7 @@ fn cancel_poll(call: Call, path: PathParams<PollPath>, body: Body<Cancellation>)
 fn publish_result(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Conduct, version)?;
+        let (access, mut poll) = lock_for_update(ctx, caller, &path, Permission::Conduct, version)?;
         polls::publish_result(ctx, &access, &mut poll, None)?;
         poll_reply(200, &poll)
     })
@@ -404,7 +404,7 @@ fn publish_result_before_answers(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Conduct, version)?;
+        let (access, mut poll) = lock_for_update(ctx, caller, &path, Permission::Conduct, version)?;
         polls::publish_result(ctx, &access, &mut poll, Some(&body.read()?.reason))?;
         poll_reply(200, &poll)
     })
@@ -426,7 +426,7 @@ fn publish_result_before_answers(
 fn make_final(call: Call, path: PathParams<PollPath>, body: Body<AdvanceBody>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Conduct, version)?;
+        let (access, mut poll) = lock_for_update(ctx, caller, &path, Permission::Conduct, version)?;
         polls::make_final(ctx, &access, &mut poll, body.read()?.into())?;
         terms::apply_final_polls(ctx, access.community())?;
         poll_reply(200, &poll)
@@ -447,7 +447,7 @@ fn make_final(call: Call, path: PathParams<PollPath>, body: Body<AdvanceBody>) -
 fn file_poll(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let (access, mut poll) = lock_for_update(ctx, caller, &path, Right::Conduct, version)?;
+        let (access, mut poll) = lock_for_update(ctx, caller, &path, Permission::Conduct, version)?;
         polls::record_filing(ctx, &access, &mut poll)?;
         poll_reply(200, &poll)
     })

@@ -7,7 +7,7 @@ use yepiao_api::views::{NewLot, NewSeed};
 use yepiao_api::{
     Body, Call, PathParams, PendingAnswer, PollPath, PublicPollPath, Router, add_routes, to_rfc3339,
 };
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::ties::{TieDrawState, TieResult};
 use yepiao_flows::voting::{polls, ties};
@@ -108,7 +108,7 @@ impl From<TieDrawState> for TieLot {
 )]
 fn announce_lot(call: Call, path: PathParams<PollPath>, body: Body<NewLot>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
         let (source, seed_from) = body.read()?.parse()?;
         reply::json(
@@ -131,7 +131,7 @@ fn announce_lot(call: Call, path: PathParams<PollPath>, body: Body<NewLot>) -> P
 )]
 fn enter_seed(call: Call, path: PathParams<PollPath>, body: Body<NewSeed>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Right::Conduct)?;
+        let access = access::authorize(ctx, caller, &path.community, Permission::Conduct)?;
         polls::load(ctx, &access, &path.poll)?;
         let NewSeed { seed } = body.read()?;
         reply::json(200, &TieLot::from(ties::set_tie_draw_seed(ctx, &access, &path.poll, &seed)?))

@@ -15,7 +15,7 @@ use yepiao_flows::voting::repeat::{self, Repeat};
 use yepiao_flows::voting::review::ReviewOptions;
 use yepiao_flows::voting::timeline::{PhaseProgress, Timeline, UpcomingStep};
 use yepiao_flows::voting::{polls, review, timeline};
-use yepiao_flows::{Refusal, Right};
+use yepiao_flows::{Refusal, Permission};
 use yepiao_store::voting::poll_step::StepAction;
 
 /// The timeline of a poll.
@@ -232,7 +232,7 @@ pub(super) fn routes(router: &mut Router) {
 fn show_next_steps(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::See)?;
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::See)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let Timeline { milestones, next, progress: phase_progress } =
             timeline::load_timeline(ctx, &access, &poll)?;
@@ -289,7 +289,7 @@ fn show_next_steps(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
         });
 
         let options = ReviewOptions { meeting: None, origin: Some(service.web_origin()) };
-        let findings = if access.has_right(Right::SeeFiling) {
+        let findings = if access.has_permission(Permission::SeeFiling) {
             review::review(ctx, &poll, options)?
         } else {
             Vec::new()

@@ -14,7 +14,7 @@ use yepiao_api::{
 use yepiao_flows::accounts::access::{self, Caller};
 use yepiao_flows::base::files;
 use yepiao_flows::voting::{polls, rulings};
-use yepiao_flows::{CommunityAccess, Context, Error, Right};
+use yepiao_flows::{CommunityAccess, Context, Error, Permission};
 
 /// Path parameters of a ruling.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
@@ -32,7 +32,7 @@ struct RulingPath {
 
 impl RulingPath {
     fn authorize(&self, ctx: &mut Context<'_>, caller: &Caller) -> Result<CommunityAccess, Error> {
-        access::authorize_poll(ctx, caller, &self.community, &self.poll, Right::Rule)
+        access::authorize_poll(ctx, caller, &self.community, &self.poll, Permission::Rule)
     }
 
     fn parse_number(&self) -> Result<i64, Error> {
@@ -64,7 +64,7 @@ pub(crate) fn routes(router: &mut Router) {
 )]
 fn show_rulings(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::Rule)?;
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::Rule)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         reply::json(200, &Rulings::from(rulings::load_overview(ctx, &access, &poll)?))
     })
@@ -85,7 +85,7 @@ fn show_rulings(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 )]
 fn propose_ruling(call: Call, path: PathParams<PollPath>, body: Body<NewRuling>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::Rule)?;
+        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::Rule)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
         rulings::propose(ctx, &access, &poll, body.read()?.into())?;

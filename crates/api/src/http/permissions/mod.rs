@@ -1,11 +1,12 @@
 //! Who may call each staff operation, and whether it accepts read-only API tokens.
 //!
-//! The table names the right that an operation's handler checks, and the roles with that right come
-//! from [`roles`]. An integration test compares the result with the server's responses.
+//! The table names the permission that an operation's handler checks, and the roles with that
+//! permission come from [`roles`]. An integration test compares the result with the server's
+//! responses.
 
 mod table;
 
-use yepiao_flows::accounts::roles::{self, Right, Role};
+use yepiao_flows::accounts::roles::{self, Permission, Role};
 use yepiao_store::TextEnum as _;
 
 use self::table::{EXCEPTIONS, GROUPS};
@@ -17,10 +18,10 @@ const PROPERTY_COMPANY: &str = "property_company";
 #[derive(Clone, Copy)]
 enum Callers {
     AnyAccount,
-    /// Everyone with this right in the community.
-    With(Right),
-    /// Everyone with this right, and one other kind of account.
-    WithOr(Right, &'static str),
+    /// Everyone with this permission in the community.
+    With(Permission),
+    /// Everyone with this permission, and one other kind of account.
+    WithOr(Permission, &'static str),
     Supervisors,
     /// These kinds of account, whatever their roles in a community.
     Only(&'static [&'static str]),
@@ -35,11 +36,11 @@ struct Group {
     full: &'static [&'static str],
 }
 
-/// Further rights that give access to part of what these operations cover.
+/// Further permissions that give access to part of what these operations cover.
 struct Exception {
     operations: &'static [&'static str],
     condition: &'static str,
-    rights: &'static [Right],
+    permissions: &'static [Permission],
 }
 
 /// An operation that is missing from the table does not accept them.
@@ -61,8 +62,8 @@ pub(super) fn describe(operation: &str) -> Option<String> {
 fn describe_callers(callers: Callers, operation: &str) -> String {
     let names = match callers {
         Callers::AnyAccount => return "any staff account".to_owned(),
-        Callers::With(right) => list_holders(&[right]),
-        Callers::WithOr(right, other) => [list_holders(&[right]), vec![other]].concat(),
+        Callers::With(permission) => list_holders(&[permission]),
+        Callers::WithOr(permission, other) => [list_holders(&[permission]), vec![other]].concat(),
         Callers::Supervisors => vec![Role::Supervisor.as_str(), OFFICE_STAFF],
         Callers::Only(names) => names.to_vec(),
     };
@@ -70,23 +71,23 @@ fn describe_callers(callers: Callers, operation: &str) -> String {
     let exception = EXCEPTIONS.iter().find(|exception| exception.operations.contains(&operation));
     let Some(exception) = exception else { return format_names(&names) };
 
-    let mut others = list_holders(exception.rights);
+    let mut others = list_holders(exception.permissions);
     others.retain(|name| !names.contains(name));
     format!("{}. {}, also {}", format_names(&names), exception.condition, format_names(&others))
 }
 
-/// The names of the roles that have any of these rights.
-fn list_holders(rights: &[Right]) -> Vec<&'static str> {
+/// The names of the roles that have any of these permissions.
+fn list_holders(permissions: &[Permission]) -> Vec<&'static str> {
     let mut names: Vec<&'static str> = Role::ALL
         .iter()
-        .filter(|&&role| rights.iter().any(|&right| roles::has_right(role, right)))
+        .filter(|&&role| permissions.iter().any(|&permission| roles::has_permission(role, permission)))
         .map(|role| role.as_str())
         .collect();
 
-    if rights.iter().copied().any(roles::office_staff_has_right) {
+    if permissions.iter().copied().any(roles::office_staff_has_permission) {
         names.push(OFFICE_STAFF);
     }
-    if rights.iter().copied().any(roles::operator_has_right) {
+    if permissions.iter().copied().any(roles::operator_has_permission) {
         names.push(OPERATOR);
     }
     names

@@ -3,7 +3,7 @@
 //! List a new operation under `full`, unless it is a `GET` that returns no slips, serials,
 //! credentials, invitations, sign-in details, printouts or personal data whose access is logged.
 
-use yepiao_flows::Right;
+use yepiao_flows::Permission;
 
 use super::Callers::{AnyAccount, Only, Supervisors, With, WithOr};
 use super::{Exception, Group, OFFICE_STAFF, OPERATOR, PROPERTY_COMPANY};
@@ -55,12 +55,12 @@ pub(super) const GROUPS: &[Group] = &[
         full: &[],
     },
     Group {
-        callers: With(Right::AnswerObjections),
+        callers: With(Permission::AnswerObjections),
         read_only: &[],
         full: &["lists_answer_comment", "objections_answer_many", "objections_answer_one"],
     },
     Group {
-        callers: With(Right::Attest),
+        callers: With(Permission::Attest),
         read_only: &[],
         full: &[
             "voting_attest", "voting_confirm_check", "voting_decline_check", "voting_look_up_check",
@@ -68,17 +68,17 @@ pub(super) const GROUPS: &[Group] = &[
         ],
     },
     Group {
-        callers: With(Right::Change),
+        callers: With(Permission::Change),
         read_only: &[],
         full: &["communities_change"],
     },
     Group {
-        callers: With(Right::CheckOwners),
+        callers: With(Permission::CheckOwners),
         read_only: &[],
         full: &["voting_confirm_owner", "voting_decline_owner", "voting_look_up_owner"],
     },
     Group {
-        callers: With(Right::Conduct),
+        callers: With(Permission::Conduct),
         read_only: &[],
         full: &[
             "communities_end_rehearsal", "communities_rehearse", "nominations_announce",
@@ -97,7 +97,7 @@ pub(super) const GROUPS: &[Group] = &[
         ],
     },
     Group {
-        callers: With(Right::DecideClaims),
+        callers: With(Permission::DecideClaims),
         read_only: &[],
         full: &[
             "claims_confirm", "claims_reject", "claims_review_late_owner",
@@ -105,7 +105,7 @@ pub(super) const GROUPS: &[Group] = &[
         ],
     },
     Group {
-        callers: With(Right::DeliverSlips),
+        callers: With(Permission::DeliverSlips),
         read_only: &["voting_list_requests"],
         full: &[
             "slips_deliver", "slips_record_visit", "slips_take_back", "slips_withdraw_visit",
@@ -113,7 +113,7 @@ pub(super) const GROUPS: &[Group] = &[
         ],
     },
     Group {
-        callers: With(Right::EmptyBoxes),
+        callers: With(Permission::EmptyBoxes),
         read_only: &[],
         full: &[
             "papers_choose_envelope", "papers_confirm_box", "papers_receive",
@@ -121,12 +121,12 @@ pub(super) const GROUPS: &[Group] = &[
         ],
     },
     Group {
-        callers: With(Right::EnterLines),
+        callers: With(Permission::EnterLines),
         read_only: &[],
         full: &["lists_enter_line", "lists_upload_scan"],
     },
     Group {
-        callers: With(Right::HandOverPapers),
+        callers: With(Permission::HandOverPapers),
         read_only: &[],
         full: &[
             "papers_hand_over", "papers_record_hand_out", "papers_record_mandate",
@@ -134,12 +134,12 @@ pub(super) const GROUPS: &[Group] = &[
         ],
     },
     Group {
-        callers: With(Right::HandleIssues),
+        callers: With(Permission::HandleIssues),
         read_only: &[],
         full: &["issues_assign_issue", "issues_link_issue", "issues_take_down_issue_reply"],
     },
     Group {
-        callers: With(Right::HandlePapers),
+        callers: With(Permission::HandlePapers),
         read_only: &[],
         full: &[
             "papers_begin_anew", "papers_create_draft_key", "papers_discard_entries",
@@ -149,12 +149,12 @@ pub(super) const GROUPS: &[Group] = &[
         ],
     },
     Group {
-        callers: With(Right::HoldErasure),
+        callers: With(Permission::HoldErasure),
         read_only: &[],
         full: &["communities_lift_hold", "communities_place_hold"],
     },
     Group {
-        callers: With(Right::ImportRoll),
+        callers: With(Permission::ImportRoll),
         read_only: &[],
         full: &[
             "imports_accept", "imports_answer", "imports_answer_import_question", "imports_begin",
@@ -165,12 +165,12 @@ pub(super) const GROUPS: &[Group] = &[
         ],
     },
     Group {
-        callers: With(Right::Invite),
+        callers: With(Permission::Invite),
         read_only: &[],
         full: &["staff_invitations", "staff_invite_somebody", "staff_withdraw"],
     },
     Group {
-        callers: With(Right::KeepTerm),
+        callers: With(Permission::KeepTerm),
         read_only: &[],
         full: &[
             "terms_add_member", "terms_create_term", "terms_hand_over", "terms_invite_member",
@@ -179,19 +179,19 @@ pub(super) const GROUPS: &[Group] = &[
         ],
     },
     Group {
-        callers: With(Right::LookAtOwners),
+        callers: With(Permission::LookAtOwners),
         read_only: &[],
         full: &[
             "lists_list_households", "slips_print_register", "slips_show_visit_photo", "units_look",
         ],
     },
     Group {
-        callers: With(Right::PostNotices),
+        callers: With(Permission::PostNotices),
         read_only: &[],
         full: &["notices_post", "notices_show_photo"],
     },
     Group {
-        callers: With(Right::Prepare),
+        callers: With(Permission::Prepare),
         read_only: &["notices_show_board_defaults", "polls_show_handover"],
         full: &[
             "filing_add_document", "filing_record_dealing", "filing_remove_dealing",
@@ -208,17 +208,17 @@ pub(super) const GROUPS: &[Group] = &[
         ],
     },
     Group {
-        callers: With(Right::ReadAudit),
+        callers: With(Permission::ReadAudit),
         read_only: &["audit_list"],
         full: &[],
     },
     Group {
-        callers: With(Right::ReadTakenDown),
+        callers: With(Permission::ReadTakenDown),
         read_only: &["notices_list_take_downs"],
         full: &["notices_download_taken_down_file", "notices_read_taken_down_text"],
     },
     Group {
-        callers: With(Right::ReviewNominations),
+        callers: With(Permission::ReviewNominations),
         read_only: &[],
         full: &[
             "nominations_dismiss_form", "nominations_identify", "nominations_record",
@@ -227,7 +227,7 @@ pub(super) const GROUPS: &[Group] = &[
         ],
     },
     Group {
-        callers: With(Right::Rule),
+        callers: With(Permission::Rule),
         read_only: &["polls_show_staff_questions", "rulings_show_rulings"],
         full: &[
             "polls_confirm_staff_question", "rulings_confirm_ruling", "rulings_download_order",
@@ -235,7 +235,7 @@ pub(super) const GROUPS: &[Group] = &[
         ],
     },
     Group {
-        callers: With(Right::See),
+        callers: With(Permission::See),
         read_only: &[
             "communities_list_tasks", "communities_show", "lists_list_lists", "lists_show_list",
             "notices_list", "notices_list_board", "notices_postings", "notices_show",
@@ -247,27 +247,27 @@ pub(super) const GROUPS: &[Group] = &[
         full: &["notices_print_entry", "notices_print_stair_poster"],
     },
     Group {
-        callers: With(Right::SeeCastDetails),
+        callers: With(Permission::SeeCastDetails),
         read_only: &[],
         full: &["objections_look_at_ballots"],
     },
     Group {
-        callers: With(Right::SeeClaims),
+        callers: With(Permission::SeeClaims),
         read_only: &["claims_list", "voting_list_checks"],
         full: &["claims_list_owner_changes", "claims_look", "claims_paper"],
     },
     Group {
-        callers: With(Right::SeeContacts),
+        callers: With(Permission::SeeContacts),
         read_only: &[],
         full: &["staff_contact"],
     },
     Group {
-        callers: With(Right::SeeErasures),
+        callers: With(Permission::SeeErasures),
         read_only: &["communities_show_retention"],
         full: &[],
     },
     Group {
-        callers: With(Right::SeeFiling),
+        callers: With(Permission::SeeFiling),
         read_only: &[
             "filing_list_documents", "filing_show_filing", "meetings_list_meetings",
             "meetings_show_meeting", "meetings_show_meeting_attendance",
@@ -279,7 +279,7 @@ pub(super) const GROUPS: &[Group] = &[
         ],
     },
     Group {
-        callers: With(Right::SeeImports),
+        callers: With(Permission::SeeImports),
         read_only: &[
             "imports_causes", "imports_changes", "imports_columns", "imports_corrections",
             "imports_decisions", "imports_list", "imports_list_rows", "imports_list_words",
@@ -288,7 +288,7 @@ pub(super) const GROUPS: &[Group] = &[
         full: &["rolls_list_namesakes"],
     },
     Group {
-        callers: With(Right::SeeLines),
+        callers: With(Permission::SeeLines),
         read_only: &["lists_list_scans", "lists_show_progress"],
         full: &[
             "lists_download_full_evidence", "lists_download_scan", "lists_download_table",
@@ -297,17 +297,17 @@ pub(super) const GROUPS: &[Group] = &[
         ],
     },
     Group {
-        callers: With(Right::SeeMandates),
+        callers: With(Permission::SeeMandates),
         read_only: &["papers_list_mandates"],
         full: &[],
     },
     Group {
-        callers: With(Right::SeeMessages),
+        callers: With(Permission::SeeMessages),
         read_only: &["messages_list"],
         full: &[],
     },
     Group {
-        callers: With(Right::SeeNominations),
+        callers: With(Permission::SeeNominations),
         read_only: &["nominations_propose"],
         full: &[
             "nominations_list", "nominations_list_forms", "nominations_look",
@@ -315,17 +315,17 @@ pub(super) const GROUPS: &[Group] = &[
         ],
     },
     Group {
-        callers: With(Right::SeeObjections),
+        callers: With(Permission::SeeObjections),
         read_only: &["objections_list"],
         full: &["objections_look"],
     },
     Group {
-        callers: With(Right::SeePapers),
+        callers: With(Permission::SeePapers),
         read_only: &["counting_show_secrecy", "papers_show", "papers_show_boxes", "papers_totals"],
         full: &["papers_print_sheet", "papers_show_scan"],
     },
     Group {
-        callers: With(Right::SeePetitioners),
+        callers: With(Permission::SeePetitioners),
         read_only: &[],
         full: &[
             "petitions_download_petition_evidence", "petitions_print_petition",
@@ -333,12 +333,12 @@ pub(super) const GROUPS: &[Group] = &[
         ],
     },
     Group {
-        callers: With(Right::SeePetitions),
+        callers: With(Permission::SeePetitions),
         read_only: &["petitions_list_petitions"],
         full: &[],
     },
     Group {
-        callers: With(Right::SeeRoll),
+        callers: With(Permission::SeeRoll),
         read_only: &[
             "polls_list_shares", "rolls_changes", "rolls_list", "rolls_show", "rolls_voters",
             "units_roll_stairs",
@@ -346,56 +346,56 @@ pub(super) const GROUPS: &[Group] = &[
         full: &["notices_sheet", "polls_export_shares", "polls_print_shares"],
     },
     Group {
-        callers: With(Right::SeeStaff),
+        callers: With(Permission::SeeStaff),
         read_only: &["polls_serving", "staff_list", "staff_list_company_staff"],
         full: &["polls_show_team"],
     },
     Group {
-        callers: With(Right::SeeTerm),
+        callers: With(Permission::SeeTerm),
         read_only: &["terms_list_terms"],
         full: &["terms_print_hand_over"],
     },
     Group {
-        callers: With(Right::SeeTurnout),
+        callers: With(Permission::SeeTurnout),
         read_only: &[
             "slips_by_stair", "voting_by_stair", "voting_count_by_day", "voting_list_reminders",
         ],
         full: &["slips_list", "slips_list_doors", "slips_print_lists"],
     },
     Group {
-        callers: With(Right::SeeUnits),
+        callers: With(Permission::SeeUnits),
         read_only: &["units_buildings", "units_list"],
         full: &["units_card"],
     },
     Group {
-        callers: With(Right::Staff),
+        callers: With(Permission::Staff),
         read_only: &[],
         full: &["staff_assign", "staff_remove", "staff_remove_company_staff", "staff_reset"],
     },
     Group {
-        callers: With(Right::TakeDown),
+        callers: With(Permission::TakeDown),
         read_only: &[],
         full: &[
             "notices_read_text_to_put_back", "notices_take_text_down", "notices_undo_take_down",
         ],
     },
     Group {
-        callers: With(Right::TryMessages),
+        callers: With(Permission::TryMessages),
         read_only: &[],
         full: &["messages_try_out"],
     },
     Group {
-        callers: WithOr(Right::HandleIssues, PROPERTY_COMPANY),
+        callers: WithOr(Permission::HandleIssues, PROPERTY_COMPANY),
         read_only: &["issues_list_issues", "issues_show_issue"],
         full: &["issues_download_issue_photo", "issues_look_at_issue", "issues_reply_to_issue"],
     },
     Group {
-        callers: WithOr(Right::KeepTerm, OPERATOR),
+        callers: WithOr(Permission::KeepTerm, OPERATOR),
         read_only: &[],
         full: &["terms_confirm_term_proposal", "terms_reject_term_proposal"],
     },
     Group {
-        callers: WithOr(Right::SeeTerm, OPERATOR),
+        callers: WithOr(Permission::SeeTerm, OPERATOR),
         read_only: &["terms_list_term_proposals"],
         full: &[],
     },
@@ -405,21 +405,21 @@ pub(super) const EXCEPTIONS: &[Exception] = &[
     Exception {
         operations: &["filing_list_documents", "filing_download_document"],
         condition: "For some folders",
-        rights: &[Right::SeeMandates, Right::SeePapers],
+        permissions: &[Permission::SeeMandates, Permission::SeePapers],
     },
     Exception {
         operations: &["filing_add_document", "filing_remove_document"],
         condition: "For some folders",
-        rights: &[Right::HandOverPapers, Right::HandlePapers],
+        permissions: &[Permission::HandOverPapers, Permission::HandlePapers],
     },
     Exception {
         operations: &["filing_print_sheet"],
         condition: "For some sheets",
-        rights: &[Right::SeeMandates, Right::SeePapers],
+        permissions: &[Permission::SeeMandates, Permission::SeePapers],
     },
     Exception {
         operations: &["lists_print_list_sheet"],
         condition: "For the notice and the form",
-        rights: &[Right::See],
+        permissions: &[Permission::See],
     },
 ];

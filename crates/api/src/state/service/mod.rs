@@ -235,7 +235,7 @@ impl Service {
             sms: self.sms.coverage(),
             has_public_address: self.has_public_address,
             budgets: self.budget_limits,
-            checked_rights: Vec::new(),
+            checked_permissions: Vec::new(),
             api_token: None,
         }
     }

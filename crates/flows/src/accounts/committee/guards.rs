@@ -20,7 +20,7 @@ use crate::accounts::committee::{
     PollPurpose, RunningPoll, StoredTerm, find_current, list_running_polls, load_law_and_today,
     lock_current, roles,
 };
-use crate::{CommunityAccess, Context, Refusal, Result, Right};
+use crate::{CommunityAccess, Context, Refusal, Result, Permission};
 
 /// Lists the committee seats for which a recall would restrict this account.
 ///
@@ -191,11 +191,11 @@ pub(crate) fn check_not_under_recall(
 
 /// Denies any permission that would let a member facing recall choose the voters or rules for that
 /// recall. Every access check calls this function, so all routes are covered.
-pub(crate) fn check_right_not_suspended(
+pub(crate) fn check_permission_not_suspended(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
 ) -> Result<()> {
-    if matches!(access.right(), Right::ImportRoll | Right::DecideClaims | Right::Change) {
+    if matches!(access.permission(), Permission::ImportRoll | Permission::DecideClaims | Permission::Change) {
         check_not_under_recall(ctx, access)
     } else {
         Ok(())

@@ -52,8 +52,8 @@ pub struct RunningPoll {
     pub seats: Option<u16>,
     /// The ids of the members whom the poll proposes to recall.
     pub recalled: Vec<String>,
-    /// The members in `recalled` whose rights are currently restricted. A public poll restricts all
-    /// of them, and a draft restricts only those who were added recently.
+    /// The members in `recalled` whose permissions are currently restricted. A public poll
+    /// restricts all of them, and a draft restricts only those who were added recently.
     pub bound: Vec<String>,
 }
 

@@ -36,7 +36,7 @@ use crate::base::law;
 use crate::governance::duties::facts::Facts;
 use crate::voting::polls;
 use crate::voting::polls::Poll;
-use crate::{CommunityAccess, Context, Error, Refusal, Result, Right};
+use crate::{CommunityAccess, Context, Error, Refusal, Result, Permission};
 
 /// The duties that one party has marked as done, as pairs of duty and subject.
 type Ticks = [(String, String)];
@@ -178,7 +178,7 @@ fn derive_duties(
 }
 
 fn find_duty_holder(access: &CommunityAccess) -> Option<DutyHolder> {
-    if access.has_right(Right::Prepare) {
+    if access.has_permission(Permission::Prepare) {
         Some(DutyHolder::Committee)
     } else {
         access.roles().contains(&Role::Supervisor).then_some(DutyHolder::Supervisor)

@@ -16,7 +16,7 @@ use crate::governance::petitions::{self, Petition, signatures};
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::pass::Owner;
 use crate::owners::rolls;
-use crate::{CommunityAccess, Context, Refusal, Result, Right};
+use crate::{CommunityAccess, Context, Refusal, Result, Permission};
 
 /// The result of comparing a petition's self-declared signatures with the newest roll.
 pub struct RollComparison {
@@ -30,7 +30,7 @@ pub struct RollComparison {
 /// Whether the caller is a supervisor and not also on the committee. Only they may read the
 /// signers' names, because a petition may be against the committee.
 pub fn may_read_names(access: &CommunityAccess) -> bool {
-    access.has_right(Right::SeePetitioners)
+    access.has_permission(Permission::SeePetitioners)
         && !access.roles().iter().any(|role| matches!(role, Role::Chair | Role::Member))
 }
 

@@ -27,7 +27,7 @@ use crate::accounts::committee::{
     StoredTerm, find_current, guards, load_law_and_today, lock_current, roles,
 };
 use crate::governance::terms::{entry, events};
-use crate::{CommunityAccess, Context, Error, Refusal, Result, Right};
+use crate::{CommunityAccess, Context, Error, Refusal, Result, Permission};
 
 /// The outcome of submitting a manually entered change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -153,7 +153,7 @@ fn needs_committee(
 
     let appoints_director = match (before.director(), after.director()) {
         (Some(old), Some(new)) if old.id == new.id => match &new.account {
-            // Linking the chair to their own seat grants no new rights.
+            // Linking the chair to their own seat grants no new permissions.
             Some(account) if old.account.is_none() => {
                 before.is_caretaker(account) || !roles::is_chair(ctx, community, &AccountId::new(account))?
             }
@@ -366,10 +366,10 @@ pub fn list_open_proposals(
         .collect()
 }
 
-/// Requires the given right or the operator role. The operator has no rights over a term, but acts
-/// as second approver if nobody else can.
-fn check_right_or_operator(access: &CommunityAccess, right: Right) -> Result<()> {
-    if access.has_right(right) || access.caller().is_operator {
+/// Requires the given permission or the operator role. The operator has no permissions over a term,
+/// but acts as second approver if nobody else can.
+fn check_permission_or_operator(access: &CommunityAccess, permission: Permission) -> Result<()> {
+    if access.has_permission(permission) || access.caller().is_operator {
         Ok(())
     } else {
         Err(Refusal::Forbidden.into())
@@ -381,7 +381,7 @@ pub fn find_term_for_proposals(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
 ) -> Result<Option<StoredTerm>> {
-    check_right_or_operator(access, Right::SeeTerm)?;
+    check_permission_or_operator(access, Permission::SeeTerm)?;
     find_current(ctx, access.community())
 }
 
@@ -391,7 +391,7 @@ fn take_proposal(
     access: &CommunityAccess,
     id: &str,
 ) -> Result<(StoredTerm, OpenProposal)> {
-    check_right_or_operator(access, Right::KeepTerm)?;
+    check_permission_or_operator(access, Permission::KeepTerm)?;
     let mut stored_term = lock_current(ctx, access.community())?.ok_or(Error::NotFound)?;
     guards::check_no_own_recall(ctx, access, &stored_term)?;
 

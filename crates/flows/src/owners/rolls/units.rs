@@ -13,7 +13,7 @@ use crate::base::fields;
 use crate::owners::phone_changes;
 use crate::owners::rolls::content::Unit;
 use crate::owners::rolls::{contact, unknown};
-use crate::{CommunityAccess, Context, Error, Result, Right};
+use crate::{CommunityAccess, Context, Error, Result, Permission};
 
 /// A unit in a list.
 pub struct UnitSummary {
@@ -105,7 +105,7 @@ fn summarize_unit(
         content.owners.iter().map(|owner| masked_name(&owner.name, kind(owner))).collect();
     names.sort();
 
-    let may_see_owners = access.has_right(Right::LookAtOwners);
+    let may_see_owners = access.has_permission(Permission::LookAtOwners);
     Ok(UnitSummary {
         id: row.id,
         sort_key: row.place,

@@ -13,12 +13,12 @@ use crate::base::cache::{Cache, Cached};
 use crate::base::expiry;
 use crate::owners::masked_lists::{MaskedList, ROLL_LOADS, SHORT_TEXT_BYTES};
 use crate::owners::rolls::version;
-use crate::{CommunityAccess, Context, Error, Result, Right};
+use crate::{CommunityAccess, Context, Error, Result, Permission};
 
 pub struct VoterSummary {
     /// The voter as published, with masked names.
     pub masked: MaskedVoter,
-    /// The full names; empty unless a caller with the right to see owners searches by name.
+    /// The full names; empty unless a caller with permission to see owners searches by name.
     pub owners: Vec<Zeroizing<String>>,
 }
 
@@ -39,7 +39,7 @@ impl VoterPager {
         is_name_search: bool,
     ) -> Result<Self> {
         let list = version::load_masked_roll(ctx, access.community(), version)?;
-        if !is_name_search || !access.has_right(Right::LookAtOwners) {
+        if !is_name_search || !access.has_permission(Permission::LookAtOwners) {
             return Ok(Self { list, names: HashMap::new() });
         }
 

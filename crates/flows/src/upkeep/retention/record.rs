@@ -15,7 +15,7 @@ use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
 use crate::owners::{pass, rolls};
 use crate::voting::polls::{self, Poll};
-use crate::{Context, Error, Refusal, Result, Right};
+use crate::{Context, Error, Refusal, Result, Permission};
 
 /// Who may download a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -44,7 +44,7 @@ pub fn authorize_staff(
     file: &str,
 ) -> Result<()> {
     let (_, community) = polls::load_public(ctx, poll)?;
-    let access = match access::authorize_poll(ctx, caller, &community.id, poll, Right::ReadRecord) {
+    let access = match access::authorize_poll(ctx, caller, &community.id, poll, Permission::ReadRecord) {
         Err(Error::NotFound | Error::Refused(_)) => return Err(Refusal::RecordNotPublic.into()),
         access => access?,
     };

@@ -17,7 +17,7 @@ use yepiao_store::voting::{paper, poll, restoration, slip_delivery};
 use yepiao_store::{Millis, text_enum};
 
 use crate::accounts::access::{self, Caller, CommunityAccess};
-use crate::accounts::roles::{Right, Role};
+use crate::accounts::roles::{Permission, Role};
 use crate::accounts::{committee, communities, warnings};
 use crate::base::law;
 use crate::governance::duties::{self, OpenDuty};
@@ -188,8 +188,8 @@ pub(super) enum WorkScope {
 }
 
 impl WorkScope {
-    fn covers(self, access: &CommunityAccess, right: Right) -> bool {
-        self == Self::Community || access.has_right(right)
+    fn covers(self, access: &CommunityAccess, permission: Permission) -> bool {
+        self == Self::Community || access.has_permission(permission)
     }
 }
 
@@ -202,7 +202,7 @@ pub fn list(
     let mut result = Vec::new();
     let outage = sms_health::read_outage(ctx)?;
     for community in communities {
-        let access = access::authorize(ctx, caller, &community.id, Right::See)?;
+        let access = access::authorize(ctx, caller, &community.id, Permission::See)?;
         result.push(load_community_backlogs(ctx, &access, community, &outage, WorkScope::Own)?);
     }
     Ok(result)
@@ -224,10 +224,10 @@ pub(super) fn load_community_backlogs(
     let has_filed = all_polls.iter().any(|row| row.state == Phase::Filed);
     let mut tasks = count_community_backlogs(ctx, access, scope, ids.is_empty() && !has_filed)?;
     // Supervisors get this task too, because only they can repeat some take-downs.
-    if access.has_right(Right::Conduct) || roles.contains(&Role::Supervisor) {
+    if access.has_permission(Permission::Conduct) || roles.contains(&Role::Supervisor) {
         tasks.extend(find_restore_task(ctx, &community)?);
     }
-    if access.has_right(Right::Conduct) {
+    if access.has_permission(Permission::Conduct) {
         // These tasks have no timestamp, because it would reveal when somebody asked for a code.
         let sms_tasks = [
             (BacklogKind::SmsOut, outage.stops_any_code()),
@@ -288,13 +288,13 @@ fn count_community_backlogs(
         let chair_count = membership::count(ctx.conn, community, Role::Chair)?;
         tasks.add(BacklogKind::ChairMissing, one_task_if(chair_count == 0));
     }
-    if scope.covers(access, Right::ImportRoll) {
+    if scope.covers(access, Permission::ImportRoll) {
         let imports = task::import_backlog(ctx.conn, community)?;
         let roll = rolls::latest(ctx, community)?;
         tasks.add(BacklogKind::RollMissing, one_task_if(imports.0 == 0 && roll.is_none()));
         tasks.add(BacklogKind::Imports, imports);
     }
-    if scope.covers(access, Right::DecideClaims) {
+    if scope.covers(access, Permission::DecideClaims) {
         tasks.add(BacklogKind::Claims, task::claim_backlog(ctx.conn, community)?);
     }
 
@@ -308,7 +308,7 @@ fn count_community_backlogs(
         tasks.0.retain(|task| !is_about_roll(task));
     }
 
-    if access.has_right(Right::HandleIssues) {
+    if access.has_permission(Permission::HandleIssues) {
         let [new_issues, open_issues, overdue_issues] =
             crate::governance::issues::load_backlogs(ctx, community)?;
         tasks.add(BacklogKind::IssuesOverdue, overdue_issues);
@@ -316,7 +316,7 @@ fn count_community_backlogs(
         tasks.add(BacklogKind::IssuesOpen, open_issues);
     }
 
-    let may_edit_term = access.has_right(Right::KeepTerm);
+    let may_edit_term = access.has_permission(Permission::KeepTerm);
     let current_term = if may_edit_term || access.caller().is_operator {
         committee::find_current(ctx, community)?
     } else {
@@ -346,7 +346,7 @@ fn count_community_backlogs(
         tasks.add(BacklogKind::AccountsOutlived, (i64::try_from(outlived.len())?, None));
     }
 
-    if scope.covers(access, Right::Prepare) {
+    if scope.covers(access, Permission::Prepare) {
         tasks
             .add(BacklogKind::ListComments, named_list::load_comment_backlog(ctx.conn, community)?);
         tasks.add(
@@ -354,7 +354,7 @@ fn count_community_backlogs(
             named_list::load_overdue_backlog(ctx.conn, community, ctx.now)?,
         );
     }
-    if scope.covers(access, Right::Conduct) {
+    if scope.covers(access, Permission::Conduct) {
         tasks.add(
             BacklogKind::MemberMissing,
             one_task_if(current_term.is_none() && is_chair_alone(ctx, community)?),
@@ -362,7 +362,7 @@ fn count_community_backlogs(
         tasks.add(BacklogKind::PollMissing, one_task_if(needs_poll && current_term.is_none()));
     }
 
-    if access.has_right(Right::SeeMessages) && access.has_right(Right::TryMessages) {
+    if access.has_permission(Permission::SeeMessages) && access.has_permission(Permission::TryMessages) {
         let cutoff = ctx.now.saturating_sub(FAILED_MESSAGE_TTL_MS);
         tasks.add(
             BacklogKind::FailedMessages,
@@ -370,7 +370,7 @@ fn count_community_backlogs(
         );
     }
 
-    if access.has_right(Right::SeeErasures) {
+    if access.has_permission(Permission::SeeErasures) {
         let upcoming_erasures = retention::erasure::list_upcoming_erasures(ctx, access)?;
         let count = upcoming_erasures.iter().map(|entry| entry.count).fold(0, i64::saturating_add);
         tasks.0.extend(upcoming_erasures.first().map(|next_erasure| Backlog {
@@ -417,7 +417,7 @@ fn load_poll(
     let poll = polls::load(ctx, access, id)?;
 
     let mut tasks = Collector::default();
-    if scope.covers(access, Right::Conduct) {
+    if scope.covers(access, Permission::Conduct) {
         tasks.add(BacklogKind::NextStep, (1, None));
         tasks.add(BacklogKind::RunOff, (i64::from(ties::awaits_run_off(ctx, &poll)?), None));
         tasks.add(
@@ -432,21 +432,21 @@ fn load_poll(
     };
     let opening_blockers: Vec<_> =
         timeline::list_opening_blockers(ctx, &poll)?.into_iter().map(explain).collect();
-    if access.has_right(Right::Conduct) {
+    if access.has_permission(Permission::Conduct) {
         tasks.add(
             BacklogKind::OpeningBlocked,
             (i64::try_from(opening_blockers.len()).unwrap_or(i64::MAX), None),
         );
     }
 
-    if scope.covers(access, Right::AnswerObjections) {
+    if scope.covers(access, Permission::AnswerObjections) {
         tasks.add(BacklogKind::Objections, task::objection_backlog(ctx.conn, id)?);
     }
-    if scope.covers(access, Right::ReviewNominations) && poll.phase() == Phase::Nominating {
+    if scope.covers(access, Permission::ReviewNominations) && poll.phase() == Phase::Nominating {
         tasks.add(BacklogKind::Nominations, task::nomination_backlog(ctx.conn, id)?);
     }
 
-    let required_notices = if access.has_right(Right::PostNotices) {
+    let required_notices = if access.has_permission(Permission::PostNotices) {
         notices::list_required_notices(ctx, &poll)?
     } else {
         Vec::new()
@@ -460,14 +460,14 @@ fn load_poll(
         )
         .unwrap_or(i64::MAX)
     };
-    if access.has_right(Right::Prepare) {
+    if access.has_permission(Permission::Prepare) {
         tasks.add(
             BacklogKind::NoticesToWrite,
             (count(|status| *status == PostingStatus::Unwritten), None),
         );
         tasks.add(BacklogKind::NoticeDrafts, task::draft_notice_backlog(ctx.conn, id)?);
     }
-    if access.has_right(Right::PostNotices) {
+    if access.has_permission(Permission::PostNotices) {
         let (unposted_count, oldest) = task::unposted_notice_backlog(ctx.conn, id)?;
         let partly_posted_count =
             count(|status| matches!(status, PostingStatus::Unposted { has_photos: true, .. }));
@@ -480,7 +480,7 @@ fn load_poll(
     if roles.contains(&Role::Canvasser) {
         tasks.add(BacklogKind::Deliveries, (count_undelivered_slips(ctx, access, &poll)?, None));
     }
-    if access.has_right(Right::DeliverSlips) {
+    if access.has_permission(Permission::DeliverSlips) {
         let pending_requests = requests::list(ctx, access, &poll)?;
         let oldest = pending_requests.iter().map(|request| request.requested_at).min();
         tasks.add(
@@ -488,7 +488,7 @@ fn load_poll(
             (i64::try_from(pending_requests.len()).unwrap_or(i64::MAX), oldest),
         );
     }
-    if access.has_right(Right::DeliverSlips)
+    if access.has_permission(Permission::DeliverSlips)
         && matches!(poll.phase(), Phase::Announced | Phase::Open)
     {
         let request_times = visits::pending_request_times(ctx, access, id)?;

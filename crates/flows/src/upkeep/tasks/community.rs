@@ -17,7 +17,7 @@ use crate::upkeep::tasks::backlogs::{Backlog, BacklogKind, CommunityBacklogs};
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, CHAIR, Screen, Stakes, Task, Template, Wording};
 use crate::upkeep::tasks::{cancellations, days};
-use crate::{CommunityAccess, Context, Result, Right};
+use crate::{CommunityAccess, Context, Result, Permission};
 
 const REHEARSE: Template = Template {
     kind: TaskKind::Todo(Todo::Rehearsal),
@@ -79,13 +79,13 @@ pub(super) fn list_community_tasks(
 
         if backlog.kind == BacklogKind::PollMissing
             && community.rehearsal_of.is_none()
-            && access.has_right(Right::Conduct)
+            && access.has_permission(Permission::Conduct)
         {
             tasks.push(REHEARSE.build().offer_to(access.roles()));
         }
     }
 
-    if access.has_right(Right::HandleIssues) {
+    if access.has_permission(Permission::HandleIssues) {
         let issues = overview::count_issues(ctx.conn, &[&community.id])?;
         tasks.extend(
             issues.iter().filter_map(describe_issues).map(|task| task.offer_to(access.roles())),

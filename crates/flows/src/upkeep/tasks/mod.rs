@@ -65,7 +65,7 @@ use crate::upkeep::tasks::backlogs::{CommunityBacklogs, WorkScope};
 use crate::upkeep::tasks::duty_tasks::DutyFacts;
 use crate::upkeep::tasks::kind::TaskKind;
 use crate::voting::polls::propose_voting_year;
-use crate::{CommunityAccess, Context, Result, Right};
+use crate::{CommunityAccess, Context, Result, Permission};
 
 /// Maximum number of completed duties to list.
 const MAX_DONE: i64 = 20;
@@ -98,7 +98,7 @@ pub struct DoneTask {
 /// Computes a community's tasks. Chairs, members and supervisors also see each other's tasks, while
 /// other staff see only their own.
 pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<CommunityTasks> {
-    let sees_all_tasks = access.has_right(Right::SeeTerm);
+    let sees_all_tasks = access.has_permission(Permission::SeeTerm);
     let community = communities::get(ctx, access)?;
     let outage = sms_health::read_outage(ctx)?;
     let today = communities::local_date(&community, ctx.now)?;
@@ -167,7 +167,7 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Community
     };
     for open_duty in duty_facts.list_standalone() {
         let answer = duty_facts.find_answer(open_duty);
-        if open_duty.duty == Duty::AnswerPetition && !access.has_right(Right::Prepare) {
+        if open_duty.duty == Duty::AnswerPetition && !access.has_permission(Permission::Prepare) {
             let task =
                 petitions::describe_supervision(ctx, &backlogs.community, open_duty, answer)?;
             tasks.push(task.offer_to(access.roles()));
@@ -219,7 +219,7 @@ pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess) -> Result<Community
     )?;
     let done = list_done(ctx, access, term.as_ref())?;
 
-    let voting_years = if access.has_right(Right::Prepare) {
+    let voting_years = if access.has_permission(Permission::Prepare) {
         let election = propose_voting_year(ctx, &backlogs.community, true)?;
         // An election takes longest, so if it fits in this year, any other poll does too.
         let other = if election == today.year() {
@@ -304,7 +304,7 @@ fn list_all_duties(
     backlogs: &CommunityBacklogs,
 ) -> Result<Vec<OpenDuty>> {
     let mut open_duties = backlogs.duties.clone();
-    if access.has_right(Right::SeeTerm) && !access.has_right(Right::Prepare) {
+    if access.has_permission(Permission::SeeTerm) && !access.has_permission(Permission::Prepare) {
         let poll_duties =
             backlogs.polls.iter().flat_map(|counted| counted.duties.clone()).collect();
         for other in
@@ -367,7 +367,7 @@ fn list_done(
     access: &CommunityAccess,
     term: Option<&StoredTerm>,
 ) -> Result<Vec<DoneTask>> {
-    let party = match (access.has_right(Right::Prepare), access.has_right(Right::SeeTerm)) {
+    let party = match (access.has_permission(Permission::Prepare), access.has_permission(Permission::SeeTerm)) {
         (true, _) => DutyHolder::Committee,
         (false, true) => DutyHolder::Supervisor,
         (false, false) => return Ok(Vec::new()),

@@ -30,7 +30,7 @@ use crate::voting::filing::{self, FilingWait};
 use crate::voting::polls::{self, Poll};
 use crate::voting::timeline::{self, PhaseProgress};
 use crate::voting::{nominations, review, rulings, ties};
-use crate::{Context, Error, Refusal, Result, Right};
+use crate::{Context, Error, Refusal, Result, Permission};
 
 /// Results become final automatically. A task appears only if that has not happened within this
 /// many milliseconds.
@@ -491,7 +491,7 @@ fn list_result_tasks(ctx: &mut Context<'_>, facts: &PollFacts<'_>) -> Result<Vec
     // Submitting the filing fulfils the duty, so the remaining tasks have no deadline.
     tasks.extend(filing::find_progress(ctx, poll)?.and_then(|(_, wait)| {
         match wait {
-            FilingWait::Answer if !facts.counted.access.has_right(Right::Prepare) => {
+            FilingWait::Answer if !facts.counted.access.has_permission(Permission::Prepare) => {
                 Some(words::REVIEW_FILING.build())
             }
             FilingWait::Answer => Some(words::RECORD_ANSWER.build()),

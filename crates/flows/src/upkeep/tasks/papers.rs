@@ -14,7 +14,7 @@ use crate::upkeep::tasks::task::Task;
 use crate::voting::casting::holders;
 use crate::voting::filing;
 use crate::voting::polls::{Poll, local_day};
-use crate::{Context, Result, Right};
+use crate::{Context, Result, Permission};
 
 /// Whether tellers still have printing to do. If owners can vote by phone, any stock is enough.
 fn lacks_papers(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
@@ -43,9 +43,9 @@ pub(super) fn find_paper_task(
         Phase::Announced | Phase::Open if access.is_appointed(ctx, id, &[Role::Teller])? => {
             words::PRINT_PAPERS
         }
-        Phase::Announced if access.has_right(Right::SeeTerm) => words::ASK_FOR_PAPERS,
+        Phase::Announced if access.has_permission(Permission::SeeTerm) => words::ASK_FOR_PAPERS,
         // Owners may be waiting by now, so printing is no longer optional.
-        Phase::Open if access.has_right(Right::SeeTerm) => words::PRINT_PAPERS,
+        Phase::Open if access.has_permission(Permission::SeeTerm) => words::PRINT_PAPERS,
         _ => return Ok(None),
     };
 
@@ -100,7 +100,7 @@ pub(super) fn find_box_photo_task(
         Phase::Closed if access.is_appointed(ctx, &poll.row.id, &[Role::Teller])? => {
             words::PHOTOGRAPH_BOXES
         }
-        Phase::Counted | Phase::Published | Phase::Final if access.has_right(Right::SeeFiling) => {
+        Phase::Counted | Phase::Published | Phase::Final if access.has_permission(Permission::SeeFiling) => {
             words::UPLOAD_BOX_PHOTOS
         }
         _ => return Ok(None),

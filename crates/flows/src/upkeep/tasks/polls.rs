@@ -31,7 +31,7 @@ use crate::voting::casting::requests;
 use crate::voting::notices::{self, RequiredNotice};
 use crate::voting::polls::{self, Poll};
 use crate::voting::{nominations, review};
-use crate::{Context, Error, Result, Right};
+use crate::{Context, Error, Result, Permission};
 
 /// A warning for the counting task, which is listed first although deliveries cannot be recorded
 /// after it.
@@ -126,7 +126,7 @@ pub(super) fn list_poll_tasks(
     let history = polls::read_history(ctx, poll)?;
     let facts =
         PollFacts { poll, counted, duties, history, today: polls::local_day(poll, ctx.now)? };
-    let sees_all_tasks = access.has_right(Right::SeeTerm);
+    let sees_all_tasks = access.has_permission(Permission::SeeTerm);
 
     let petition_note = facts
         .history
@@ -162,12 +162,12 @@ pub(super) fn list_poll_tasks(
     }
 
     tasks.extend(list_backlog_tasks(ctx, &facts)?);
-    if access.has_right(Right::SeeNominations) {
+    if access.has_permission(Permission::SeeNominations) {
         tasks.extend(candidates::find_form_task(ctx, poll)?);
         tasks.extend(candidates::find_shortage_task(poll));
     }
 
-    let doubts = if access.has_right(Right::SeeNominations) {
+    let doubts = if access.has_permission(Permission::SeeNominations) {
         nominations::list_doubts(ctx, poll)?
     } else {
         Vec::new()
@@ -202,7 +202,7 @@ pub(super) fn list_poll_tasks(
 
     let mut roles = access.roles().to_vec();
     let leads_election =
-        access.has_right(Right::Prepare) && poll.election().is_some() && !poll.has_ended();
+        access.has_permission(Permission::Prepare) && poll.election().is_some() && !poll.has_ended();
     // A nominee or a member facing recall may not act in this poll, so no task is theirs.
     if is_recalled
         || (leads_election && nominations::is_nominee(ctx, poll, &access.caller().account)?)

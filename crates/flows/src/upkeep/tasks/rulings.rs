@@ -5,7 +5,7 @@ use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, Screen, Stakes, Task, Template, Wording};
 use crate::voting::polls::Poll;
 use crate::voting::rulings::{self, Awaited, RulingKind};
-use crate::{CommunityAccess, Context, Result, Right};
+use crate::{CommunityAccess, Context, Result, Permission};
 
 const PROPOSE: Template = Template {
     kind: TaskKind::Todo(Todo::ProposeRuling),
@@ -58,7 +58,7 @@ pub(super) fn list_ruling_tasks(
     access: &CommunityAccess,
     poll: &Poll,
 ) -> Result<Vec<Task>> {
-    if !access.has_right(Right::Rule) || !rulings::is_pending(ctx, poll)? {
+    if !access.has_permission(Permission::Rule) || !rulings::is_pending(ctx, poll)? {
         return Ok(Vec::new());
     }
     let overview = rulings::load_overview(ctx, access, poll)?;

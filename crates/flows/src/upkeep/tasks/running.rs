@@ -25,7 +25,7 @@ use crate::upkeep::tasks::repeats;
 use crate::voting::casting::turnout::Turnout;
 use crate::voting::polls::{self, Poll};
 use crate::voting::timeline::{self, PhaseProgress};
-use crate::{CommunityAccess, Context, Result, Right};
+use crate::{CommunityAccess, Context, Result, Permission};
 
 /// The stages of a poll's progress bar. The two candidate stages apply only to elections.
 const STAGES: [Phase; 9] = [
@@ -209,7 +209,7 @@ pub(super) fn describe_poll(
         None => undated.map(str::to_owned),
     };
 
-    let shows_turnout = phase == Phase::Open && counted.access.has_right(Right::SeeTurnout);
+    let shows_turnout = phase == Phase::Open && counted.access.has_permission(Permission::SeeTurnout);
     let turnout = match shows_turnout
         .then(|| timeline::load_phase_progress(ctx, poll))
         .transpose()?
@@ -306,7 +306,7 @@ pub(super) fn list_open_consultations(
     access: &CommunityAccess,
     community: &Community,
 ) -> Result<Vec<RunningList>> {
-    if !access.has_right(Right::SeeLines) && !access.has_right(Right::EnterLines) {
+    if !access.has_permission(Permission::SeeLines) && !access.has_permission(Permission::EnterLines) {
         return Ok(Vec::new());
     }
 

@@ -81,7 +81,8 @@ pub fn open(
     unseal(ctx, id)
 }
 
-/// Like [`open`], but the caller must already have checked the user's rights and logged the access.
+/// Like [`open`], but the caller must already have checked the user's permissions and logged the
+/// access.
 pub fn unseal(ctx: &mut Context<'_>, id: &VisitId) -> Result<Zeroizing<Vec<u8>>> {
     let sealed = visit::photo(ctx.conn, id)?.ok_or(Error::NotFound)?;
     Ok(ctx.vault.open(StorageLocation(PHOTO_COLUMN, id), &sealed)?)

@@ -22,7 +22,7 @@ use crate::voting::casting::requests::{self, RequestKind};
 use crate::voting::doors::{Household, load, photos};
 use crate::voting::opening::deliveries::{self, CorrectionReason};
 use crate::voting::polls::{self, Poll};
-use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result, Right, StorageLocation};
+use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result, Permission, StorageLocation};
 
 const RECIPIENT_COLUMN: &str = "door_visits.recipient";
 const MAX_HOUSEHOLD_VISITS: i64 = 100;
@@ -251,7 +251,7 @@ pub fn withdraw(
     let row =
         rows::by_id(ctx.conn, visit)?.filter(|row| row.poll_id == *id).ok_or(Error::NotFound)?;
     let household = load(ctx, access, poll, row.number)?;
-    if row.visited_by != access.caller().account && !access.has_right(Right::Conduct) {
+    if row.visited_by != access.caller().account && !access.has_permission(Permission::Conduct) {
         return Err(Refusal::Forbidden.into());
     }
     if household.visits.iter().all(|entry| entry.row.id != *visit) {

@@ -24,7 +24,7 @@ use crate::accounts::roles;
 use crate::voting::casting::requests::{self, RequestKind};
 use crate::voting::opening::slips;
 use crate::voting::polls::{self, Poll};
-use crate::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, Right};
+use crate::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, Permission};
 
 /// How far the deliverer's clock may be ahead of the server's, in milliseconds.
 const MAX_CLOCK_SKEW_MS: Millis = 5 * 60_000;
@@ -148,7 +148,7 @@ pub(crate) fn retract(
     let caller_id = &access.caller().account;
     if *caller_id != row.handed_by
         && *caller_id != row.recorded_by
-        && !access.has_right(Right::Conduct)
+        && !access.has_permission(Permission::Conduct)
     {
         return Err(Refusal::Forbidden.into());
     }
@@ -187,7 +187,7 @@ pub(crate) fn check_delivery_phase(poll: &Poll) -> Result<()> {
 /// Checks that an account belongs to staff of this community with a role that delivers slips.
 fn check_may_deliver(ctx: &mut Context<'_>, access: &CommunityAccess, account: &AccountId) -> Result<()> {
     let memberships = membership::list_in_community(ctx.conn, access.community(), account)?;
-    let is_allowed = memberships.iter().any(|row| roles::has_right(row.role, Right::DeliverSlips));
+    let is_allowed = memberships.iter().any(|row| roles::has_permission(row.role, Permission::DeliverSlips));
     if is_allowed {
         Ok(())
     } else {

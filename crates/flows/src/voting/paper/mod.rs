@@ -60,7 +60,7 @@ use crate::accounts::roles::Role;
 use crate::accounts::two_people::Person;
 use crate::voting::polls::{Poll, check_no_conflict};
 use crate::{
-    CommunityAccess, Context, Error, Fault, Refusal, Result, ResultExt as _, Right, StorageLocation,
+    CommunityAccess, Context, Error, Fault, Refusal, Result, ResultExt as _, Permission, StorageLocation,
 };
 
 const SERIAL_COLUMN: &str = "papers.serial";
@@ -86,7 +86,7 @@ pub(crate) fn check_teller_or_chair(
     access: &CommunityAccess,
     poll: &Poll,
 ) -> Result<Person> {
-    if access.has_right(Right::Conduct) {
+    if access.has_permission(Permission::Conduct) {
         identify_caller(ctx, access, poll)
     } else {
         check_teller(ctx, access, poll)

@@ -17,7 +17,7 @@ use crate::voting::paper::count::{new_paper_count, parse_totals};
 use crate::voting::paper::{check_teller, drafts, wrong_phase_error};
 use crate::voting::polls::Poll;
 use crate::voting::{rulings, secrecy};
-use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result, Right};
+use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result, Permission};
 
 /// Authorizes a request to count paper ballots. A recount is not limited to tellers.
 pub fn authorize_counting(
@@ -30,8 +30,8 @@ pub fn authorize_counting(
         Some(row) => rulings::find_count_under_review(ctx, &Poll::from_row(row)?)?.is_some(),
         None => false,
     };
-    let right = if is_recount { Right::Rule } else { Right::HandlePapers };
-    access::authorize_poll(ctx, caller, community, poll, right)
+    let permission = if is_recount { Permission::Rule } else { Permission::HandlePapers };
+    access::authorize_poll(ctx, caller, community, poll, permission)
 }
 
 /// Checks that paper ballots are being counted or recounted, and that the caller may count them.

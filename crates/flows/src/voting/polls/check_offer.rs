@@ -11,7 +11,7 @@ use yepiao_store::owners::identity_check;
 use yepiao_store::voting::{poll_staff, slip};
 
 use crate::accounts::offices;
-use crate::accounts::roles::{self, Right, Role};
+use crate::accounts::roles::{self, Permission, Role};
 use crate::owners::identity_checks::VALID_FOR_MS;
 use crate::owners::rolls;
 use crate::voting::polls::{self, Contact, Poll, contact};
@@ -104,7 +104,7 @@ pub fn find(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<Che
 
 fn find_between_polls(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<CheckOffer>> {
     let mut staff = membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)?;
-    staff.retain(|row| roles::has_right(row.membership.role, Right::CheckOwners));
+    staff.retain(|row| roles::has_permission(row.membership.role, Permission::CheckOwners));
     let has_witness = !staff.is_empty() || offices::has_supervising_staff(ctx, community)?;
     if !has_witness || rolls::latest(ctx, community)?.is_none() {
         return Ok(None);

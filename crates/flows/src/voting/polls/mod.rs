@@ -365,7 +365,7 @@ impl Poll {
 pub fn load(ctx: &mut Context<'_>, access: &CommunityAccess, id: &PollId) -> Result<Poll> {
     let row = poll::by_id(ctx.conn, id)?.filter(|row| row.community_id == *access.community());
     let poll = Poll::read(ctx, row.ok_or(Error::NotFound)?)?;
-    if poll.has_ended() && !access.right().applies_after_erasure() {
+    if poll.has_ended() && !access.permission().applies_after_erasure() {
         expiry::check_not_erased(ctx, id)?;
     }
     term_guards::check_impartial(ctx, access, &poll)?;

@@ -13,7 +13,7 @@ use crate::accounts::committee::{
 use crate::base::fields;
 use crate::voting::nominations;
 use crate::voting::polls::Poll;
-use crate::{CommunityAccess, Context, Error, Refusal, Result, Right};
+use crate::{CommunityAccess, Context, Error, Refusal, Result, Permission};
 
 /// Maximum length of a public reason, in characters.
 const MAX_REASON_LEN: usize = 1_000;
@@ -100,12 +100,12 @@ pub(super) fn check_impartial(
     poll: &Poll,
 ) -> Result<()> {
     let account = &access.caller().account;
-    if access.right() != Right::See && !has_lapsed_for(ctx, poll, account)? {
+    if access.permission() != Permission::See && !has_lapsed_for(ctx, poll, account)? {
         check_not_recalled(ctx, poll, account)?;
     }
 
     let runs_poll =
-        matches!(access.right(), Right::Conduct | Right::Prepare | Right::AnswerObjections);
+        matches!(access.permission(), Permission::Conduct | Permission::Prepare | Permission::AnswerObjections);
     if runs_poll && poll.election().is_some() && !poll.has_ended() {
         if nominations::is_nominee(ctx, poll, account)? {
             return Err(Refusal::Stands(Conflict::CandidateInGroup).into());

@@ -20,7 +20,7 @@ use yepiao_flows::accounts::access::{self, CommunityAccess};
 use yepiao_flows::accounts::audit::{self, Action};
 use yepiao_flows::accounts::communities;
 use yepiao_flows::voting::polls::{self, Poll};
-use yepiao_flows::{Context, Error, Right};
+use yepiao_flows::{Context, Error, Permission};
 use yepiao_store::Millis;
 
 pub(super) fn routes(router: &mut Router) {
@@ -165,44 +165,44 @@ struct SheetPath {
     responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
 )]
 async fn print_sheet(call: Call, path: PathParams<SheetPath>) -> Answer {
-    let (right, build): (Right, SheetBuilder) = match path.sheet {
+    let (permission, build): (Permission, SheetBuilder) = match path.sheet {
         SheetName::Poster => return serve_poster(call, path).await,
         SheetName::NominationForm => {
-            (Right::SeeMandates, |_, _| Ok(forms::build_nomination_form()))
+            (Permission::SeeMandates, |_, _| Ok(forms::build_nomination_form()))
         }
         SheetName::ObjectionForm => {
-            (Right::SeeMandates, |_, source| Ok(forms::build_objection_form(source)))
+            (Permission::SeeMandates, |_, source| Ok(forms::build_objection_form(source)))
         }
         SheetName::ProxyForm => {
-            (Right::SeeMandates, |_, source| Ok(forms::build_proxy_form(source)))
+            (Permission::SeeMandates, |_, source| Ok(forms::build_proxy_form(source)))
         }
-        SheetName::HelpForm => (Right::SeeMandates, |_, _| Ok(forms::build_help_form())),
+        SheetName::HelpForm => (Permission::SeeMandates, |_, _| Ok(forms::build_help_form())),
         SheetName::OfflineForm => {
-            (Right::SeeMandates, |_, source| Ok(forms::build_offline_form(source)))
+            (Permission::SeeMandates, |_, source| Ok(forms::build_offline_form(source)))
         }
-        SheetName::Boxes => (Right::SeePapers, proceedings::build_boxes_report),
-        SheetName::Summary => (Right::SeePapers, result::build_summary_report),
-        SheetName::Details => (Right::SeeFiling, result::build_participants_report),
-        SheetName::Members => (Right::SeeFiling, result::build_members_report),
-        SheetName::Minutes => (Right::SeeFiling, proceedings::build_minutes_report),
-        SheetName::Whereabouts => (Right::SeeFiling, cover::build_ballot_location_sheet),
-        SheetName::Procedure => (Right::SeeFiling, |ctx, source| {
+        SheetName::Boxes => (Permission::SeePapers, proceedings::build_boxes_report),
+        SheetName::Summary => (Permission::SeePapers, result::build_summary_report),
+        SheetName::Details => (Permission::SeeFiling, result::build_participants_report),
+        SheetName::Members => (Permission::SeeFiling, result::build_members_report),
+        SheetName::Minutes => (Permission::SeeFiling, proceedings::build_minutes_report),
+        SheetName::Whereabouts => (Permission::SeeFiling, cover::build_ballot_location_sheet),
+        SheetName::Procedure => (Permission::SeeFiling, |ctx, source| {
             result::build_rules_report(ctx, source, Subject::RulesOfProcedure)
         }),
-        SheetName::Covenant => (Right::SeeFiling, |ctx, source| {
+        SheetName::Covenant => (Permission::SeeFiling, |ctx, source| {
             result::build_rules_report(ctx, source, Subject::ManagementRules)
         }),
         SheetName::PledgeForm => {
-            (Right::SeeMandates, |_, source| Ok(forms::build_pledge_form(source)))
+            (Permission::SeeMandates, |_, source| Ok(forms::build_pledge_form(source)))
         }
-        SheetName::Checklist => (Right::SeeFiling, cover::build_checklist),
+        SheetName::Checklist => (Permission::SeeFiling, cover::build_checklist),
     };
 
     let service = call.shared_service();
     let path_copy = path.clone();
     let pending = call.query_signed_in_value(move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path_copy.community, &path_copy.poll, right)?;
+            access::authorize_poll(ctx, caller, &path_copy.community, &path_copy.poll, permission)?;
         let poll = polls::load(ctx, &access, &path_copy.poll)?;
         let source = SheetContext::new(ctx, &service, &access, &poll)?;
         Ok((source.render(&build(ctx, &source)?).to_html(), access))
@@ -235,7 +235,7 @@ async fn serve_poster(call: Call, path: PathParams<SheetPath>) -> Answer {
     let service = call.shared_service();
     let page = call.query_signed_in_value(move |ctx, caller| {
         let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Right::SeePapers)?;
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeePapers)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         Ok(reply::page_with_photos(render_poster(ctx, &service, &poll)?.to_html()))
     });
