@@ -4,7 +4,7 @@
 use clap::{Arg, ArgMatches, Command};
 use yepiao_election::language::Language;
 
-use super::{Exit, Unusable};
+use super::{Exit, CommandError};
 
 /// The commands of the service.
 const NAMES: [&str; 16] = [
@@ -39,18 +39,18 @@ pub(super) fn commands(_: Language) -> [Command; 16] {
 }
 
 /// Rejects the command `name`. Returns `None` if it is not a service command.
-pub(super) fn run(name: &str, _: &ArgMatches, lang: Language) -> Option<Result<Exit, Unusable>> {
+pub(super) fn run(name: &str, _: &ArgMatches, lang: Language) -> Option<Result<Exit, CommandError>> {
     NAMES.contains(&name).then(|| Err(full_binary_required(&format!("yepiao {name}"), lang)))
 }
 
 /// The error for a feature that requires the full binary.
-pub(super) fn full_binary_required(what: &str, lang: Language) -> Unusable {
+pub(super) fn full_binary_required(what: &str, lang: Language) -> CommandError {
     let text = lang.pick(
         "本程序是单独的核验程序，没有这项功能；请用完整的 yepiao（编译：cargo build --release）",
         "not available in the standalone verifier; use the full yepiao (to build it: cargo build \
          --release)",
     );
-    Unusable(format!("{what}: {text}"))
+    CommandError(format!("{what}: {text}"))
 }
 
 #[cfg(all(test, feature = "service"))]
@@ -64,7 +64,7 @@ mod tests {
         for command in commands(Language::English) {
             let name = command.get_name().to_owned();
             let matches = command.try_get_matches_from([&name, "--port", "0", "file"]).unwrap();
-            let Some(Err(Unusable(message))) = run(&name, &matches, Language::English) else {
+            let Some(Err(CommandError(message))) = run(&name, &matches, Language::English) else {
                 panic!("{name} was not refused")
             };
             assert!(

@@ -8,7 +8,7 @@ use ureq::Agent;
 use ureq::http::{Request, Response};
 use yepiao_election::language::Language;
 
-use super::Unusable;
+use super::CommandError;
 use super::terminal::printable;
 
 /// The time limit for an ordinary request.
@@ -28,16 +28,16 @@ pub(super) struct Client {
 }
 
 /// A failed request.
-pub(super) struct Refused {
+pub(super) struct RequestError {
     /// The API's error code. Empty if there was no valid response.
     pub(super) code: String,
     /// The message to show to the user.
     pub(super) text: String,
 }
 
-impl From<Refused> for Unusable {
-    fn from(refused: Refused) -> Self {
-        Self(refused.text)
+impl From<RequestError> for CommandError {
+    fn from(error: RequestError) -> Self {
+        Self(error.text)
     }
 }
 
@@ -82,13 +82,13 @@ impl Client {
     }
 
     /// Fetches a resource as text.
-    pub(super) fn get(&self, path: &str) -> Result<String, Refused> {
+    pub(super) fn get(&self, path: &str) -> Result<String, RequestError> {
         let answer = self.request("GET", path, &[], None)?;
         String::from_utf8(answer.body).map_err(|_| self.transport_error("UTF-8"))
     }
 
     /// Downloads the base URL to `out`. Fails if the response exceeds `limit` bytes.
-    pub(super) fn download(&self, out: &mut impl Write, limit: u64) -> Result<(), Refused> {
+    pub(super) fn download(&self, out: &mut impl Write, limit: u64) -> Result<(), RequestError> {
         let request = self.agent.get(&self.base).header("Accept-Language", self.lang.tag());
         let config = request.config().timeout_global(Some(DOWNLOAD_TIMEOUT));
         let mut response = match config.timeout_connect(Some(TIMEOUT)).build().call() {
@@ -106,7 +106,7 @@ impl Client {
         path: &str,
         body: &Value,
         token: Option<&str>,
-    ) -> Result<Value, Refused> {
+    ) -> Result<Value, RequestError> {
         let bearer = token.map(|token| format!("Bearer {token}"));
         let headers: Vec<(&str, &str)> =
             bearer.iter().map(|bearer| ("Authorization", bearer.as_str())).collect();
@@ -125,7 +125,7 @@ impl Client {
         path: &str,
         headers: &[(&str, &str)],
         body: Option<(&str, &[u8])>,
-    ) -> Result<Answer, Refused> {
+    ) -> Result<Answer, RequestError> {
         let request = Request::builder().method(method).uri(format!("{}/{path}", self.base));
         let request = request.header("Accept-Language", self.lang.tag());
         let request =
@@ -142,19 +142,19 @@ impl Client {
     }
 
     /// Parses a response as JSON. An empty body becomes null.
-    pub(super) fn json(&self, answer: &Answer) -> Result<Value, Refused> {
+    pub(super) fn json(&self, answer: &Answer) -> Result<Value, RequestError> {
         if answer.body.is_empty() {
             return Ok(Value::Null);
         }
         serde_json::from_slice(&answer.body).map_err(|_| self.transport_error("JSON"))
     }
 
-    fn transport_error(&self, why: &str) -> Refused {
+    fn transport_error(&self, why: &str) -> RequestError {
         let what = self.lang.pick("服务没有正常回答", "the service did not respond correctly");
-        Refused { code: String::new(), text: format!("{what}: {}", printable(why, 200)) }
+        RequestError { code: String::new(), text: format!("{what}: {}", printable(why, 200)) }
     }
 
-    fn answer(&self, answer: Result<Response<ureq::Body>, ureq::Error>) -> Result<Answer, Refused> {
+    fn answer(&self, answer: Result<Response<ureq::Body>, ureq::Error>) -> Result<Answer, RequestError> {
         let mut answer = answer.map_err(|error| self.transport_error(&error.to_string()))?;
         let status = answer.status();
         let etag = answer
@@ -174,7 +174,7 @@ impl Client {
         if field("code").is_empty() {
             return Err(self.transport_error(status.as_str()));
         }
-        Err(Refused { code: field("code").to_owned(), text: describe_problem(&problem, self.lang) })
+        Err(RequestError { code: field("code").to_owned(), text: describe_problem(&problem, self.lang) })
     }
 }
 

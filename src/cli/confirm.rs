@@ -9,7 +9,7 @@ use std::io::{self, BufRead as _, IsTerminal as _, Write as _};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::language::Language;
 
-use super::Unusable;
+use super::CommandError;
 use super::terminal::printable;
 
 /// The maximum length of an input line.
@@ -19,7 +19,7 @@ const MAX_LINE_BYTES: u64 = 4096;
 const ATTEMPTS: usize = 3;
 
 /// Prompts on the terminal. Returns `None` if there is no terminal or the input has ended.
-fn ask(prompt: &str, lang: Language) -> Result<Option<String>, Unusable> {
+fn ask(prompt: &str, lang: Language) -> Result<Option<String>, CommandError> {
     let input = io::stdin();
     let mut out = io::stderr();
     if !input.is_terminal() {
@@ -33,7 +33,7 @@ fn ask(prompt: &str, lang: Language) -> Result<Option<String>, Unusable> {
         Ok(_) => Ok(Some(line.trim().to_owned())),
         Err(error) => {
             let text = lang.pick("不能输入", "cannot prompt for input here");
-            Err(Unusable(format!("{text}: {}", printable(&error.to_string(), 200))))
+            Err(CommandError(format!("{text}: {}", printable(&error.to_string(), 200))))
         }
     }
 }
@@ -54,7 +54,7 @@ pub(super) fn confirm_value(
     prompt: &str,
     describe_mismatch: impl Fn(&str) -> Option<String>,
     lang: Language,
-) -> Result<Confirmation, Unusable> {
+) -> Result<Confirmation, CommandError> {
     if let Some(given) = given {
         let fault = describe_mismatch(given);
         return Ok(fault.map_or(Confirmation::Right, |fault| {

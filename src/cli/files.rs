@@ -10,11 +10,11 @@ pub(super) use yepiao_platform::files::folder_of;
 use yepiao_platform::files::shared_temp_file_in;
 use yepiao_platform::{private, shell};
 
-use super::Unusable;
+use super::CommandError;
 use super::terminal::{printable, shown};
 
 /// Reads a whole file, or standard input if the path is `-`.
-pub(super) fn read(path: &Path, lang: Language) -> Result<Vec<u8>, Unusable> {
+pub(super) fn read(path: &Path, lang: Language) -> Result<Vec<u8>, CommandError> {
     let bytes = if path.as_os_str() == "-" {
         // Preallocate, so that growing the buffer does not leave copies of a secret in memory.
         let mut bytes = Vec::with_capacity(1 << 16);
@@ -47,16 +47,16 @@ pub(super) fn as_utf8(bytes: Vec<u8>) -> zeroize::Zeroizing<Vec<u8>> {
 pub(super) fn read_text(
     path: &Path,
     lang: Language,
-) -> Result<zeroize::Zeroizing<String>, Unusable> {
+) -> Result<zeroize::Zeroizing<String>, CommandError> {
     let bytes = as_utf8(read(path, lang)?);
     let text = std::str::from_utf8(&bytes).map_err(|_| {
-        Unusable(format!("{}: {}", shown(path), lang.pick("不是 UTF-8 文本", "is not UTF-8 text")))
+        CommandError(format!("{}: {}", shown(path), lang.pick("不是 UTF-8 文本", "is not UTF-8 text")))
     })?;
     Ok(zeroize::Zeroizing::new(text.trim_end_matches(['\n', '\r']).to_owned()))
 }
 
 /// Fails with advice if other users of the machine can read or change a file.
-pub(super) fn check_private(path: &Path, lang: Language) -> Result<(), Unusable> {
+pub(super) fn check_private(path: &Path, lang: Language) -> Result<(), CommandError> {
     let is_shared = private::others_have_access(path)
         .map_err(|error| fault(path, lang.pick("不能读取", "cannot be read"), &error, lang))?;
     if !is_shared {
@@ -68,7 +68,7 @@ pub(super) fn check_private(path: &Path, lang: Language) -> Result<(), Unusable>
         "others can read it. If it is on a USB stick, copy it to your own folder. Otherwise, run ",
     );
     let command = printable(&private::restrict_command(path), 4096);
-    Err(Unusable(format!("{}: {advice}{command}", shown(path))))
+    Err(CommandError(format!("{}: {advice}{command}", shown(path))))
 }
 
 /// A path as an argument of a command that the user can paste into their shell.
@@ -77,7 +77,7 @@ pub(super) fn as_argument(path: &Path) -> String {
 }
 
 /// Creates a folder for a command's output, unless it exists.
-pub(super) fn create_folder(folder: &Path, lang: Language) -> Result<(), Unusable> {
+pub(super) fn create_folder(folder: &Path, lang: Language) -> Result<(), CommandError> {
     std::fs::create_dir_all(folder)
         .map_err(|error| fault(folder, lang.pick("不能建立", "cannot be created"), &error, lang))
 }
@@ -91,13 +91,13 @@ pub(super) struct NewFile<'p> {
 
 impl<'p> NewFile<'p> {
     /// Fails if the file already exists.
-    pub(super) fn create(path: &'p Path, lang: Language) -> Result<Self, Unusable> {
+    pub(super) fn create(path: &'p Path, lang: Language) -> Result<Self, CommandError> {
         if path.try_exists().unwrap_or(false) {
             let what = lang.pick(
                 "已经存在；请换一个名字或文件夹",
                 "is already there; choose another name or folder",
             );
-            return Err(Unusable(format!("{}: {what}", shown(path))));
+            return Err(CommandError(format!("{}: {what}", shown(path))));
         }
 
         let file = shared_temp_file_in(folder_of(path)).map_err(|error| {
@@ -111,7 +111,7 @@ impl<'p> NewFile<'p> {
         path: &'p Path,
         bytes: &[u8],
         lang: Language,
-    ) -> Result<Self, Unusable> {
+    ) -> Result<Self, CommandError> {
         let mut file = Self::create(path, lang)?;
         let written = file.writer().write_all(bytes);
         written.map_err(|error| {
@@ -131,7 +131,7 @@ impl<'p> NewFile<'p> {
     }
 
     /// Syncs the file to disk and moves it to its final path.
-    pub(super) fn finish(self) -> Result<(), Unusable> {
+    pub(super) fn finish(self) -> Result<(), CommandError> {
         let Self { path, file, lang } = self;
         let done = file
             .as_file()
@@ -143,7 +143,7 @@ impl<'p> NewFile<'p> {
 }
 
 /// Formats an I/O error with the path, the failed operation and the cause.
-pub(super) fn fault(path: &Path, what: &str, error: &io::Error, lang: Language) -> Unusable {
+pub(super) fn fault(path: &Path, what: &str, error: &io::Error, lang: Language) -> CommandError {
     let reason = match error.kind() {
         io::ErrorKind::NotFound => lang.pick("没有这个文件", "no such file").to_owned(),
         io::ErrorKind::PermissionDenied => lang.pick("没有权限", "permission denied").to_owned(),
@@ -151,7 +151,7 @@ pub(super) fn fault(path: &Path, what: &str, error: &io::Error, lang: Language) 
         io::ErrorKind::StorageFull => lang.pick("磁盘已满", "the disk is full").to_owned(),
         _ => printable(&error.to_string(), 200),
     };
-    Unusable(format!("{}: {what}: {reason}", shown(path)))
+    CommandError(format!("{}: {what}: {reason}", shown(path)))
 }
 
 /// Returns the argument as text if it is a link, such as the one in a receipt's QR code.

@@ -62,7 +62,7 @@ pub(crate) enum Exit {
 
 /// The reason why a command could not run. It is one line in the user's language, without a
 /// trailing newline.
-pub(crate) struct Unusable(pub(crate) String);
+pub(crate) struct CommandError(pub(crate) String);
 
 /// Runs the program with its arguments, the first of which is its name.
 pub fn main(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
@@ -82,7 +82,7 @@ pub fn main(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
         Ok(Exit::Good) => ExitCode::SUCCESS,
         Ok(Exit::Invalid) => ExitCode::from(1),
         Ok(Exit::Incomplete) => ExitCode::from(3),
-        Err(Unusable(message)) => {
+        Err(CommandError(message)) => {
             terminal::print_error(&message);
             ExitCode::from(2)
         }
@@ -114,7 +114,7 @@ fn explain(error: &clap::Error, arguments: &[OsString], lang: Language) -> ExitC
     }
     match terminal::print(&text, lang) {
         Ok(()) => ExitCode::SUCCESS,
-        Err(Unusable(message)) => {
+        Err(CommandError(message)) => {
             terminal::print_error(&message);
             ExitCode::from(2)
         }
@@ -135,7 +135,7 @@ fn command_line(arguments: &[OsString], lang: Language) -> String {
     line
 }
 
-fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     match matches.subcommand() {
         Some(("verify", matches)) => verify::run(matches, lang),
         Some(("ballot", matches)) => ballot::run(matches, lang),
@@ -212,15 +212,15 @@ fn language(arguments: &[OsString]) -> Language {
 }
 
 /// Creates a random number generator seeded by the operating system.
-fn random(lang: Language) -> Result<ChaCha20Rng, Unusable> {
+fn random(lang: Language) -> Result<ChaCha20Rng, CommandError> {
     let mut seed = zeroize::Zeroizing::new([0; 32]);
     let text = lang.pick("系统没有给出随机数", "the system gives no random numbers");
-    getrandom::fill(seed.as_mut_slice()).map_err(|error| Unusable(format!("{text}（{error}）")))?;
+    getrandom::fill(seed.as_mut_slice()).map_err(|error| CommandError(format!("{text}（{error}）")))?;
     Ok(ChaCha20Rng::from_seed(*seed))
 }
 
 /// Returns the current Unix time in seconds.
-fn unix_seconds(lang: Language) -> Result<u64, Unusable> {
+fn unix_seconds(lang: Language) -> Result<u64, CommandError> {
     let now = SystemTime::now().duration_since(UNIX_EPOCH).map(|time| time.as_secs());
-    now.map_err(|_| Unusable(lang.pick("系统时间不对", "the system's clock is wrong").into()))
+    now.map_err(|_| CommandError(lang.pick("系统时间不对", "the system's clock is wrong").into()))
 }

@@ -8,7 +8,7 @@ use yepiao_election::language::Language;
 use zeroize::Zeroizing;
 
 use super::terminal::{printable, shown};
-use super::{Unusable, files, vault};
+use super::{CommandError, files, vault};
 
 /// The minimum length of a new passphrase, since scrypt only slows guessing down.
 const MIN_CHARS: usize = 8;
@@ -52,7 +52,7 @@ pub(super) fn ask(
     matches: &ArgMatches,
     protected_file: &Path,
     lang: Language,
-) -> Result<Zeroizing<String>, Unusable> {
+) -> Result<Zeroizing<String>, CommandError> {
     match file(matches) {
         Some(path) => read(path, lang),
         None => prompt_hidden(
@@ -67,7 +67,7 @@ pub(super) fn choose(
     matches: &ArgMatches,
     protected_file: &Path,
     lang: Language,
-) -> Result<Zeroizing<String>, Unusable> {
+) -> Result<Zeroizing<String>, CommandError> {
     let passphrase = match file(matches) {
         Some(path) => read(path, lang)?,
         None => {
@@ -82,7 +82,7 @@ pub(super) fn choose(
             let second =
                 prompt_hidden(lang.pick("请再输入一遍: ", "Repeat the passphrase: "), lang)?;
             if *first != *second {
-                return Err(Unusable(
+                return Err(CommandError(
                     lang.pick(
                         "两次输入的口令不一样；请重来",
                         "the passphrases do not match; try again",
@@ -100,7 +100,7 @@ pub(super) fn choose(
             "the passphrase is too short: use at least 8 characters, ideally four or five \
              unrelated words",
         );
-        return Err(Unusable(text.into()));
+        return Err(CommandError(text.into()));
     }
     if is_trivial(&passphrase) {
         let text = lang.pick(
@@ -108,7 +108,7 @@ pub(super) fn choose(
             "the passphrase is too easy to guess: avoid birthdays, phone numbers and keyboard \
              patterns. Try four or five unrelated words",
         );
-        return Err(Unusable(text.into()));
+        return Err(CommandError(text.into()));
     }
     Ok(passphrase)
 }
@@ -131,18 +131,18 @@ fn is_trivial(passphrase: &str) -> bool {
     distinct_chars < 5 || is_common(&folded) || (folded.chars().count() < 20 && is_common(&letters))
 }
 
-fn prompt_hidden(prompt: &str, lang: Language) -> Result<Zeroizing<String>, Unusable> {
+fn prompt_hidden(prompt: &str, lang: Language) -> Result<Zeroizing<String>, CommandError> {
     rpassword::prompt_password(prompt).map(Zeroizing::new).map_err(|error| {
         let text = lang.pick(
             "这里不能输入口令；请在终端运行，或用 --passphrase-file",
             "cannot prompt for a passphrase; run this in a terminal, or use --passphrase-file",
         );
-        Unusable(format!("{text}: {}", printable(&error.to_string(), 200)))
+        CommandError(format!("{text}: {}", printable(&error.to_string(), 200)))
     })
 }
 
 /// Reads the first line of a file, which must be readable only by its owner.
-fn read(path: &Path, lang: Language) -> Result<Zeroizing<String>, Unusable> {
+fn read(path: &Path, lang: Language) -> Result<Zeroizing<String>, CommandError> {
     let bytes = files::as_utf8(vault::read_small(path, MAX_FILE_BYTES, lang)?);
     files::check_private(path, lang)?;
 
@@ -150,7 +150,7 @@ fn read(path: &Path, lang: Language) -> Result<Zeroizing<String>, Unusable> {
     let line = std::str::from_utf8(line).map(|line| line.trim_end_matches('\r'));
     line.map(|line| Zeroizing::new(line.to_owned())).map_err(|_| {
         let text = lang.pick("口令文件不是 UTF-8 文本", "the passphrase file is not UTF-8 text");
-        Unusable(format!("{}: {text}", shown(path)))
+        CommandError(format!("{}: {text}", shown(path)))
     })
 }
 

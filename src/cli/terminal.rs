@@ -11,7 +11,7 @@ use anstream::{AutoStream, ColorChoice};
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 use yepiao_election::language::Language;
 
-use super::Unusable;
+use super::CommandError;
 
 /// The width of a report. It is under 80 columns so that it still fits when pasted into a document
 /// or message.
@@ -24,13 +24,13 @@ const ORPHAN: usize = 4;
 /// `NO_COLOR` or `TERM=dumb`.
 ///
 /// A closed pipe (`| head -1`) is ignored. Other errors, such as a full disk, are reported.
-pub(crate) fn print(text: &str, lang: Language) -> Result<(), Unusable> {
+pub(crate) fn print(text: &str, lang: Language) -> Result<(), CommandError> {
     let stdout = io::stdout();
     let choice =
         if stdout.is_terminal() { AutoStream::choice(&stdout) } else { ColorChoice::Never };
     let mut stream = AutoStream::new(stdout.lock(), choice);
     match stream.write_all(text.as_bytes()).and_then(|()| stream.flush()) {
-        Err(error) if error.kind() != io::ErrorKind::BrokenPipe => Err(Unusable(format!(
+        Err(error) if error.kind() != io::ErrorKind::BrokenPipe => Err(CommandError(format!(
             "{}{error}",
             lang.pick("无法输出结果：", "the report cannot be written: ")
         ))),

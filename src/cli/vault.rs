@@ -18,7 +18,7 @@ use zeroize::Zeroizing;
 use super::files::{fault, folder_of};
 use super::terminal::{print_error, shown};
 use super::text::Chinese as _;
-use super::{Unusable, random};
+use super::{CommandError, random};
 
 /// The size limit for a private file, enough for the credentials of 200,000 voters.
 pub(super) const MAX_VAULT_BYTES: u64 = 64 << 20;
@@ -64,13 +64,13 @@ impl<'p> NewVault<'p> {
         passphrase: &str,
         work: Work,
         lang: Language,
-    ) -> Result<Self, Unusable> {
+    ) -> Result<Self, CommandError> {
         ensure_absent(path, lang)?;
         Ok(Self { path, file: write_encrypted(path, plaintext, passphrase, work, lang)?, lang })
     }
 
     /// Moves the file to its final path.
-    pub(super) fn finish(self) -> Result<(), Unusable> {
+    pub(super) fn finish(self) -> Result<(), CommandError> {
         let Self { path, file, lang } = self;
         let done = file
             .persist_noclobber(path)
@@ -81,7 +81,7 @@ impl<'p> NewVault<'p> {
 }
 
 /// Writes an unencrypted file that only its owner can read. Fails if it already exists.
-pub(super) fn write_private(path: &Path, bytes: &[u8], lang: Language) -> Result<(), Unusable> {
+pub(super) fn write_private(path: &Path, bytes: &[u8], lang: Language) -> Result<(), CommandError> {
     ensure_absent(path, lang)?;
     let to_error = |error: io::Error| cannot_write(path, &error, lang);
     let mut file = private::temp_file_in(folder_of(path)).map_err(to_error)?;
@@ -107,8 +107,8 @@ impl<'p> Vault<'p> {
         path: &'p Path,
         passphrase: Zeroizing<String>,
         lang: Language,
-    ) -> Result<(Self, Zeroizing<Vec<u8>>), Unusable> {
-        let unusable = |text: &str| Unusable(format!("{}: {text}", shown(path)));
+    ) -> Result<(Self, Zeroizing<Vec<u8>>), CommandError> {
+        let unusable = |text: &str| CommandError(format!("{}: {text}", shown(path)));
 
         // Replacing a linked file would leave the old content under the other name, and that copy
         // of the key would not be locked to a statement.
@@ -163,7 +163,7 @@ impl<'p> Vault<'p> {
     }
 
     /// Replaces the file's content with `plaintext` and syncs it to disk.
-    pub(super) fn replace(&mut self, plaintext: &[u8]) -> Result<(), Unusable> {
+    pub(super) fn replace(&mut self, plaintext: &[u8]) -> Result<(), CommandError> {
         let Self { path, lang, .. } = *self;
         let next = write_encrypted(path, plaintext, &self.passphrase, self.work, lang)?;
         self.lock.replace(next).map_err(|error| cannot_write(path, &error, lang))
@@ -177,10 +177,10 @@ fn write_encrypted(
     passphrase: &str,
     work: Work,
     lang: Language,
-) -> Result<NamedTempFile, Unusable> {
+) -> Result<NamedTempFile, CommandError> {
     let encrypted = age::encrypt(plaintext, passphrase, work, &mut random(lang)?);
     let encrypted =
-        encrypted.ok_or_else(|| Unusable(lang.pick("不能加密", "cannot encrypt").into()))?;
+        encrypted.ok_or_else(|| CommandError(lang.pick("不能加密", "cannot encrypt").into()))?;
 
     let to_error = |error: io::Error| cannot_write(path, &error, lang);
     let mut file = private::temp_file_in(folder_of(path)).map_err(to_error)?;
@@ -196,31 +196,31 @@ fn write_encrypted(
             "the file could not be read back after writing; check the disk, or try another \
              location",
         );
-        Err(Unusable(format!("{}: {text}", shown(path))))
+        Err(CommandError(format!("{}: {text}", shown(path))))
     }
 }
 
 /// Fails if the path already exists.
-pub(super) fn ensure_absent(path: &Path, lang: Language) -> Result<(), Unusable> {
+pub(super) fn ensure_absent(path: &Path, lang: Language) -> Result<(), CommandError> {
     if fs::symlink_metadata(path).is_ok() {
         let what = lang.pick(
             "已经存在；请换一个名字或文件夹",
             "is already there; choose another name or folder",
         );
-        return Err(Unusable(format!("{}: {what}", shown(path))));
+        return Err(CommandError(format!("{}: {what}", shown(path))));
     }
     Ok(())
 }
 
 /// Reads a regular file of at most `max_bytes` bytes.
-pub(super) fn read_small(path: &Path, max_bytes: u64, lang: Language) -> Result<Vec<u8>, Unusable> {
+pub(super) fn read_small(path: &Path, max_bytes: u64, lang: Language) -> Result<Vec<u8>, CommandError> {
     let to_error =
         |error: &io::Error| fault(path, lang.pick("不能读取", "cannot be read"), error, lang);
     // Check the file type first, because opening a pipe would block.
     let found = fs::metadata(path).map_err(|error| to_error(&error))?;
     if !found.is_file() {
         let text = lang.pick("不是普通文件", "is not a regular file");
-        return Err(Unusable(format!("{}: {text}", shown(path))));
+        return Err(CommandError(format!("{}: {text}", shown(path))));
     }
 
     let mut bytes =
@@ -230,12 +230,12 @@ pub(super) fn read_small(path: &Path, max_bytes: u64, lang: Language) -> Result<
     read.map_err(|error| to_error(&error))?;
     if u64::try_from(bytes.len()).unwrap_or(u64::MAX) > max_bytes {
         let text = lang.pick("文件太大", "is too large");
-        return Err(Unusable(format!("{}: {text}", shown(path))));
+        return Err(CommandError(format!("{}: {text}", shown(path))));
     }
     Ok(bytes)
 }
 
-fn cannot_write(path: &Path, error: &io::Error, lang: Language) -> Unusable {
+fn cannot_write(path: &Path, error: &io::Error, lang: Language) -> CommandError {
     fault(path, lang.pick("不能写入", "cannot be written"), error, lang)
 }
 
@@ -251,7 +251,7 @@ mod tests {
 
     fn open<'p>(path: &'p Path, passphrase: &str) -> Result<(Vault<'p>, Vec<u8>), String> {
         let opened = Vault::open(path, Zeroizing::new(passphrase.into()), LANG);
-        opened.map(|(vault, plaintext)| (vault, plaintext.to_vec())).map_err(|Unusable(text)| text)
+        opened.map(|(vault, plaintext)| (vault, plaintext.to_vec())).map_err(|CommandError(text)| text)
     }
 
     #[test]

@@ -28,7 +28,7 @@ pub use background::backups::BackupFolder;
 pub use background::backups::room::describe_space_shortage;
 pub(crate) use outside::gateway::SmsFinding;
 pub use outside::gateway::{
-    AlertWebhook, Provider, ProviderSettings, Sms, SmsFault, SmsLevel, SmsSender, SmsTemplates,
+    AlertWebhook, Provider, ProviderSettings, Sms, SmsError, SmsLevel, SmsSender, SmsTemplates,
     StampAuthority, Way,
 };
 pub use outside::identity::check_identity;
@@ -46,7 +46,7 @@ pub use state::tour::{Job, JobFailure, SpareSlip, Tour};
 // Imports that most handlers need.
 pub use crate::http::body::Body;
 pub use crate::http::call::{Answer, Call, NO_BODY, PendingAnswer};
-pub use crate::http::failure::Failure;
+pub use crate::http::handler_error::HandlerError;
 pub use crate::http::page::{
     Page, PageQuery, PathParams, QueryParams, SearchQuery, parse_cursor_key,
 };
@@ -56,4 +56,4 @@ pub use crate::http::router::Router;
 pub use crate::state::clock::{describe_time, to_rfc3339};
 
 /// The result of a step of a handler.
-pub type Result<T, E = Failure> = std::result::Result<T, E>;
+pub type Result<T, E = HandlerError> = std::result::Result<T, E>;

@@ -162,7 +162,7 @@ impl fmt::Display for Balance {
 
 /// Why accounts cannot be posted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum AccountsFault {
+pub enum AccountsError {
     TooLarge,
     /// The other three figures give this closing balance.
     Closing(i64),
@@ -182,36 +182,36 @@ impl Accounts {
         period: Window,
         posted: &[(Window, Self)],
         today: Date,
-    ) -> Result<(), AccountsFault> {
+    ) -> Result<(), AccountsError> {
         if [self.opening.unsigned_abs(), self.income, self.spent, self.closing.unsigned_abs()]
             .iter()
             .any(|figure| *figure > MAX_FIGURE)
         {
-            return Err(AccountsFault::TooLarge);
+            return Err(AccountsError::TooLarge);
         }
 
         if period.until > today {
-            return Err(AccountsFault::NotOver);
+            return Err(AccountsError::NotOver);
         }
         if let Some((other, _)) = posted
             .iter()
             .find(|(other, _)| other.from <= period.until && period.from <= other.until)
         {
-            return Err(AccountsFault::Overlap(*other));
+            return Err(AccountsError::Overlap(*other));
         }
 
         if let Some((before, accounts)) = find_previous(posted, period) {
             if before.until.tomorrow().ok() != Some(period.from) {
-                return Err(AccountsFault::Gap(before.until));
+                return Err(AccountsError::Gap(before.until));
             }
             if accounts.closing != self.opening {
-                return Err(AccountsFault::Opening(accounts.closing));
+                return Err(AccountsError::Opening(accounts.closing));
             }
         }
 
         let closing =
             self.opening.saturating_add_unsigned(self.income).saturating_sub_unsigned(self.spent);
-        if closing == self.closing { Ok(()) } else { Err(AccountsFault::Closing(closing)) }
+        if closing == self.closing { Ok(()) } else { Err(AccountsError::Closing(closing)) }
     }
 }
 
@@ -224,7 +224,7 @@ fn find_previous(posted: &[(Window, Accounts)], period: Window) -> Option<(Windo
         .max_by_key(|(other, _)| other.until)
 }
 
-impl AccountsFault {
+impl AccountsError {
     /// The JSON pointer of the field to change.
     pub const fn pointer(self) -> &'static str {
         match self {
@@ -372,16 +372,16 @@ mod tests {
         assert_eq!(check(FIRST), Ok(()));
         assert_eq!(
             check(Accounts { closing: 1_620_001, ..FIRST }),
-            Err(AccountsFault::Closing(1_620_000))
+            Err(AccountsError::Closing(1_620_000))
         );
         assert_eq!(check(Accounts { spent: 2_050_000, closing: 0, ..FIRST }), Ok(()));
         assert_eq!(
             check(Accounts { spent: 2_050_001, closing: 0, ..FIRST }),
-            Err(AccountsFault::Closing(-1))
+            Err(AccountsError::Closing(-1))
         );
         assert_eq!(check(Accounts { spent: 2_050_001, closing: -1, ..FIRST }), Ok(()));
-        assert_eq!(check(Accounts { income: u64::MAX, ..FIRST }), Err(AccountsFault::TooLarge));
-        assert_eq!(FIRST.check(SPRING, &[], date(2027, 3, 30)), Err(AccountsFault::NotOver));
+        assert_eq!(check(Accounts { income: u64::MAX, ..FIRST }), Err(AccountsError::TooLarge));
+        assert_eq!(FIRST.check(SPRING, &[], date(2027, 3, 30)), Err(AccountsError::NotOver));
     }
 
     #[test]
@@ -391,8 +391,8 @@ mod tests {
             accounts.check(Window { from, ..SUMMER }, &[(SPRING, FIRST)], SUMMER.until)
         };
         assert_eq!(check(next, SUMMER.from), Ok(()));
-        assert_eq!(check(FIRST, SUMMER.from), Err(AccountsFault::Opening(1_620_000)));
-        assert_eq!(check(next, SPRING.until), Err(AccountsFault::Overlap(SPRING)));
-        assert_eq!(check(next, date(2027, 4, 2)), Err(AccountsFault::Gap(SPRING.until)));
+        assert_eq!(check(FIRST, SUMMER.from), Err(AccountsError::Opening(1_620_000)));
+        assert_eq!(check(next, SPRING.until), Err(AccountsError::Overlap(SPRING)));
+        assert_eq!(check(next, date(2027, 4, 2)), Err(AccountsError::Gap(SPRING.until)));
     }
 }

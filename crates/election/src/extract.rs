@@ -37,7 +37,7 @@ pub struct Extract {
 
 /// Why a note is not an extract of a record.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum ExtractFault {
+pub enum ExtractError {
     #[error("not a proof of participation: expected six lines")]
     Form,
     #[error("belongs to another poll")]
@@ -55,10 +55,10 @@ impl Extract {
     }
 
     #[cfg(feature = "service")]
-    pub fn sign(&self, signer: &crate::log::note::NoteSigner) -> Result<Note, ExtractFault> {
+    pub fn sign(&self, signer: &crate::log::note::NoteSigner) -> Result<Note, ExtractError> {
         let Self { origin, certificate, voter, flats } = self;
         let flats = crate::jcs::to_jcs(flats).ok().and_then(|json| String::from_utf8(json).ok());
-        let flats = flats.ok_or(ExtractFault::Form)?;
+        let flats = flats.ok_or(ExtractError::Form)?;
 
         let mut note = Note::new(format!(
             "{FIRST_LINE}\n{origin}\n{certificate}\n{voter}\n{flats}\n{STATEMENT}\n"
@@ -73,17 +73,17 @@ impl Extract {
         note: &Note,
         opening: &Opening,
         certificate: Option<Digest>,
-    ) -> Result<Self, ExtractFault> {
-        let extract = Self::parse(note.text()).ok_or(ExtractFault::Form)?;
+    ) -> Result<Self, ExtractError> {
+        let extract = Self::parse(note.text()).ok_or(ExtractError::Form)?;
         let key = NoteKey::new(&opening.origin, KeyKind::Note, opening.keys.receipt).ok();
         note.verify_by(
-            &key.filter(|key| key.name() == extract.origin).ok_or(ExtractFault::OtherPoll)?,
+            &key.filter(|key| key.name() == extract.origin).ok_or(ExtractError::OtherPoll)?,
         )?;
 
         if certificate == Some(extract.certificate) {
             Ok(extract)
         } else {
-            Err(ExtractFault::OtherCertificate)
+            Err(ExtractError::OtherCertificate)
         }
     }
 

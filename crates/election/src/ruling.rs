@@ -88,7 +88,7 @@ pub struct Basis<'a> {
 
 /// Why a ruling is invalid.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum RulingFault {
+pub enum RulingError {
     #[error("expected 1 to {MAX_RULINGS} rulings")]
     Count,
     #[error("by: expected two or three different names")]
@@ -128,10 +128,10 @@ impl Correction {
         basis: &Basis<'_>,
         original: &Decision,
         rulings: &[Ruling],
-    ) -> Result<Self, RulingFault> {
-        let (last, earlier) = rulings.split_last().ok_or(RulingFault::Count)?;
+    ) -> Result<Self, RulingError> {
+        let (last, earlier) = rulings.split_last().ok_or(RulingError::Count)?;
         if rulings.len() > MAX_RULINGS {
-            return Err(RulingFault::Count);
+            return Err(RulingError::Count);
         }
         last.check(earlier, basis.agenda.items.len())?;
 
@@ -157,14 +157,14 @@ impl Correction {
 }
 
 impl Ruling {
-    fn check(&self, earlier: &[Self], item_count: usize) -> Result<(), RulingFault> {
+    fn check(&self, earlier: &[Self], item_count: usize) -> Result<(), RulingError> {
         let names: BTreeSet<&String> = self.by.iter().collect();
         if names.len() != self.by.len() || !(2..=3).contains(&names.len()) {
-            return Err(RulingFault::Names);
+            return Err(RulingError::Names);
         }
         self.by.iter().try_for_each(|name| check_name("by", name))?;
 
-        let to_fault = |fault| RulingFault::Text { field: "reason", fault };
+        let to_fault = |fault| RulingError::Text { field: "reason", fault };
         if self.reason.is_empty() {
             return Err(to_fault(TextFault::Empty));
         }
@@ -182,31 +182,31 @@ impl Ruling {
                 Some(remedy) if remedy.annuls().is_some() && !is_revoked(earlier, *ruling) => {
                     Ok(())
                 }
-                _ => Err(RulingFault::NothingToRevoke),
+                _ => Err(RulingError::NothingToRevoke),
             },
         }
     }
 }
 
-fn check_name(field: &'static str, name: &str) -> Result<(), RulingFault> {
-    check_line(name, MAX_NAME).map_err(|fault| RulingFault::Text { field, fault })
+fn check_name(field: &'static str, name: &str) -> Result<(), RulingError> {
+    check_line(name, MAX_NAME).map_err(|fault| RulingError::Text { field, fault })
 }
 
-fn check_items(items: &[usize], item_count: usize) -> Result<(), RulingFault> {
+fn check_items(items: &[usize], item_count: usize) -> Result<(), RulingError> {
     let is_valid = items.is_sorted_by(|one, next| one < next)
         && items.last().is_some_and(|last| *last < item_count);
-    if is_valid { Ok(()) } else { Err(RulingFault::Items) }
+    if is_valid { Ok(()) } else { Err(RulingError::Items) }
 }
 
 fn is_revoked(rulings: &[Ruling], position: usize) -> bool {
     rulings.iter().any(|later| later.remedy == Remedy::Revoke { ruling: position })
 }
 
-fn find_current_sheet(basis: &Basis<'_>, rulings: &[Ruling]) -> Result<Sheet, RulingFault> {
+fn find_current_sheet(basis: &Basis<'_>, rulings: &[Ruling]) -> Result<Sheet, RulingError> {
     for ruling in rulings.iter().rev() {
         if let Remedy::Recount { sheet } = &ruling.remedy {
             return Sheet::open(sheet.as_bytes(), &basis.opening.keys.paper)
-                .map_err(RulingFault::Sheet);
+                .map_err(RulingError::Sheet);
         }
     }
     Ok(basis.sheet.clone())
@@ -218,11 +218,11 @@ pub fn certify(
     basis: &Basis<'_>,
     rulings: &[Ruling],
     key: &SigningKey,
-) -> Result<String, RulingFault> {
-    let first = rulings.first().ok_or(RulingFault::Count)?;
+) -> Result<String, RulingError> {
+    let first = rulings.first().ok_or(RulingError::Count)?;
     let original: Decision =
         jws::open(Purpose::Certificate, &key.verifying_key(), first.superseded.as_bytes())
-            .map_err(RulingFault::Superseded)?;
+            .map_err(RulingError::Superseded)?;
 
     let correction = Correction::of(basis, &original, rulings)?;
     Ok(jws::sign(Purpose::Certificate, key, &correction)?)

@@ -40,7 +40,7 @@ pub struct Stamp {
 
 /// Why a timestamp reply was rejected.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
-pub enum StampFault {
+pub enum StampError {
     #[error("not a DER-encoded RFC 3161 timestamp")]
     Form,
     #[error("the authority did not grant the timestamp")]
@@ -68,16 +68,16 @@ pub fn build_request(digest: Digest) -> Vec<u8> {
 impl Stamp {
     /// Parses a `TimeStampResp` (section 2.4.2). A hash algorithm other than SHA-256 is reported as
     /// a digest mismatch.
-    pub fn parse(reply: &[u8]) -> Result<Self, StampFault> {
+    pub fn parse(reply: &[u8]) -> Result<Self, StampError> {
         let mut whole = Fields(reply);
         let mut response = whole.take(SEQUENCE)?;
         if reply.len() > MAX_STAMP_BYTES || !whole.0.is_empty() {
-            return Err(StampFault::Form);
+            return Err(StampError::Form);
         }
 
         // The status must be `granted` or `grantedWithMods`.
         if !matches!(response.take(SEQUENCE)?.take(INTEGER)?.0, [0 | 1]) {
-            return Err(StampFault::NotGranted);
+            return Err(StampError::NotGranted);
         }
 
         let mut signed_data = response.take(SEQUENCE)?.into_content(SIGNED_DATA)?.take(SEQUENCE)?;
@@ -100,14 +100,14 @@ impl Stamp {
 
         // Skip the serial number.
         info.take(INTEGER)?;
-        let time = parse_time(info.take(GENERALIZED_TIME)?.0).ok_or(StampFault::Form)?;
-        Ok(Self { digest: Digest(digest.ok_or(StampFault::OtherDigest)?), time })
+        let time = parse_time(info.take(GENERALIZED_TIME)?.0).ok_or(StampError::Form)?;
+        Ok(Self { digest: Digest(digest.ok_or(StampError::OtherDigest)?), time })
     }
 
     /// Parses a reply and checks that it covers this digest.
-    pub fn open(reply: &[u8], digest: Digest) -> Result<Self, StampFault> {
+    pub fn open(reply: &[u8], digest: Digest) -> Result<Self, StampError> {
         let stamp = Self::parse(reply)?;
-        if stamp.digest == digest { Ok(stamp) } else { Err(StampFault::OtherDigest) }
+        if stamp.digest == digest { Ok(stamp) } else { Err(StampError::OtherDigest) }
     }
 
     /// Returns a command that verifies the authority's signature on `file`. It verifies as of the
@@ -131,21 +131,21 @@ struct Fields<'a>(&'a [u8]);
 
 impl Fields<'_> {
     /// Takes the next value, which must have this tag, and returns what it contains.
-    fn take(&mut self, tag: u8) -> Result<Self, StampFault> {
+    fn take(&mut self, tag: u8) -> Result<Self, StampError> {
         let element = Element::read(self.0, MAX_LENGTH_BYTES)
             .filter(|element| element.tag == tag)
-            .ok_or(StampFault::Form)?;
+            .ok_or(StampError::Form)?;
 
         self.0 = element.rest;
         Ok(Self(element.content))
     }
 
     /// The content of a `ContentInfo` (RFC 5652), which must be of this type.
-    fn into_content(mut self, content_type: &[u8]) -> Result<Self, StampFault> {
+    fn into_content(mut self, content_type: &[u8]) -> Result<Self, StampError> {
         if self.take(OBJECT_IDENTIFIER)?.0 == content_type {
             self.take(EXPLICIT_0)
         } else {
-            Err(StampFault::Form)
+            Err(StampError::Form)
         }
     }
 }
@@ -198,9 +198,9 @@ mod tests {
 
         for case in vectors["refused"].as_array().unwrap() {
             let fault = match Stamp::open(&decode(&case["reply"]), digest).unwrap_err() {
-                StampFault::Form => "form",
-                StampFault::NotGranted => "not_granted",
-                StampFault::OtherDigest => "other_digest",
+                StampError::Form => "form",
+                StampError::NotGranted => "not_granted",
+                StampError::OtherDigest => "other_digest",
             };
             assert_eq!(case["fault"], fault, "{}", case["name"]);
         }

@@ -36,11 +36,11 @@ use std::num::TryFromIntError;
 pub use accounts::access::CommunityAccess;
 pub use accounts::roles::Permission;
 use base::cache::Cache;
-pub(crate) use base::fault::Faults;
-pub use base::fault::{Fault, ResultExt, write_error};
-pub use base::refusal::{Description, Explanation, FieldFault, InvalidField, Refusal, Samples};
+pub(crate) use base::internal_error::Faults;
+pub use base::internal_error::{InternalError, ResultExt, write_error};
+pub use base::refusal::{Description, Explanation, FieldError, InvalidField, Refusal, Samples};
 pub(crate) use base::vault::StorageLocation;
-use base::vault::{Vault, VaultFault};
+use base::vault::{Vault, VaultError};
 use chacha20::ChaCha20Rng;
 use rand_core::Rng as _;
 use yepiao_store::ids::ProgramTokenId;
@@ -69,7 +69,7 @@ pub enum Error {
     NotFound,
     /// A fault of the program or the machine.
     #[error(transparent)]
-    Internal(#[from] Fault),
+    Internal(#[from] InternalError),
 }
 
 impl Error {
@@ -90,7 +90,7 @@ impl Error {
     /// Whether this error was caused by a concurrent transaction, in which case a retry can
     /// succeed.
     pub const fn is_conflict(&self) -> bool {
-        matches!(self, Self::Internal(Fault::Store(StoreError::Duplicate | StoreError::Conflict)))
+        matches!(self, Self::Internal(InternalError::Store(StoreError::Duplicate | StoreError::Conflict)))
     }
 }
 
@@ -100,8 +100,8 @@ impl From<StoreError> for Error {
     }
 }
 
-impl From<VaultFault> for Error {
-    fn from(error: VaultFault) -> Self {
+impl From<VaultError> for Error {
+    fn from(error: VaultError) -> Self {
         Self::Internal(error.into())
     }
 }
@@ -109,7 +109,7 @@ impl From<VaultFault> for Error {
 impl From<TryFromIntError> for Error {
     #[track_caller]
     fn from(error: TryFromIntError) -> Self {
-        Self::Internal(Fault::from(error))
+        Self::Internal(InternalError::from(error))
     }
 }
 

@@ -33,16 +33,16 @@ pub use base::connection::{
     AnyConnection as Connection, SIDECAR_SUFFIXES, find_orphaned_journal, is_sqlite_file_missing,
     read, sqlite_path, write,
 };
-pub use base::copy::{BackupFault, copy_to, open_and_verify_backup};
+pub use base::copy::{BackupError, copy_to, open_and_verify_backup};
 pub use base::date::StoredDate;
 pub use base::error::StoreError;
 pub use base::guards::unprotected_tables as missing_guards;
 pub use base::migrate::{
-    MigrationFault, check_writable, migrate, migrate_in_transaction, pending_names,
+    MigrationError, check_writable, migrate, migrate_in_transaction, pending_names,
 };
 pub use base::pool::{Durability, Pool};
 pub use base::postgres::{
-    DumpFault, Link, dump_to, end_stalled_sessions, is_read_only, read_validity, waits_for_standby,
+    DumpError, Link, dump_to, end_stalled_sessions, is_read_only, read_validity, waits_for_standby,
 };
 pub(crate) use base::text::column_enum;
 use yepiao_enums::text_column;

@@ -12,7 +12,7 @@ use yepiao_election::language::Language;
 use super::{election, election_argument, file, path};
 use crate::cli::terminal::{print, print_error, shown};
 use crate::cli::text::Chinese as _;
-use crate::cli::{Exit, Unusable, files};
+use crate::cli::{Exit, CommandError, files};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("check")
@@ -37,7 +37,7 @@ pub(super) fn command(lang: Language) -> Command {
         )
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let (election, credentials) = election(matches, lang)?;
     let ballot_path = path(matches, "ballot").unwrap_or(Path::new("-"));
     let ballot = files::read(ballot_path, lang)?;

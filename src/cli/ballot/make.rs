@@ -18,7 +18,7 @@ use zeroize::Zeroizing;
 use super::{election, election_argument, file, path};
 use crate::cli::terminal::{print_error, shown};
 use crate::cli::text::Chinese as _;
-use crate::cli::{Exit, Unusable, files};
+use crate::cli::{Exit, CommandError, files};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("make")
@@ -76,11 +76,11 @@ pub(super) fn command(lang: Language) -> Command {
         ))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let (election, credentials) = election(matches, lang)?;
     let credential_path = path(matches, "credential").unwrap_or(Path::new("-"));
     let choices_path = path(matches, "choices").unwrap_or(Path::new("-"));
-    let unusable = |path: &Path, fault: &str| Unusable(format!("{}: {fault}", shown(path)));
+    let unusable = |path: &Path, fault: &str| CommandError(format!("{}: {fault}", shown(path)));
 
     let credential =
         PrivateCredential::parse(&files::read_text(credential_path, lang)?).map_err(|_| {
@@ -121,13 +121,13 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         .seal(&point, &selections, Seed::random(&mut rng))
         .map_err(|fault| unusable(choices_path, &fault.say(lang)))?;
     let ballot = sealed.sign(&secret, &mut rng).and_then(|ballot| json::to_canonical(&ballot));
-    let ballot = ballot.map_err(|fault| Unusable(fault.say(lang)))?;
+    let ballot = ballot.map_err(|fault| CommandError(fault.say(lang)))?;
 
     // Write all files before moving any into place, so that a write error leaves no partial output.
     let mut files = Vec::new();
     if let Some(path) = path(matches, "hints") {
         let hints =
-            Hints::of_ballot(&election, &ballot).map_err(|fault| Unusable(fault.say(lang)))?;
+            Hints::of_ballot(&election, &ballot).map_err(|fault| CommandError(fault.say(lang)))?;
         files.push(files::NewFile::with_content(path, hints.to_text().as_bytes(), lang)?);
     }
     match path(matches, "out") {
@@ -136,7 +136,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         None => std::io::stdout()
             .lock()
             .write_all(&ballot)
-            .map_err(|error| Unusable(error.to_string()))?,
+            .map_err(|error| CommandError(error.to_string()))?,
     }
     files.into_iter().try_for_each(files::NewFile::finish)?;
 

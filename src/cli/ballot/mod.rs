@@ -15,8 +15,8 @@ use yepiao_election::parameters::Election;
 
 use super::terminal::shown;
 use super::text::Chinese as _;
-use super::verify::{Input, Obstacle};
-use super::{Exit, Unusable, files};
+use super::verify::{Input, FileError};
+use super::{Exit, CommandError, files};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("ballot")
@@ -27,7 +27,7 @@ pub(super) fn command(lang: Language) -> Command {
         .subcommand(check::command(lang))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     match matches.subcommand() {
         Some(("make", matches)) => make::run(matches, lang),
         Some(("check", matches)) => check::run(matches, lang),
@@ -58,15 +58,15 @@ const MAX_ELECTION_BYTES: usize = 16 << 20;
 fn election(
     matches: &ArgMatches,
     lang: Language,
-) -> Result<(Election, Option<CredentialList>), Unusable> {
+) -> Result<(Election, Option<CredentialList>), CommandError> {
     let path = path(matches, "election").unwrap_or(Path::new("-"));
-    let unusable = |fault: &str| Unusable(format!("{}: {fault}", shown(path)));
+    let unusable = |fault: &str| CommandError(format!("{}: {fault}", shown(path)));
     let parse = |bytes: &[u8]| Election::parse(bytes).map_err(|fault| unusable(&fault.say(lang)));
     if path.as_os_str() == "-" {
         return Ok((parse(&files::read(path, lang)?)?, None));
     }
 
-    let obstacle = |obstacle: Obstacle| Unusable(obstacle.line(path, lang));
+    let obstacle = |obstacle: FileError| CommandError(obstacle.line(path, lang));
     let mut input = Input::open(path).map_err(obstacle)?;
     if !input.is_archive {
         return Ok((parse(&input.beginning(MAX_ELECTION_BYTES).map_err(obstacle)?)?, None));

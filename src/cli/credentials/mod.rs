@@ -14,7 +14,7 @@ use super::files::{as_argument, as_utf8, fault};
 use super::terminal::{print, printable, shown, wrap_prose};
 use super::text::Chinese as _;
 use super::vault::{self, NewVault, Vault};
-use super::{Exit, Unusable, passphrase, random};
+use super::{Exit, CommandError, passphrase, random};
 
 /// The size limit for `voters.json`, enough for 200,000 voters.
 const MAX_VOTERS_BYTES: u64 = 64 << 20;
@@ -111,7 +111,7 @@ pub(super) fn command(lang: Language) -> Command {
         )
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     match matches.subcommand() {
         Some(("generate", matches)) => generate(matches, lang),
         Some(("slips", matches)) => export_slips(matches, lang),
@@ -119,11 +119,11 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     }
 }
 
-fn required_path<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, Unusable> {
+fn required_path<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, CommandError> {
     matches
         .get_one::<PathBuf>(name)
         .map(PathBuf::as_path)
-        .ok_or_else(|| Unusable(format!("--{name}")))
+        .ok_or_else(|| CommandError(format!("--{name}")))
 }
 
 /// Shows the site that the slips will link to and checks it against the posted notice. A slip that
@@ -133,7 +133,7 @@ fn confirm_against_notice(
     uuid: &str,
     matches: &ArgMatches,
     lang: Language,
-) -> Result<bool, Unusable> {
+) -> Result<bool, CommandError> {
     let weborigin = &printable(weborigin, 200);
     let uuid = &printable(uuid, 200);
     let text = match lang {
@@ -196,19 +196,19 @@ fn confirm_against_notice(
             Confirmation::Nothing => {
                 let text =
                     lang.pick("请照公告写明", "copy the value from the notice and pass it with");
-                return Err(Unusable(format!("{text} --{name}")));
+                return Err(CommandError(format!("{text} --{name}")));
             }
         }
     }
     Ok(true)
 }
 
-fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let list = required_path(matches, "voters")?;
     let folder = required_path(matches, "out")?;
     let bytes = as_utf8(vault::read_small(list, MAX_VOTERS_BYTES, lang)?);
     let voters = Voters::parse(bytes.trim_ascii())
-        .map_err(|fault| Unusable(format!("{}: {}", shown(list), fault.say(lang))))?;
+        .map_err(|fault| CommandError(format!("{}: {}", shown(list), fault.say(lang))))?;
     vault::ensure_absent(folder, lang)?;
     if !confirm_against_notice(&voters.weborigin, &voters.uuid, matches, lang)? {
         return Ok(Exit::Invalid);
@@ -218,7 +218,7 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     let points = folder.join(POINTS);
     let passphrase = passphrase::choose(matches, &private, lang)?;
     let credentials = PrivateList::make(&voters, &mut random(lang)?);
-    let say = |text: String| Unusable(text);
+    let say = |text: String| CommandError(text);
     let text = credentials.to_json().map_err(|fault| say(fault.say(lang)))?;
 
     // Derive the public credentials from the serialised list, so that they match what will be read
@@ -270,7 +270,7 @@ fn generate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
     Ok(Exit::Good)
 }
 
-fn export_slips(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+fn export_slips(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let private = required_path(matches, "private")?;
     let out = required_path(matches, "out")?;
     vault::ensure_absent(out, lang)?;
@@ -278,7 +278,7 @@ fn export_slips(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> 
     let passphrase = passphrase::ask(matches, private, lang)?;
     let (_vault, plaintext) = Vault::open(private, passphrase, lang)?;
     let list = PrivateList::parse(&plaintext)
-        .map_err(|fault| Unusable(format!("{}: {}", shown(private), fault.say(lang))))?;
+        .map_err(|fault| CommandError(format!("{}: {}", shown(private), fault.say(lang))))?;
 
     if !confirm_against_notice(list.weborigin(), list.uuid(), matches, lang)? {
         return Ok(Exit::Invalid);

@@ -6,7 +6,7 @@ use clap::{Arg, ArgMatches, value_parser};
 use yepiao_election::language::Language;
 
 use super::folder::State;
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 use crate::cli::terminal::wrap_prose;
 
 pub(super) fn arguments(lang: Language) -> [Arg; 2] {
@@ -76,7 +76,7 @@ impl Address {
         matches: &ArgMatches,
         before: Option<&State>,
         lang: Language,
-    ) -> Result<Self, Unusable> {
+    ) -> Result<Self, CommandError> {
         let listen = match matches.get_one::<SocketAddr>("listen") {
             Some(wanted) => check_free(*wanted, lang)?,
             None => {
@@ -86,7 +86,7 @@ impl Address {
         };
 
         Self::new(listen, matches.get_one::<String>("public-url").cloned())
-            .ok_or_else(|| Unusable(format!("{listen}: {}", describe_origin(lang))))
+            .ok_or_else(|| CommandError(format!("{listen}: {}", describe_origin(lang))))
     }
 
     /// Returns `None` if there is no address that can be used in links.
@@ -127,13 +127,13 @@ impl Address {
 }
 
 /// Fails before the slow set-up if the address cannot be used, and turns port 0 into a free port.
-fn check_free(wanted: SocketAddr, lang: Language) -> Result<SocketAddr, Unusable> {
+fn check_free(wanted: SocketAddr, lang: Language) -> Result<SocketAddr, CommandError> {
     TcpListener::bind(wanted).and_then(|listener| listener.local_addr()).map_err(|error| {
         let advice = lang.pick(
             "不能在这个地址监听；--listen 要填这台电脑自己的地址和一个空闲的端口",
             "cannot listen here; --listen needs one of this computer's addresses and a free port",
         );
-        Unusable(format!("{wanted}: {advice} ({error})"))
+        CommandError(format!("{wanted}: {advice} ({error})"))
     })
 }
 

@@ -7,14 +7,14 @@ use super::neighbour::{self, MEMBERS, Owner};
 use super::outbox;
 use super::people::{Person, number, secret, text};
 use super::stage::{Stage, day};
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 
 /// The detailed accounts, as a scan.
 const ACCOUNTS: &[u8] = include_bytes!("accounts.png");
 
 /// Populates the main community's page. It has no committee yet, so notices are issued by its
 /// preparatory group.
-pub(super) fn fill_page(stage: &Stage<'_>) -> Result<(), Unusable> {
+pub(super) fn fill_page(stage: &Stage<'_>) -> Result<(), CommandError> {
     let pass = sign_in_owner(stage)?;
     let survey = post_all(stage, stage.chair()?, &stage.community, "preparatory_group", &pass)?;
     let answer = json!({ "id": "0".repeat(32), "answers": [0] });
@@ -25,7 +25,7 @@ pub(super) fn fill_page(stage: &Stage<'_>) -> Result<(), Unusable> {
 
 /// Returns the token of the owner shown on the demo's My Home page. It must be the same owner as in
 /// `src/web/src/demo/home.ts`.
-fn sign_in_owner(stage: &Stage<'_>) -> Result<String, Unusable> {
+fn sign_in_owner(stage: &Stage<'_>) -> Result<String, CommandError> {
     let unit = json!({ "building": "3", "stair": "2", "room": "102" });
     let name = "叶德怡";
     let phone = "19900003726";
@@ -49,7 +49,7 @@ fn post_as_owner(
     rest: &str,
     pass: &str,
     body: &Value,
-) -> Result<Value, Unusable> {
+) -> Result<Value, CommandError> {
     let path = format!("{}/{rest}", community.replace("v1/", "v1/public/"));
     let body = body.to_string();
     let answer = stage.client.request(
@@ -65,7 +65,7 @@ fn post_as_owner(
 pub(super) fn fill_neighbour_page(
     stage: &Stage<'_>,
     next_door: &Stage<'_>,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     let director = next_door.chair()?;
     let community = &next_door.community;
     let owners = neighbour::list_owners();
@@ -83,7 +83,7 @@ pub(super) fn fill_neighbour_page(
     )
 }
 
-pub(super) fn today(stage: &Stage<'_>) -> Result<Date, Unusable> {
+pub(super) fn today(stage: &Stage<'_>) -> Result<Date, CommandError> {
     Ok(day(stage.now()?).parse().unwrap_or_default())
 }
 
@@ -94,7 +94,7 @@ fn post_all(
     community: &str,
     signer: &str,
     pass: &str,
-) -> Result<String, Unusable> {
+) -> Result<String, CommandError> {
     post_accounts(stage, chair, community, signer)?;
     let survey = open_survey(chair, community, signer)?;
     answer_issue(stage, chair, community, pass)?;
@@ -106,7 +106,7 @@ fn post_accounts(
     chair: &Person<'_>,
     community: &str,
     signer: &str,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     let upload = chair.request(
         "POST",
         &format!("{community}/annexes"),
@@ -139,7 +139,7 @@ fn post_accounts(
 }
 
 /// Opens a survey that lasts beyond the end of the tour.
-fn open_survey(chair: &Person<'_>, community: &str, convener: &str) -> Result<String, Unusable> {
+fn open_survey(chair: &Person<'_>, community: &str, convener: &str) -> Result<String, CommandError> {
     let survey = json!({
         "purpose": "opinion", "title": "电动车充电棚建在哪里", "convener": convener, "days": 30,
         "text": "不少业主反映电动车没有地方充电。动工以前，先听听大家的意见。",
@@ -153,7 +153,7 @@ fn open_survey(chair: &Person<'_>, community: &str, convener: &str) -> Result<St
 
 /// Publishes a vote on the lift and a draft for comment. The vote is still in its notice period,
 /// but the draft accepts comments immediately.
-fn publish_lift_and_draft(chair: &Person<'_>, community: &str) -> Result<(), Unusable> {
+fn publish_lift_and_draft(chair: &Person<'_>, community: &str) -> Result<(), CommandError> {
     let lift = json!({
         "purpose": "signed_vote",
         "title": "1栋1单元加装电梯",
@@ -174,7 +174,7 @@ fn publish_lift_and_draft(chair: &Person<'_>, community: &str) -> Result<(), Unu
     Ok(())
 }
 
-fn publish_list(chair: &Person<'_>, community: &str, list: &Value) -> Result<String, Unusable> {
+fn publish_list(chair: &Person<'_>, community: &str, list: &Value) -> Result<String, CommandError> {
     let id = text(&chair.post(&format!("{community}/lists"), list)?, "id");
     chair.request("POST", &format!("{community}/lists/{id}/publish"), "", None)?;
     Ok(id)
@@ -185,7 +185,7 @@ fn answer_issue(
     chair: &Person<'_>,
     community: &str,
     pass: &str,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     let issue = json!({
         "name": "江昌",
         "room": "1栋1单元202",
@@ -210,9 +210,9 @@ fn answer_issue(
 }
 
 /// Submits a petition. The first owner starts it and collects the others' signatures on paper.
-fn submit_petition(stage: &Stage<'_>, community: &str, owners: &[Owner]) -> Result<(), Unusable> {
+fn submit_petition(stage: &Stage<'_>, community: &str, owners: &[Owner]) -> Result<(), CommandError> {
     let Some((initiator, signers)) = owners.split_first() else {
-        return Err(Unusable("demo: nobody there".into()));
+        return Err(CommandError("demo: nobody there".into()));
     };
 
     let public = community.replace("v1/", "v1/public/");
@@ -244,7 +244,7 @@ fn submit_petition(stage: &Stage<'_>, community: &str, owners: &[Owner]) -> Resu
 }
 
 /// Assigns both communities to a subdistrict office, and adds the supervisor to its staff.
-fn create_subdistrict_office(stage: &Stage<'_>, communities: [&str; 2]) -> Result<(), Unusable> {
+fn create_subdistrict_office(stage: &Stage<'_>, communities: [&str; 2]) -> Result<(), CommandError> {
     let operator = stage.operator()?;
     let office = text(
         &operator.post("api/v1/offices", &json!({ "kind": "street", "name": "湖滨示范街道" }))?,

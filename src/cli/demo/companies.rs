@@ -8,7 +8,7 @@ use super::days::Days;
 use super::people::text;
 use super::timeline::notice;
 use super::stage::{Stage, day, rfc3339};
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 
 /// The days between the end of the first voting period and the start of this one.
 const GAP_DAYS: i64 = 10;
@@ -51,8 +51,8 @@ fn agenda() -> Value {
 fn in_poll(
     stage: &mut Stage<'_>,
     poll: &str,
-    work: impl FnOnce(&Stage<'_>) -> Result<(), Unusable>,
-) -> Result<(), Unusable> {
+    work: impl FnOnce(&Stage<'_>) -> Result<(), CommandError>,
+) -> Result<(), CommandError> {
     let first = std::mem::replace(&mut stage.poll, poll.to_owned());
     let done = work(stage);
     stage.poll = first;
@@ -60,7 +60,7 @@ fn in_poll(
 }
 
 /// Creates the poll as a follow-up to the first one and publishes its roll. Returns its ID.
-pub(super) fn begin(stage: &mut Stage<'_>, roll_version: &str) -> Result<String, Unusable> {
+pub(super) fn begin(stage: &mut Stage<'_>, roll_version: &str) -> Result<String, CommandError> {
     let poll = text(&stage.chair()?.post(&stage.path("next"), &agenda())?, "id");
     in_poll(stage, &poll, |stage| {
         stage.step("publish-roll", &json!({ "roll_version": roll_version }))?;
@@ -70,7 +70,7 @@ pub(super) fn begin(stage: &mut Stage<'_>, roll_version: &str) -> Result<String,
 }
 
 /// Announces the poll, with voting scheduled after the first poll ends.
-pub(super) fn announce(stage: &mut Stage<'_>, poll: &str, days: &Days) -> Result<(), Unusable> {
+pub(super) fn announce(stage: &mut Stage<'_>, poll: &str, days: &Days) -> Result<(), CommandError> {
     let opens = days.closing.saturating_add(GAP_DAYS * DAY_MS);
     let closes = opens.saturating_add(VOTING_DAYS * DAY_MS);
     in_poll(stage, poll, |stage| {

@@ -18,22 +18,22 @@ use super::people::{list, number, secret, text};
 use super::stage::Stage;
 use super::trustees::to_error;
 use super::{objections, paper, timeline};
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 
 /// The numbers of the two trustees who take part, which is enough to decrypt.
 const ATTENDING_TRUSTEES: [u64; 2] = [1, 3];
 
 /// Downloads the public record.
-pub(super) fn record(stage: &Stage<'_>) -> Result<Vec<u8>, Unusable> {
+pub(super) fn record(stage: &Stage<'_>) -> Result<Vec<u8>, CommandError> {
     Ok(stage.client.request("GET", &stage.public("record"), &[], None)?.body)
 }
 
-fn open_record(stage: &Stage<'_>) -> Result<Record<Cursor<Vec<u8>>>, Unusable> {
+fn open_record(stage: &Stage<'_>) -> Result<Record<Cursor<Vec<u8>>>, CommandError> {
     Record::open(Cursor::new(record(stage)?)).map_err(|fault| to_error(&fault))
 }
 
 /// Advances the clock to the current voting deadline and waits for the poll to close.
-pub(super) fn close(stage: &Stage<'_>) -> Result<(), Unusable> {
+pub(super) fn close(stage: &Stage<'_>) -> Result<(), CommandError> {
     stage.reinstate("chair")?;
     if stage.fetch_poll()?.1 > Phase::Open {
         return Ok(());
@@ -51,7 +51,7 @@ pub(super) fn close(stage: &Stage<'_>) -> Result<(), Unusable> {
 }
 
 /// Waits for the encrypted tally, and returns the status of the count.
-fn wait_for_encrypted_tally(stage: &Stage<'_>) -> Result<Value, Unusable> {
+fn wait_for_encrypted_tally(stage: &Stage<'_>) -> Result<Value, CommandError> {
     stage.wait_for(|| {
         stage.fetch_poll()?;
         let count: Value =
@@ -68,7 +68,7 @@ fn submit(
     place: u64,
     kind: &str,
     bytes: &[u8],
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     let path = format!("api/v1/public/trustee/{kind}");
     let send = |secret: &str| {
         stage.client.post(
@@ -99,7 +99,7 @@ pub(super) fn decrypt(
     stage: &Stage<'_>,
     trustees: &mut [Trustee],
     rng: &mut ChaCha20Rng,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     let progress = wait_for_encrypted_tally(stage)?;
     let has = |place: u64, done: &str| {
         list(&progress, "trustees")
@@ -155,7 +155,7 @@ pub(super) fn count(
     stage: &Stage<'_>,
     trustees: &mut [Trustee],
     rng: &mut ChaCha20Rng,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     close(stage)?;
     if stage.fetch_poll()?.1 == Phase::Closed {
         paper::count(stage)?;
@@ -176,7 +176,7 @@ pub(super) fn count(
 }
 
 /// The distinct sentences of the result, leaving out alternative readings of the rules.
-pub(super) fn sentences(stage: &Stage<'_>) -> Result<Vec<String>, Unusable> {
+pub(super) fn sentences(stage: &Stage<'_>) -> Result<Vec<String>, CommandError> {
     let result: Value =
         serde_json::from_str(&stage.client.get(&stage.public("result"))?).unwrap_or_default();
     let language = stage.lang;

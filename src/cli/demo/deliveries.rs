@@ -7,7 +7,7 @@ use yepiao_election::time::DAY_MS;
 use super::people::{list, number};
 use super::stage::{Stage, rfc3339};
 use super::voting::Slip;
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 
 /// The number of days over which the slips are delivered.
 const DAYS: usize = 3;
@@ -27,7 +27,7 @@ pub(super) fn deliver(
     slips: &[Slip],
     not_reached: &[&Slip],
     opening: i64,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     let canvasser = stage.canvasser()?;
     let [first, second] = stage.reviewers()?;
     let (doors, _) = canvasser.get(&stage.path("doors"))?;

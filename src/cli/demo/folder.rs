@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use yepiao_election::language::Language;
 use yepiao_platform::files::shared_temp_file_in;
 
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 use crate::cli::files::fault;
 use crate::cli::terminal::shown;
 
@@ -126,7 +126,7 @@ pub(super) struct Folder {
 
 impl Folder {
     /// Opens the folder and loads any saved state. Rejects a non-empty folder that is not a demo's.
-    pub(super) fn take(path: &Path, lang: Language) -> Result<(Self, Option<State>), Unusable> {
+    pub(super) fn take(path: &Path, lang: Language) -> Result<(Self, Option<State>), CommandError> {
         let folder = Self { path: path.to_owned(), lang };
         fs::create_dir_all(path).map_err(|error| folder.fault(path, &error))?;
         let mut inside = fs::read_dir(path).map_err(|error| folder.fault(path, &error))?;
@@ -143,7 +143,7 @@ impl Folder {
                     "不是空文件夹，也不是演示的文件夹；请用 --data 另选一个",
                     "is not empty and not the demo's folder; choose another with --data",
                 );
-                Err(Unusable(format!("{}: {what}", shown(path))))
+                Err(CommandError(format!("{}: {what}", shown(path))))
             }
             Some(state) if state.reached == DemoPhase::Making => {
                 folder.clear();
@@ -162,7 +162,7 @@ impl Folder {
     }
 
     /// Saves the unused slips for visitors.
-    pub(super) fn save_slips(&self, slips: &[Slip]) -> Result<(), Unusable> {
+    pub(super) fn save_slips(&self, slips: &[Slip]) -> Result<(), CommandError> {
         let lines = slips
             .iter()
             .map(|Slip { room, name, serial, link }| format!("{room} {name} {serial}\n{link}\n\n"));
@@ -201,7 +201,7 @@ impl Folder {
     }
 
     /// Writes a file atomically.
-    pub(super) fn write(&self, name: &str, bytes: &[u8]) -> Result<(), Unusable> {
+    pub(super) fn write(&self, name: &str, bytes: &[u8]) -> Result<(), CommandError> {
         let path = self.file(name);
         // The demo's files are not secret.
         let written = shared_temp_file_in(&self.path).and_then(|mut file| {
@@ -213,13 +213,13 @@ impl Folder {
     }
 
     /// Saves the demo's state.
-    pub(super) fn save_state(&self, state: &State) -> Result<(), Unusable> {
+    pub(super) fn save_state(&self, state: &State) -> Result<(), CommandError> {
         let text =
-            serde_json::to_string_pretty(state).map_err(|error| Unusable(error.to_string()))?;
+            serde_json::to_string_pretty(state).map_err(|error| CommandError(error.to_string()))?;
         self.write(STATE, text.as_bytes())
     }
 
-    fn fault(&self, path: &Path, error: &std::io::Error) -> Unusable {
+    fn fault(&self, path: &Path, error: &std::io::Error) -> CommandError {
         fault(path, self.lang.pick("不能写入", "cannot be written"), error, self.lang)
     }
 }

@@ -54,7 +54,7 @@ use yepiao_flows::voting::log::continuity::Replication;
 use super::client::Client;
 use super::service::describe_start_fault;
 use super::terminal::{print, print_error};
-use super::{Exit, Unusable, random};
+use super::{Exit, CommandError, random};
 use crate::pages::PAGES;
 
 /// The default port.
@@ -120,7 +120,7 @@ pub(super) fn command(lang: Language) -> Command {
 }
 
 /// Chooses the port. An existing demo keeps its port, because its links point there.
-fn port(given: Option<u16>, before: Option<&State>, lang: Language) -> Result<u16, Unusable> {
+fn port(given: Option<u16>, before: Option<&State>, lang: Language) -> Result<u16, CommandError> {
     let port = match (given, before.map(|state| state.port)) {
         (Some(given), Some(before)) if given != before => {
             let what = lang.pick(
@@ -128,7 +128,7 @@ fn port(given: Option<u16>, before: Option<&State>, lang: Language) -> Result<u1
                 "this demo's slips link to another port; omit --port, or choose another folder \
                  with --data. Original port",
             );
-            return Err(Unusable(format!("{what}: {before}")));
+            return Err(CommandError(format!("{what}: {before}")));
         }
         (given, before) => before.or(given).unwrap_or(PORT),
     };
@@ -140,7 +140,7 @@ fn port(given: Option<u16>, before: Option<&State>, lang: Language) -> Result<u1
             "端口不能用，请用 --port 另选一个",
             "the port cannot be used; choose another with --port",
         );
-        Unusable(format!("{port}: {what} ({error})"))
+        CommandError(format!("{port}: {what} ({error})"))
     })?;
     Ok(address.port())
 }
@@ -195,7 +195,7 @@ struct Demo {
     lang: Language,
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     if matches.get_flag("empty") {
         return empty::run(matches, lang);
     }
@@ -232,7 +232,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
 
 impl Demo {
     /// Starts the service with the saved community, or creates one if there is none.
-    fn begin(&mut self) -> Result<(), Unusable> {
+    fn begin(&mut self) -> Result<(), CommandError> {
         if self.state.reached != DemoPhase::Making {
             self.update_links()?;
             self.update_tour();
@@ -247,7 +247,7 @@ impl Demo {
     }
 
     /// Points the saved slips at this run's address, which may differ from the last one's.
-    fn update_links(&mut self) -> Result<(), Unusable> {
+    fn update_links(&mut self) -> Result<(), CommandError> {
         let origin = &self.address.origin;
         let slips: Vec<_> = self.folder.slips().iter().map(|slip| slip.at(origin)).collect();
         self.folder.save_slips(&slips)?;
@@ -260,7 +260,7 @@ impl Demo {
         Client::direct(self.address.local_url(), lang)
     }
 
-    fn open(&self) -> Result<Service, Unusable> {
+    fn open(&self) -> Result<Service, CommandError> {
         let service = Service::open(
             settings(&self.folder, &self.address.origin),
             Replication::Unknown,
@@ -271,7 +271,7 @@ impl Demo {
         Ok(service.with_tour(self.tour.clone()))
     }
 
-    fn start(&mut self, service: Service) -> Result<(), Unusable> {
+    fn start(&mut self, service: Service) -> Result<(), CommandError> {
         self.running = Some(
             service
                 .start(&self.address.listen.to_string(), ROUTES)
@@ -280,7 +280,7 @@ impl Demo {
         Ok(())
     }
 
-    fn stop(&mut self) -> Result<(), Unusable> {
+    fn stop(&mut self) -> Result<(), CommandError> {
         self.running
             .take()
             .map_or(Ok(()), Running::stop)
@@ -294,10 +294,10 @@ impl Demo {
 
     /// Replaces the folder's data with a new community in which voting is under way. This also
     /// restarts the service, because its clock cannot go backwards.
-    fn make(&mut self, lang: Language, reports_events: bool) -> Result<(), Unusable> {
+    fn make(&mut self, lang: Language, reports_events: bool) -> Result<(), CommandError> {
         let now = i64::try_from(super::unix_seconds(lang)?).unwrap_or(0).saturating_mul(1000);
         let no_day =
-            || Unusable(lang.pick("规则里没有节假日", "the rule set lists no holidays").into());
+            || CommandError(lang.pick("规则里没有节假日", "the rule set lists no holidays").into());
         let days = days::plan(now).ok_or_else(no_day)?;
 
         self.stop()?;
@@ -371,14 +371,14 @@ impl Demo {
     }
 
     /// Advances the poll until its result is published, and saves the record in the folder.
-    fn count(&mut self, stage: &Stage<'_>) -> Result<(), Unusable> {
+    fn count(&mut self, stage: &Stage<'_>) -> Result<(), CommandError> {
         count::count(stage, &mut self.state.trustees, &mut random(stage.lang)?)?;
         self.folder.write("record.zip", &count::record(stage)?)?;
         self.state.reached = DemoPhase::Counted;
         self.folder.save_state(&self.state)
     }
 
-    fn count_and_print_result(&mut self) -> Result<(), Unusable> {
+    fn count_and_print_result(&mut self) -> Result<(), CommandError> {
         let client = self.client(self.lang);
         let stage = self.stage(&client, self.lang, true);
         self.count(&stage)?;
@@ -386,7 +386,7 @@ impl Demo {
     }
 
     /// Prints the demo's addresses, accounts and things to try.
-    fn print_overview(&self) -> Result<(), Unusable> {
+    fn print_overview(&self) -> Result<(), CommandError> {
         let client = self.client(self.lang);
         let text = match self.output {
             Output::Brief => show::summary(&client, &self.address, &self.state, self.lang),
@@ -399,13 +399,13 @@ impl Demo {
     }
 
     /// Runs the jobs that visitors request until a signal stops the service.
-    fn serve(&mut self) -> Result<(), Unusable> {
+    fn serve(&mut self) -> Result<(), CommandError> {
         self.print_overview()?;
         while !self.is_interrupted() {
             if let Some(job) = self.tour.job() {
                 let failed = self.try_twice(job);
                 if let (Some(JobFailure { zh, en }), None) = (&failed, &self.running) {
-                    return Err(Unusable(
+                    return Err(CommandError(
                         if self.lang == Language::Chinese { zh } else { en }.clone(),
                     ));
                 }
@@ -419,15 +419,15 @@ impl Demo {
     /// Tries a job twice, because a visitor's action can interfere with it. Each attempt uses a
     /// different language, which gives the error message in both.
     fn try_twice(&mut self, job: Job) -> Option<JobFailure> {
-        let Unusable(zh) = self.run_job(job, Language::Chinese).err()?;
+        let CommandError(zh) = self.run_job(job, Language::Chinese).err()?;
         if self.is_interrupted() {
             return None;
         }
-        let Unusable(en) = self.run_job(job, Language::English).err()?;
+        let CommandError(en) = self.run_job(job, Language::English).err()?;
         Some(JobFailure { zh, en })
     }
 
-    fn run_job(&mut self, job: Job, lang: Language) -> Result<(), Unusable> {
+    fn run_job(&mut self, job: Job, lang: Language) -> Result<(), CommandError> {
         let client = self.client(lang);
         let stage = self.stage(&client, lang, false);
         match job {

@@ -10,7 +10,7 @@ use super::people::{DEPUTY, NEIGHBOUR, Person, STAFF, list, text};
 use super::timeline::{self, create_community, import_roll};
 use super::roll::FILE;
 use super::stage::Stage;
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 
 /// The committee, whose members own the first flats on the roll.
 pub(super) const MEMBERS: [(&str, &str); 5] = [
@@ -93,7 +93,7 @@ pub(super) fn staff<'c>(main: &Stage<'c>, neighbour: &Neighbour) -> Stage<'c> {
 }
 
 /// Creates the community and publishes the roll for its next election.
-pub(super) fn set_up_community(main: &Stage<'_>, password: &str) -> Result<Neighbour, Unusable> {
+pub(super) fn set_up_community(main: &Stage<'_>, password: &str) -> Result<Neighbour, CommandError> {
     let community = create_community(main, "南湖示范小区", "吉林省长春市朝阳区南湖大路")?;
     let mut stage = staff(main, &Neighbour { community, poll: String::new() });
     for office in [&NEIGHBOUR, &DEPUTY] {
@@ -124,7 +124,7 @@ pub(super) fn set_up_community(main: &Stage<'_>, password: &str) -> Result<Neigh
     Ok(Neighbour { community: stage.community, poll: stage.poll })
 }
 
-fn record_term(stage: &Stage<'_>) -> Result<(), Unusable> {
+fn record_term(stage: &Stage<'_>) -> Result<(), CommandError> {
     let director = stage.chair()?;
     let terms = format!("{}/terms", stage.community);
     let ends_on = today(stage)?.saturating_add(5.months());
@@ -145,7 +145,7 @@ fn record_term(stage: &Stage<'_>) -> Result<(), Unusable> {
 }
 
 /// Opens nominations today, so that they are still open after the main community's count.
-pub(super) fn open_nominations(stage: &Stage<'_>) -> Result<(), Unusable> {
+pub(super) fn open_nominations(stage: &Stage<'_>) -> Result<(), CommandError> {
     stage.step("open-nomination", &json!({}))?;
     timeline::notice(stage, "call_for_candidates", &[])?;
 

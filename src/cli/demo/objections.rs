@@ -4,7 +4,7 @@ use serde_json::json;
 
 use super::people::{number, text};
 use super::stage::Stage;
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 
 /// An objection and the chair's response.
 pub(super) struct Objection {
@@ -41,7 +41,7 @@ pub(super) const NOTICE_OBJECTION: Objection = Objection {
 
 impl Objection {
     /// Submits the objection through the public API.
-    pub(super) fn raise(&self, stage: &Stage<'_>) -> Result<(), Unusable> {
+    pub(super) fn raise(&self, stage: &Stage<'_>) -> Result<(), CommandError> {
         let Self { about, name, room, text, .. } = self;
         let body = json!({
             "about": about,
@@ -56,7 +56,7 @@ impl Objection {
 }
 
 /// Answers every open objection as the chair.
-pub(super) fn answer_all(stage: &Stage<'_>) -> Result<(), Unusable> {
+pub(super) fn answer_all(stage: &Stage<'_>) -> Result<(), CommandError> {
     let chair = stage.chair()?;
     for waiting in
         chair.all(&stage.path("objections"))?.iter().filter(|row| row.get("answer").is_none())

@@ -9,7 +9,7 @@ use super::folder::Trustee;
 use super::stage::{Stage, rfc3339};
 use super::trustees::{NAMES, NEEDED, make_key};
 use super::voting::{Slip, slips};
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 
 /// The longest extension of voting that a visitor can make, in milliseconds.
 const EXTENSION: i64 = 14 * DAY_MS;
@@ -19,7 +19,7 @@ pub(super) fn prepare(
     stage: &Stage<'_>,
     days: &Days,
     rng: &mut ChaCha20Rng,
-) -> Result<(Vec<Slip>, Vec<Trustee>), Unusable> {
+) -> Result<(Vec<Slip>, Vec<Trustee>), CommandError> {
     let chair = stage.chair()?;
     let because = "演示：业主同意由系统制作投票资格码";
     chair.post(&stage.path("voters"), &json!({ "made_by": "service", "because": because }))?;

@@ -3,10 +3,10 @@
 use serde_json::Value;
 
 use super::people::text;
-use crate::cli::client::{Client, Refused};
+use crate::cli::client::{Client, RequestError};
 
 /// The one-time codes sent to a phone, oldest first.
-pub(super) fn codes(client: &Client, phone: &str) -> Result<Vec<String>, Refused> {
+pub(super) fn codes(client: &Client, phone: &str) -> Result<Vec<String>, RequestError> {
     let outbox: Vec<Value> =
         serde_json::from_str(&client.get("api/test-outbox")?).unwrap_or_default();
     let ours = outbox

@@ -13,8 +13,8 @@ use yepiao_election::parameters::Question;
 use super::people::{Person, list, number, text};
 use super::stage::{Stage, rfc3339};
 use super::voting::{self, Slip};
-use crate::cli::Unusable;
-use crate::cli::client::Refused;
+use crate::cli::CommandError;
+use crate::cli::client::RequestError;
 
 /// The number of envelopes printed.
 const PRINTED: usize = 290;
@@ -71,14 +71,14 @@ impl Counted {
 }
 
 /// Registers the printed envelopes.
-pub(super) fn print(stage: &Stage<'_>) -> Result<(), Unusable> {
+pub(super) fn print(stage: &Stage<'_>) -> Result<(), CommandError> {
     let [issuer, _] = stage.tellers()?;
     issuer.post(&stage.path("papers"), &json!({ "count": PRINTED }))?;
     Ok(())
 }
 
 /// Issues paper ballots to these voters, and returns their serial numbers.
-pub(super) fn hand_out(stage: &Stage<'_>, voters: &[&Slip]) -> Result<Vec<String>, Unusable> {
+pub(super) fn hand_out(stage: &Stage<'_>, voters: &[&Slip]) -> Result<Vec<String>, CommandError> {
     let [issuer, _] = stage.tellers()?;
     let voters: Vec<Value> = voters.iter().map(|slip| json!({ "number": slip.number })).collect();
     let issued = issuer.post(
@@ -90,7 +90,7 @@ pub(super) fn hand_out(stage: &Stage<'_>, voters: &[&Slip]) -> Result<Vec<String
 
 /// Issues and collects these voters' paper ballots. `envelope` is the condition that the teller
 /// records.
-pub(super) fn vote(stage: &Stage<'_>, voters: &[&Slip], envelope: &str) -> Result<(), Unusable> {
+pub(super) fn vote(stage: &Stage<'_>, voters: &[&Slip], envelope: &str) -> Result<(), CommandError> {
     let [_, collector] = stage.tellers()?;
     for serial in hand_out(stage, voters)? {
         collector.post(
@@ -102,7 +102,7 @@ pub(super) fn vote(stage: &Stage<'_>, voters: &[&Slip], envelope: &str) -> Resul
 }
 
 /// Confirms that each box held only the envelopes that a visitor has scanned from it, if any.
-fn balance_boxes(stage: &Stage<'_>, boxes: &Value) -> Result<(), Unusable> {
+fn balance_boxes(stage: &Stage<'_>, boxes: &Value) -> Result<(), CommandError> {
     let (poll, _) = stage.fetch_poll()?;
     for ballot_box in list(boxes, "boxes").iter().filter(|one| text(one, "state") != "balanced") {
         let seal = json!({
@@ -123,7 +123,7 @@ fn balance_boxes(stage: &Stage<'_>, boxes: &Value) -> Result<(), Unusable> {
 }
 
 /// Chooses the original envelope wherever a visitor has also returned a replacement.
-fn settle_doubles(stage: &Stage<'_>, teller: &Person<'_>) -> Result<(), Unusable> {
+fn settle_doubles(stage: &Stage<'_>, teller: &Person<'_>) -> Result<(), CommandError> {
     let [first, second] = stage.tellers()?;
     let (review, _) = teller.get(&stage.path("papers/review"))?;
 
@@ -144,7 +144,7 @@ fn settle_doubles(stage: &Stage<'_>, teller: &Person<'_>) -> Result<(), Unusable
 }
 
 /// Records the opening of the ballot box, unless a visitor has already done so.
-fn open_box(stage: &Stage<'_>, teller: &Person<'_>) -> Result<(), Unusable> {
+fn open_box(stage: &Stage<'_>, teller: &Person<'_>) -> Result<(), CommandError> {
     let (boxes, _) = teller.get(&stage.path("papers/boxes"))?;
     if !list(&boxes, "openings").is_empty() {
         return Ok(());
@@ -170,7 +170,7 @@ fn open_box(stage: &Stage<'_>, teller: &Person<'_>) -> Result<(), Unusable> {
 }
 
 /// Maps each voter's number to their area in 0.01 m².
-fn fetch_areas(stage: &Stage<'_>) -> Result<BTreeMap<u64, u64>, Unusable> {
+fn fetch_areas(stage: &Stage<'_>) -> Result<BTreeMap<u64, u64>, CommandError> {
     let chair = stage.chair()?;
     let versions = format!("{}/roll/versions", stage.community);
     let (poll, _) = stage.fetch_poll()?;
@@ -187,7 +187,7 @@ fn fetch_areas(stage: &Stage<'_>) -> Result<BTreeMap<u64, u64>, Unusable> {
 
 /// Tallies all valid paper ballots. The choices are derived from the voter's number, so an
 /// interrupted count can be resumed.
-fn read_papers(stage: &Stage<'_>, teller: &Person<'_>) -> Result<Vec<Counted>, Unusable> {
+fn read_papers(stage: &Stage<'_>, teller: &Person<'_>) -> Result<Vec<Counted>, CommandError> {
     let election = voting::election(stage)?;
     let areas = fetch_areas(stage)?;
     let questions = &election.parameters().questions;
@@ -219,7 +219,7 @@ fn read_papers(stage: &Stage<'_>, teller: &Person<'_>) -> Result<Vec<Counted>, U
 }
 
 /// Both tellers enter their totals until they agree.
-fn enter_totals(stage: &Stage<'_>) -> Result<(), Unusable> {
+fn enter_totals(stage: &Stage<'_>) -> Result<(), CommandError> {
     let [first, second] = stage.tellers()?;
     let (state, _) = first.get(&stage.path("papers"))?;
     let held = |name: &str| number(state.get("balance").unwrap_or(&Value::Null), name);
@@ -243,7 +243,7 @@ fn enter_totals(stage: &Stage<'_>) -> Result<(), Unusable> {
 }
 
 /// One teller uploads a scan of the signed tally sheet, and the other views and seals it.
-fn seal(stage: &Stage<'_>, first: &Person<'_>, second: &Person<'_>) -> Result<(), Refused> {
+fn seal(stage: &Stage<'_>, first: &Person<'_>, second: &Person<'_>) -> Result<(), RequestError> {
     let uploaded = first.request(
         "PUT",
         &stage.path("papers/scan"),
@@ -257,7 +257,7 @@ fn seal(stage: &Stage<'_>, first: &Person<'_>, second: &Person<'_>) -> Result<()
 }
 
 /// Completes the tellers' remaining work after voting closes.
-pub(super) fn count(stage: &Stage<'_>) -> Result<(), Unusable> {
+pub(super) fn count(stage: &Stage<'_>) -> Result<(), CommandError> {
     stage.reinstate("teller")?;
     stage.appoint("teller")?;
     let [first, second] = stage.tellers()?;

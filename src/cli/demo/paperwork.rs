@@ -7,9 +7,9 @@ use yepiao_assembly::course::Phase;
 use super::people::{list, text};
 use super::timeline;
 use super::stage::Stage;
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 
-pub(super) fn catch_up(stage: &Stage<'_>) -> Result<(), Unusable> {
+pub(super) fn catch_up(stage: &Stage<'_>) -> Result<(), CommandError> {
     let (_, phase) = stage.fetch_poll()?;
     approve_registrations(stage)?;
     give_first_reviews(stage)?;
@@ -21,7 +21,7 @@ pub(super) fn catch_up(stage: &Stage<'_>) -> Result<(), Unusable> {
     Ok(())
 }
 
-fn approve_registrations(stage: &Stage<'_>) -> Result<(), Unusable> {
+fn approve_registrations(stage: &Stage<'_>) -> Result<(), CommandError> {
     let chair = stage.chair()?;
     let claims = format!("{}/claims", stage.community);
 
@@ -55,7 +55,7 @@ fn to_approval(details: &Value) -> Value {
 }
 
 /// Each nomination needs two reviews. The second is left to the visitor, who acts as the chair.
-fn give_first_reviews(stage: &Stage<'_>) -> Result<(), Unusable> {
+fn give_first_reviews(stage: &Stage<'_>) -> Result<(), CommandError> {
     let [deputy, _] = stage.reviewers()?;
     let nominations = deputy.all(&stage.path("nominations"))?;
 
@@ -88,7 +88,7 @@ fn give_first_reviews(stage: &Stage<'_>) -> Result<(), Unusable> {
     Ok(())
 }
 
-fn post_candidates(stage: &Stage<'_>) -> Result<(), Unusable> {
+fn post_candidates(stage: &Stage<'_>) -> Result<(), CommandError> {
     let notices = stage.chair()?.all(&stage.path("notices"))?;
     if notices.iter().any(|notice| text(notice, "kind") == "candidates") {
         return Ok(());

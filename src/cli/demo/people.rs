@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use yepiao_election::language::Text;
 use zeroize::Zeroizing;
 
-use crate::cli::client::{Answer, Client, Refused};
+use crate::cli::client::{Answer, Client, RequestError};
 
 /// A staff member's role and account details.
 pub(super) struct StaffMember {
@@ -117,7 +117,7 @@ impl<'c> Person<'c> {
         office: &StaffMember,
         password: &str,
         link: &str,
-    ) -> Result<Self, Refused> {
+    ) -> Result<Self, RequestError> {
         let secret = link.split_once('#').map_or("", |(_, secret)| secret);
         let name = office.name;
         let body = json!({
@@ -132,7 +132,7 @@ impl<'c> Person<'c> {
     }
 
     /// Signs in without the password, which a visitor may have changed.
-    fn sign_in(&self) -> Result<(), Refused> {
+    fn sign_in(&self) -> Result<(), RequestError> {
         let session =
             self.client.post("api/demo/sessions", &json!({ "login": self.login }), None)?;
         *self.token.lock().unwrap_or_else(PoisonError::into_inner) =
@@ -145,7 +145,7 @@ impl<'c> Person<'c> {
     }
 
     /// Signs in again and returns the new token, for use in concurrent requests.
-    pub(super) fn fresh_token(&self) -> Result<Zeroizing<String>, Refused> {
+    pub(super) fn fresh_token(&self) -> Result<Zeroizing<String>, RequestError> {
         self.sign_in()?;
         Ok(self.token())
     }
@@ -157,7 +157,7 @@ impl<'c> Person<'c> {
         path: &str,
         etag: &str,
         body: Option<(&str, &[u8])>,
-    ) -> Result<Answer, Refused> {
+    ) -> Result<Answer, RequestError> {
         let once = || {
             let bearer = format!("Bearer {}", self.token().as_str());
             let mut headers = vec![("Authorization", bearer.as_str())];
@@ -177,13 +177,13 @@ impl<'c> Person<'c> {
     }
 
     /// Fetches a resource and its ETag.
-    pub(super) fn get(&self, path: &str) -> Result<(Value, String), Refused> {
+    pub(super) fn get(&self, path: &str) -> Result<(Value, String), RequestError> {
         let answer = self.request("GET", path, "", None)?;
         Ok((self.client.json(&answer)?, answer.etag))
     }
 
     /// Fetches all items of a paginated list.
-    pub(super) fn all(&self, path: &str) -> Result<Vec<Value>, Refused> {
+    pub(super) fn all(&self, path: &str) -> Result<Vec<Value>, RequestError> {
         let mut items = Vec::new();
         let mut query = String::new();
         loop {
@@ -195,7 +195,7 @@ impl<'c> Person<'c> {
     }
 
     /// Posts a JSON body and parses the JSON response.
-    pub(super) fn post(&self, path: &str, body: &Value) -> Result<Value, Refused> {
+    pub(super) fn post(&self, path: &str, body: &Value) -> Result<Value, RequestError> {
         self.send("POST", path, "", body)
     }
 
@@ -206,7 +206,7 @@ impl<'c> Person<'c> {
         path: &str,
         etag: &str,
         body: &Value,
-    ) -> Result<Value, Refused> {
+    ) -> Result<Value, RequestError> {
         let body = body.to_string();
         let answer = self.request(method, path, etag, Some(("application/json", body.as_bytes())))?;
         self.client.json(&answer)

@@ -10,7 +10,7 @@ use yepiao_platform::shell;
 use super::address::Address;
 use super::folder::{DemoPhase, Folder, Slip, State};
 use super::people::{DEPUTY, NEIGHBOUR, STAFF};
-use crate::cli::client::{Client, Refused};
+use crate::cli::client::{Client, RequestError};
 use crate::cli::files::as_argument;
 use crate::cli::qr;
 use crate::cli::terminal::{pad, printable, shown, wrap_hanging, wrap_prose};
@@ -40,7 +40,7 @@ pub(super) fn all(
     folder: &Folder,
     state: &State,
     lang: Language,
-) -> Result<String, Refused> {
+) -> Result<String, RequestError> {
     let mut text = String::from("\n");
     let _ = writeln!(text, "{}", describe_turnout(client, &state.poll, lang)?);
     text.push_str(&list_urls(origin, &state.poll, lang));
@@ -163,7 +163,7 @@ fn format_percentage(part: u64, of: u64) -> String {
 }
 
 /// Describes the turnout so far.
-fn describe_turnout(client: &Client, poll: &str, lang: Language) -> Result<String, Refused> {
+fn describe_turnout(client: &Client, poll: &str, lang: Language) -> Result<String, RequestError> {
     let seen: Value =
         serde_json::from_str(&client.get(&format!("api/v1/public/polls/{poll}/turnout"))?)
             .unwrap_or_default();

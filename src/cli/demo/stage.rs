@@ -8,8 +8,8 @@ use yepiao_election::language::Language;
 
 use super::people::{CANVASSED, Person, STAFF, StaffMember, list, secret, text};
 use super::progress::Progress;
-use crate::cli::Unusable;
-use crate::cli::client::{Client, Refused};
+use crate::cli::CommandError;
+use crate::cli::client::{Client, RequestError};
 use crate::cli::terminal::{print, wrap_hanging};
 
 /// How long to wait for the service.
@@ -52,43 +52,43 @@ impl<'c> Stage<'c> {
     }
 
     /// The staff member at this index of [`STAFF`].
-    fn person(&self, place: usize) -> Result<&Person<'c>, Unusable> {
-        self.people.get(place).ok_or_else(|| Unusable("demo: nobody there".into()))
+    fn person(&self, place: usize) -> Result<&Person<'c>, CommandError> {
+        self.people.get(place).ok_or_else(|| CommandError("demo: nobody there".into()))
     }
 
     /// The operator.
-    pub(super) fn operator(&self) -> Result<&Person<'c>, Unusable> {
+    pub(super) fn operator(&self) -> Result<&Person<'c>, CommandError> {
         self.person(0)
     }
 
     /// The chair.
-    pub(super) fn chair(&self) -> Result<&Person<'c>, Unusable> {
+    pub(super) fn chair(&self) -> Result<&Person<'c>, CommandError> {
         self.person(1)
     }
 
     /// The two members who review nominations.
-    pub(super) fn reviewers(&self) -> Result<[&Person<'c>; 2], Unusable> {
+    pub(super) fn reviewers(&self) -> Result<[&Person<'c>; 2], CommandError> {
         Ok([self.person(2)?, self.person(3)?])
     }
 
     /// The supervisor.
-    pub(super) fn supervisor(&self) -> Result<&Person<'c>, Unusable> {
+    pub(super) fn supervisor(&self) -> Result<&Person<'c>, CommandError> {
         self.person(4)
     }
 
     /// The tellers.
-    pub(super) fn tellers(&self) -> Result<[&Person<'c>; 2], Unusable> {
+    pub(super) fn tellers(&self) -> Result<[&Person<'c>; 2], CommandError> {
         Ok([self.person(5)?, self.person(6)?])
     }
 
     /// The canvasser.
-    pub(super) fn canvasser(&self) -> Result<&Person<'c>, Unusable> {
+    pub(super) fn canvasser(&self) -> Result<&Person<'c>, CommandError> {
         self.person(7)
     }
 
     /// Creates an invitation. The operator invites the chair and supervisor, and the chair invites
     /// everyone else.
-    pub(super) fn invitation(&self, office: &StaffMember) -> Result<Value, Unusable> {
+    pub(super) fn invitation(&self, office: &StaffMember) -> Result<Value, CommandError> {
         let by = if matches!(office.role, "chair" | "supervisor") {
             self.operator()?
         } else {
@@ -106,7 +106,7 @@ impl<'c> Stage<'c> {
         &mut self,
         office: &StaffMember,
         password: &str,
-    ) -> Result<(), Unusable> {
+    ) -> Result<(), CommandError> {
         let link = text(&self.invitation(office)?, "link");
         self.people.push(Person::join(self.client, office, password, &link)?);
         Ok(())
@@ -118,7 +118,7 @@ impl<'c> Stage<'c> {
     }
 
     /// Restores a role to the demo's staff if a visitor has revoked it.
-    pub(super) fn reinstate(&self, role: &str) -> Result<(), Unusable> {
+    pub(super) fn reinstate(&self, role: &str) -> Result<(), CommandError> {
         for (person, office) in self.holders(role) {
             let (me, _) = person.get("api/v1/me")?;
             let is_held = |held: &Value| {
@@ -135,7 +135,7 @@ impl<'c> Stage<'c> {
     }
 
     /// Appoints the tellers or the canvasser for this poll, unless they are already appointed.
-    pub(super) fn appoint(&self, role: &str) -> Result<(), Unusable> {
+    pub(super) fn appoint(&self, role: &str) -> Result<(), CommandError> {
         for (person, _) in self.holders(role) {
             let (me, _) = person.get("api/v1/me")?;
             self.chair()?.request(
@@ -160,21 +160,21 @@ impl<'c> Stage<'c> {
     }
 
     /// Advances the poll by one step, acting as the chair.
-    pub(super) fn step(&self, step: &str, body: &Value) -> Result<Value, Unusable> {
+    pub(super) fn step(&self, step: &str, body: &Value) -> Result<Value, CommandError> {
         let chair = self.chair()?;
         let (_, etag) = chair.get(&self.path(""))?;
         Ok(chair.send("POST", &self.path(step), &etag, body)?)
     }
 
     /// The service's current time in Unix milliseconds.
-    pub(super) fn now(&self) -> Result<i64, Refused> {
+    pub(super) fn now(&self) -> Result<i64, RequestError> {
         let seen = self.client.get("api/v1/public/service")?;
         let seen: Value = serde_json::from_str(&seen).unwrap_or_default();
         Ok(text(&seen, "now").parse().map_or(0, jiff::Timestamp::as_millisecond))
     }
 
     /// Advances the service's clock to `then`.
-    pub(super) fn advance_clock_to(&self, then: i64) -> Result<(), Unusable> {
+    pub(super) fn advance_clock_to(&self, then: i64) -> Result<(), CommandError> {
         loop {
             // Round up, so that the clock does not stop just short.
             let left = then.saturating_sub(self.now()?).saturating_add(999).div_euclid(1000);
@@ -192,8 +192,8 @@ impl<'c> Stage<'c> {
     /// Calls `check` repeatedly until it returns a value or the timeout expires.
     pub(super) fn wait_for<T>(
         &self,
-        mut check: impl FnMut() -> Result<Option<T>, Unusable>,
-    ) -> Result<T, Unusable> {
+        mut check: impl FnMut() -> Result<Option<T>, CommandError>,
+    ) -> Result<T, CommandError> {
         let started = Instant::now();
         loop {
             if let Some(found) = check()? {
@@ -204,7 +204,7 @@ impl<'c> Stage<'c> {
                     "演示等了三分钟，服务没有做该做的事",
                     "the demo timed out after waiting three minutes for the service",
                 );
-                return Err(Unusable(what.into()));
+                return Err(CommandError(what.into()));
             }
             std::thread::sleep(CHECK_INTERVAL);
         }
@@ -212,7 +212,7 @@ impl<'c> Stage<'c> {
 
     /// Fetches the poll and its phase. A cancelled poll is an error, because the demo cannot
     /// continue.
-    pub(super) fn fetch_poll(&self) -> Result<(Value, Phase), Unusable> {
+    pub(super) fn fetch_poll(&self) -> Result<(Value, Phase), CommandError> {
         let (poll, _) = self.chair()?.get(&self.path(""))?;
         let phase = Phase::ALL.into_iter().find(|phase| phase.word() == text(&poll, "state"));
         let Some(phase) = phase.filter(|phase| *phase != Phase::Cancelled) else {
@@ -220,18 +220,18 @@ impl<'c> Stage<'c> {
                 "这次表决已经取消，不会有结果；请在演示的首页重新开始",
                 "the poll was cancelled and will have no result; start over on the demo's home page",
             );
-            return Err(Unusable(what.into()));
+            return Err(CommandError(what.into()));
         };
         Ok((poll, phase))
     }
 
     /// Waits for the service to advance the poll to this phase or a later one.
-    pub(super) fn wait_for_phase(&self, phase: Phase) -> Result<(), Unusable> {
+    pub(super) fn wait_for_phase(&self, phase: Phase) -> Result<(), CommandError> {
         self.wait_for(|| Ok((self.fetch_poll()?.1 >= phase).then_some(())))
     }
 
     /// Reports an event with the current date.
-    pub(super) fn report_event(&self, zh: &str, en: &str) -> Result<(), Unusable> {
+    pub(super) fn report_event(&self, zh: &str, en: &str) -> Result<(), CommandError> {
         if !self.reports_events {
             return Ok(());
         }

@@ -10,7 +10,7 @@ use super::people::{Person, STAFF, escaped, list, text};
 use super::roll::FILE;
 use super::stage::{Stage, day, rfc3339};
 use super::{companies, objections, outbox};
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 
 /// The nominees and their forms.
 const NOMINEES: &str = include_str!("nominees.json");
@@ -44,7 +44,7 @@ pub(super) fn set_up_community(
     stage: &mut Stage<'_>,
     link: &str,
     password: &str,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     let [operator, rest @ ..] = &STAFF;
     stage.people.push(Person::join(stage.client, operator, password, link)?);
     stage.community = create_community(stage, "湖光示范小区", "吉林省长春市朝阳区湖光路")?;
@@ -56,7 +56,7 @@ pub(super) fn create_community(
     stage: &Stage<'_>,
     name: &str,
     address: &str,
-) -> Result<String, Unusable> {
+) -> Result<String, CommandError> {
     let rules = RuleSet::parse(RULES.text().as_bytes())
         .map(|rules| rules.rules().id.clone())
         .unwrap_or_default();
@@ -72,7 +72,7 @@ pub(super) fn import_roll(
     chair: &Person<'_>,
     community: &str,
     file: &str,
-) -> Result<String, Unusable> {
+) -> Result<String, CommandError> {
     let imports = format!("{community}/roll/imports");
     let answer =
         chair.request("POST", &imports, "", Some(("application/octet-stream", file.as_bytes())))?;
@@ -87,7 +87,7 @@ pub(super) fn import_roll(
 }
 
 /// Imports the demo's roll and resolves its overlaps. Returns the version's ID.
-fn import_demo_roll(stage: &Stage<'_>) -> Result<String, Unusable> {
+fn import_demo_roll(stage: &Stage<'_>) -> Result<String, CommandError> {
     let chair = stage.chair()?;
     let rolls = format!("{}/roll", stage.community);
     let id = import_roll(stage, chair, &stage.community, FILE)?;
@@ -143,7 +143,7 @@ fn package() -> Value {
 
 /// Drafts a notice, fills in its blanks, freezes it and posts it on every board. `gaps` pairs each
 /// part's name with its text.
-pub(super) fn notice(stage: &Stage<'_>, kind: &str, gaps: &[(&str, &str)]) -> Result<(), Unusable> {
+pub(super) fn notice(stage: &Stage<'_>, kind: &str, gaps: &[(&str, &str)]) -> Result<(), CommandError> {
     let chair = stage.chair()?;
     let notices = stage.path("notices");
     let mut draft = chair.post(&notices, &json!({ "kind": kind }))?;
@@ -182,7 +182,7 @@ pub(super) fn nominations(
     stage: &Stage<'_>,
     nominees: &[Value],
     portraits: &[&[u8]],
-) -> Result<[usize; 2], Unusable> {
+) -> Result<[usize; 2], CommandError> {
     let field = |nominee: &Value, name: &str| nominee.get(name).cloned().unwrap_or_default();
     let mut sent = Vec::with_capacity(nominees.len());
     for nominee in nominees {
@@ -228,7 +228,7 @@ pub(super) fn nominations(
 }
 
 /// Publishes the candidates in the stroke order that the service proposes.
-pub(super) fn candidates(stage: &Stage<'_>) -> Result<(), Unusable> {
+pub(super) fn candidates(stage: &Stage<'_>) -> Result<(), CommandError> {
     let (proposal, _) = stage.chair()?.get(&stage.path("candidates"))?;
     let groups = list(&proposal, "groups");
     let numbers: Vec<String> = groups
@@ -249,7 +249,7 @@ pub(super) fn candidates(stage: &Stage<'_>) -> Result<(), Unusable> {
 }
 
 /// Sets the contact shown on notices, slips and the owners' page.
-pub(super) fn set_contact(stage: &Stage<'_>) -> Result<(), Unusable> {
+pub(super) fn set_contact(stage: &Stage<'_>) -> Result<(), CommandError> {
     let chair = stage.chair()?;
     let place = super::paper::BOX_NAME;
     let (_, etag) = chair.get(&stage.path(""))?;
@@ -265,7 +265,7 @@ pub(super) fn set_contact(stage: &Stage<'_>) -> Result<(), Unusable> {
 }
 
 /// Runs every step up to the announcement.
-pub(super) fn run_until_announcement(stage: &mut Stage<'_>, days: &Days) -> Result<(), Unusable> {
+pub(super) fn run_until_announcement(stage: &mut Stage<'_>, days: &Days) -> Result<(), CommandError> {
     let version = import_demo_roll(stage)?;
     let created = stage.chair()?.post(&format!("{}/polls", stage.community), &package())?;
     stage.poll = text(&created, "id");

@@ -9,7 +9,7 @@ use yepiao_election::participants::custody::{Custody, Step, Table};
 use super::folder::Trustee;
 use super::people::{list, secret, text};
 use super::stage::Stage;
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 
 /// The trustees' names.
 pub(super) const NAMES: [&str; 3] = ["街道办事处", "社区居民委员会", "业主代表"];
@@ -17,12 +17,12 @@ pub(super) const NAMES: [&str; 3] = ["街道办事处", "社区居民委员会",
 pub(super) const NEEDED: u32 = 2;
 
 /// Wraps an error from a trustee operation.
-pub(super) fn to_error(what: &dyn std::fmt::Display) -> Unusable {
-    Unusable(format!("trustees: {what}"))
+pub(super) fn to_error(what: &dyn std::fmt::Display) -> CommandError {
+    CommandError(format!("trustees: {what}"))
 }
 
 /// Appoints the trustees and runs the key ceremony.
-pub(super) fn make_key(stage: &Stage<'_>, rng: &mut ChaCha20Rng) -> Result<Vec<Trustee>, Unusable> {
+pub(super) fn make_key(stage: &Stage<'_>, rng: &mut ChaCha20Rng) -> Result<Vec<Trustee>, CommandError> {
     let named = json!({ "members": NAMES, "threshold": NEEDED });
     let created = stage.chair()?.post(&stage.path("trustees"), &named)?;
 
@@ -49,7 +49,7 @@ pub(super) fn make_key(stage: &Stage<'_>, rng: &mut ChaCha20Rng) -> Result<Vec<T
 }
 
 /// Serialises a key for the state file.
-fn serialise_key(custody: &Custody) -> Result<String, Unusable> {
+fn serialise_key(custody: &Custody) -> Result<String, CommandError> {
     let json = custody.to_json().map_err(|fault| to_error(&fault))?;
     Ok(String::from_utf8_lossy(&json).into_owned())
 }
@@ -60,7 +60,7 @@ fn advance_ceremony(
     secret: &str,
     custody: &mut Custody,
     rng: &mut ChaCha20Rng,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     let seen =
         stage.client.post("api/v1/public/trustee/table", &json!({ "secret": secret }), None)?;
     let mut table = Table::default();

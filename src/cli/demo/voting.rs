@@ -19,8 +19,8 @@ use zeroize::Zeroizing;
 use super::people::{list, number, text};
 use super::stage::Stage;
 use super::{outbox, roll};
-use crate::cli::Unusable;
-use crate::cli::client::{Client, Refused};
+use crate::cli::CommandError;
+use crate::cli::client::{Client, RequestError};
 use crate::cli::vote::link::Link;
 
 /// The percentage of owners who support each candidate, in ballot order. Five have a majority.
@@ -77,15 +77,15 @@ impl Slip {
 }
 
 /// All slips of the poll.
-pub(super) fn slips(stage: &Stage<'_>) -> Result<Vec<Slip>, Unusable> {
+pub(super) fn slips(stage: &Stage<'_>) -> Result<Vec<Slip>, CommandError> {
     let printed = stage.chair()?.post(&stage.path("slips/print"), &json!({}))?;
     Ok(list(&printed, "slips").iter().map(Slip::of).collect())
 }
 
 /// Fetches the poll's election parameters, as the web app does.
-pub(super) fn election(stage: &Stage<'_>) -> Result<Election, Unusable> {
+pub(super) fn election(stage: &Stage<'_>) -> Result<Election, CommandError> {
     let file = stage.client.get(&stage.public("opening/election.json"))?;
-    Election::parse(file.as_bytes()).map_err(|fault| Unusable(format!("election.json: {fault}")))
+    Election::parse(file.as_bytes()).map_err(|fault| CommandError(format!("election.json: {fault}")))
 }
 
 /// Returns a random number from 0 to 99.
@@ -151,13 +151,13 @@ pub(super) fn seal(
     election: &Election,
     slips: &[&Slip],
     rng: &mut ChaCha20Rng,
-) -> Result<Ballots, Unusable> {
-    let to_error = |what: &dyn std::fmt::Display| Unusable(format!("ballot: {what}"));
+) -> Result<Ballots, CommandError> {
+    let to_error = |what: &dyn std::fmt::Display| CommandError(format!("ballot: {what}"));
     let sealer = Sealer::new(election);
     let seal_one = |slip: &&Slip| {
         let mut rng = ChaCha20Rng::from_rng(rng);
         let link =
-            Link::parse(&slip.link).ok_or_else(|| Unusable(format!("slip: {}", slip.serial)))?;
+            Link::parse(&slip.link).ok_or_else(|| CommandError(format!("slip: {}", slip.serial)))?;
         let secret = link.credential.secret(&link.poll);
 
         let selections = choice(&election.parameters().questions, &mut rng);
@@ -207,12 +207,12 @@ struct PendingSession<'v> {
 }
 
 impl<'v> Voter<'v> {
-    fn post(&self, path: &str, body: &Value, token: Option<&str>) -> Result<Value, Refused> {
+    fn post(&self, path: &str, body: &Value, token: Option<&str>) -> Result<Value, RequestError> {
         self.poll.client.post(&format!("{}{path}", self.poll.public), body, token)
     }
 
     /// Adds a fresh proof of possession to a request body.
-    fn with_proof(&mut self, mut body: Value) -> Result<Value, Refused> {
+    fn with_proof(&mut self, mut body: Value) -> Result<Value, RequestError> {
         let nonce = text(&self.post("challenges", &json!({}), None)?, "nonce");
         let credential = Point::generator_times(&self.ballot.secret).encode();
         let phi = self.poll.election.phi();
@@ -233,13 +233,13 @@ impl<'v> Voter<'v> {
         Ok(body)
     }
 
-    fn begin(&mut self) -> Result<Value, Refused> {
+    fn begin(&mut self) -> Result<Value, RequestError> {
         let body = self.with_proof(json!({ "serial": self.slip.serial }))?;
         self.post("cast-sessions", &body, None)
     }
 
     /// Casts the ballot after a teller has checked the voter's ID.
-    fn cast_with_witness(mut self) -> Result<(), Unusable> {
+    fn cast_with_witness(mut self) -> Result<(), CommandError> {
         let begun = self.begin()?;
         let attested = json!({ "serial": self.slip.serial, "pairing": text(&begun, "pairing") });
         self.poll.client.post(&self.poll.attestations, &attested, Some(&self.poll.teller))?;
@@ -250,7 +250,7 @@ impl<'v> Voter<'v> {
     }
 
     /// Requests a code for the phone number on the roll.
-    fn request_code(mut self, phone: &str) -> Result<PendingSession<'v>, Unusable> {
+    fn request_code(mut self, phone: &str) -> Result<PendingSession<'v>, CommandError> {
         let session = text(&self.begin()?, "session");
         let earlier_code_count = outbox::codes(self.poll.client, phone)?.len();
         let sent = self.post("cast-sessions/code", &json!({ "session": session }), None)?;
@@ -263,7 +263,7 @@ impl<'v> Voter<'v> {
         })
     }
 
-    fn cast(self, token: &str) -> Result<(), Unusable> {
+    fn cast(self, token: &str) -> Result<(), CommandError> {
         self.post("ballots", &self.ballot.body, Some(token))?;
         Ok(())
     }
@@ -271,7 +271,7 @@ impl<'v> Voter<'v> {
 
 impl PendingSession<'_> {
     /// Waits for the code, enters it and casts the ballot.
-    fn confirm_and_cast(self, stage: &Stage<'_>) -> Result<(), Unusable> {
+    fn confirm_and_cast(self, stage: &Stage<'_>) -> Result<(), CommandError> {
         let code = stage.wait_for(|| {
             Ok(outbox::codes(stage.client, &self.phone)?.into_iter().nth(self.earlier_code_count))
         })?;
@@ -293,7 +293,7 @@ pub(super) fn cast(
     election: &Election,
     slips: &[&Slip],
     ballots: &mut Ballots,
-) -> Result<usize, Unusable> {
+) -> Result<usize, CommandError> {
     let [teller, _] = stage.tellers()?;
     let poll = Poll {
         client: stage.client,
@@ -310,7 +310,7 @@ pub(super) fn cast(
     for (at, slip) in slips.iter().enumerate() {
         let ballot = ballots
             .remove(&slip.number)
-            .ok_or_else(|| Unusable(format!("slip: {}", slip.serial)))?;
+            .ok_or_else(|| CommandError(format!("slip: {}", slip.serial)))?;
         let voter = Voter { poll: &poll, slip, ballot };
         match phones.get(&slip.room).filter(|_| at.is_multiple_of(BY_CODE) && slip.is_personal()) {
             Some(phone) => by_code.push((voter, *phone)),
@@ -320,7 +320,7 @@ pub(super) fn cast(
 
     let count = by_code.len();
     let threads = rayon::ThreadPoolBuilder::new().num_threads(CONCURRENT_VOTERS).build();
-    let threads = threads.map_err(|error| Unusable(error.to_string()))?;
+    let threads = threads.map_err(|error| CommandError(error.to_string()))?;
     threads.install(|| {
         let awaiting = by_code.into_par_iter().map(|(voter, phone)| voter.request_code(phone));
         let awaiting: Vec<PendingSession<'_>> = awaiting.collect::<Result<_, _>>()?;

@@ -10,7 +10,7 @@ use super::folder::{Slip, Trustee};
 use super::stage::Stage;
 use super::turnout::{self, Turnout};
 use super::{deliveries, objections, opening, paper, roll, voting};
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 
 /// The milliseconds between 10:00, when voting opens, and 19:00, when owners are at home.
 const TO_EVENING: i64 = 9 * HOUR_MS;
@@ -26,7 +26,7 @@ pub(super) fn hold_voting(
     origin: &str,
     days: &Days,
     rng: &mut ChaCha20Rng,
-) -> Result<(Vec<Slip>, Vec<Trustee>), Unusable> {
+) -> Result<(Vec<Slip>, Vec<Trustee>), CommandError> {
     let (slips, trustees) = opening::prepare(stage, days, rng)?;
     let turnout = turnout::plan(&slips);
     let election = voting::election(stage)?;
@@ -84,7 +84,7 @@ fn vote(
     turnout: &Turnout<'_>,
     days: &Days,
     mut ballots: voting::Ballots,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     paper::print(stage)?;
     let mut evening = days.opening.saturating_add(TO_EVENING);
     let mut by_code = 0_usize;

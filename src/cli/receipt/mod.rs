@@ -41,7 +41,7 @@ use super::verify::{
     BAD, GOOD, OTHER_POLL, ReceiptAudit, audit_receipt, check, names_other_poll, paint,
     parse_saved_note, read_note,
 };
-use super::{Exit, Unusable};
+use super::{Exit, CommandError};
 
 /// The size limit for an opening, election or proof file.
 const MAX_FILE_BYTES: u64 = 16 << 20;
@@ -128,17 +128,17 @@ fn is_unpacked_record(folder: &Path) -> bool {
     folder.join(MANIFEST).exists() && !folder.join(ELECTION).exists()
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let path = |name: &str| matches.get_one::<PathBuf>(name).map(PathBuf::as_path);
     // clap requires the file.
-    let file = path("file").ok_or_else(|| Unusable(String::new()))?;
+    let file = path("file").ok_or_else(|| CommandError(String::new()))?;
     let poll = matches.get_one::<String>("poll").map(String::as_str).or_else(|| as_link(file));
     let Some(poll) = poll else {
         let advice = lang.pick(
             "请用 --poll 说明是哪次表决：公开页的网址，或 record.zip",
             "specify the poll with --poll: the URL of its public page, or record.zip",
         );
-        return Err(Unusable(advice.into()));
+        return Err(CommandError(advice.into()));
     };
 
     let inputs = Inputs { file, checkpoint: path("checkpoint"), proof: path("proof"), lang };
@@ -195,15 +195,15 @@ struct Inputs<'p> {
 
 impl Inputs<'_> {
     /// Reads a signed note and returns its original bytes.
-    fn note(&self, path: &Path) -> Result<Vec<u8>, Unusable> {
+    fn note(&self, path: &Path) -> Result<Vec<u8>, CommandError> {
         Ok(read_note(path, self.lang)?.to_string().into_bytes())
     }
 
-    fn unusable(&self, what: &str, zh: &'static str, en: &'static str) -> Unusable {
-        Unusable(format!("{what}: {}", self.lang.pick(zh, en)))
+    fn unusable(&self, what: &str, zh: &'static str, en: &'static str) -> CommandError {
+        CommandError(format!("{what}: {}", self.lang.pick(zh, en)))
     }
 
-    fn anchor(&self, what: &str, opening: &[u8], election: &[u8]) -> Result<Anchor, Unusable> {
+    fn anchor(&self, what: &str, opening: &[u8], election: &[u8]) -> Result<Anchor, CommandError> {
         Anchor::of(opening, election).ok_or_else(|| {
             self.unusable(
                 what,
@@ -214,7 +214,7 @@ impl Inputs<'_> {
     }
 
     /// Checks the receipt's format and signature.
-    fn check_signature(&self, findings: &mut Findings, anchor: &Anchor) -> Result<(), Unusable> {
+    fn check_signature(&self, findings: &mut Findings, anchor: &Anchor) -> Result<(), CommandError> {
         let note = read_note(self.file, self.lang)?;
         findings.is_other_poll = names_other_poll(&note, anchor.receipts.name());
         let outcome = if findings.is_other_poll {
@@ -271,7 +271,7 @@ impl Inputs<'_> {
         &self,
         receipt: &Receipt,
         checkpoint: &Checkpoint,
-    ) -> Result<(), Unusable> {
+    ) -> Result<(), CommandError> {
         let index = receipt.leaf.index;
         if checkpoint.size > index {
             return Ok(());
@@ -280,7 +280,7 @@ impl Inputs<'_> {
         Err(self.unusable(&fault, "请换一份更新的防改码", "use a newer checkpoint"))
     }
 
-    fn read_proof(&self, path: &Path) -> Result<Vec<Digest>, Unusable> {
+    fn read_proof(&self, path: &Path) -> Result<Vec<Digest>, CommandError> {
         hashes(&as_utf8(read_small(path, MAX_FILE_BYTES, self.lang)?)).ok_or_else(|| {
             self.unusable(
                 &shown(path),
@@ -292,13 +292,13 @@ impl Inputs<'_> {
 
     /// Always fails, because network access requires the `service` feature.
     #[cfg(not(feature = "service"))]
-    fn check_online(&self, _page: &str) -> Result<Findings, Unusable> {
+    fn check_online(&self, _page: &str) -> Result<Findings, CommandError> {
         let what = self.lang.pick("--poll 网址", "--poll with a URL");
         Err(super::absent::full_binary_required(what, self.lang))
     }
 
     /// Checks the receipt offline, against the files in a folder.
-    fn check_with_folder(&self, folder: &Path) -> Result<Findings, Unusable> {
+    fn check_with_folder(&self, folder: &Path) -> Result<Findings, CommandError> {
         let mut findings = Findings::new();
         let read = |name| read_small(&folder.join(name), MAX_FILE_BYTES, self.lang);
         let anchor = self.anchor(&shown(folder), &read(OPENING)?, &read(ELECTION)?)?;
@@ -321,7 +321,7 @@ impl Inputs<'_> {
     }
 
     /// Verifies the whole record, then checks the receipt against it.
-    fn check_with_record(&self, record: &Path) -> Result<Findings, Unusable> {
+    fn check_with_record(&self, record: &Path) -> Result<Findings, CommandError> {
         let mut findings = Findings::new();
         let lang = self.lang;
         if let Some(path) = self.proof {

@@ -3,8 +3,8 @@
 use yepiao_crypto::hash::Digest;
 
 use super::{ELECTION, Findings, Inputs, MAX_MESSAGE_CHARS, OPENING, hashes};
-use crate::cli::Unusable;
-use crate::cli::client::{Client, Refused};
+use crate::cli::CommandError;
+use crate::cli::client::{Client, RequestError};
 use crate::cli::terminal::printable;
 
 /// Extracts the origin and poll ID from a public page URL or a ballot link. The fragment is secret,
@@ -22,13 +22,13 @@ pub(in crate::cli) fn proof(
     client: &Client,
     index: u64,
     size: u64,
-) -> Result<Option<Vec<Digest>>, Refused> {
+) -> Result<Option<Vec<Digest>>, RequestError> {
     Ok(hashes(client.get(&format!("log/inclusion?index={index}&size={size}"))?.as_bytes()))
 }
 
 impl Inputs<'_> {
     /// Checks the receipt against the service behind `page`, the address of the poll's public page.
-    pub(super) fn check_online(&self, page: &str) -> Result<Findings, Unusable> {
+    pub(super) fn check_online(&self, page: &str) -> Result<Findings, CommandError> {
         let (origin, poll) = parse_poll_url(page).ok_or_else(|| {
             self.unusable(
                 &printable(page.split('#').next().unwrap_or_default(), MAX_MESSAGE_CHARS),

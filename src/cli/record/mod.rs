@@ -17,7 +17,7 @@ use yepiao_election::tally::PartialDecryption;
 use super::terminal::{print, printable, shown};
 use super::text::Chinese as _;
 use super::verify::audited;
-use super::{Exit, Unusable, files, vault};
+use super::{Exit, CommandError, files, vault};
 
 /// The size limits for a signature and for a partial decryption.
 const MAX_SIGNATURE_BYTES: u64 = 4096;
@@ -74,24 +74,24 @@ pub(super) fn command(lang: Language) -> Command {
         )
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     match matches.subcommand() {
         Some(("add", matches)) => add(matches, lang),
         _ => Ok(Exit::Good),
     }
 }
 
-fn required_path<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, Unusable> {
+fn required_path<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, CommandError> {
     matches
         .get_one::<PathBuf>(name)
         .map(PathBuf::as_path)
-        .ok_or_else(|| Unusable(format!("--{name}")))
+        .ok_or_else(|| CommandError(format!("--{name}")))
 }
 
-fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let old = required_path(matches, "record")?;
     let new = required_path(matches, "out")?;
-    let unusable = |text: &str| Unusable(format!("{}: {text}", shown(old)));
+    let unusable = |text: &str| CommandError(format!("{}: {text}", shown(old)));
     let (record, audited) = audited(old, lang)?;
     let request = audited.decryption.filter(|_| audited.report.stage < RecordStage::Counted);
     let request =
@@ -123,7 +123,7 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
                 .map(|fault| fault.say(lang))
                 .collect::<Vec<_>>()
                 .join(lang.pick("；", "; "));
-            return Err(Unusable(format!(
+            return Err(CommandError(format!(
                 "{}: {why}",
                 lang.pick("签名还不够", "not enough signatures")
             )));
@@ -132,7 +132,7 @@ fn add(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
 
     let mut out = files::NewFile::create(new, lang)?;
     let written = write(&record, &closing, &parts, out.file());
-    written.map_err(|why| Unusable(format!("{}: {}", shown(new), printable(&why, 300))))?;
+    written.map_err(|why| CommandError(format!("{}: {}", shown(new), printable(&why, 300))))?;
     out.finish()?;
 
     let signed = closing.signatures.len();
@@ -153,17 +153,17 @@ fn read_signatures(
     matches: &ArgMatches,
     request: &ToDecrypt,
     lang: Language,
-) -> Result<Closing, Unusable> {
+) -> Result<Closing, CommandError> {
     let mut all: Vec<_> =
         request.closing.iter().flat_map(|closing| closing.signatures.clone()).collect();
     for path in matches.get_many::<PathBuf>("signature").into_iter().flatten() {
         let signed: SignedStatement = read(path, MAX_SIGNATURE_BYTES, lang)?;
         if signed.statement != request.statement.to_string() {
             let text = lang.pick("签的是另一份声明", "this signature is for a different statement");
-            return Err(Unusable(format!("{}: {text}", shown(path))));
+            return Err(CommandError(format!("{}: {text}", shown(path))));
         }
         let checked = request.statement.verify(&request.trustees, &signed.signature);
-        checked.map_err(|fault| Unusable(format!("{}: {}", shown(path), fault.say(lang))))?;
+        checked.map_err(|fault| CommandError(format!("{}: {}", shown(path), fault.say(lang))))?;
         if all.iter().all(|known| known.owner != signed.signature.owner) {
             all.push(signed.signature);
         }
@@ -176,18 +176,18 @@ fn read_partial_decryptions(
     matches: &ArgMatches,
     request: &ToDecrypt,
     lang: Language,
-) -> Result<Vec<Contribution>, Unusable> {
+) -> Result<Vec<Contribution>, CommandError> {
     let mut parts: Vec<Contribution> = Vec::new();
     for path in matches.get_many::<PathBuf>("part").into_iter().flatten() {
         let part: Contribution = read(path, MAX_DECRYPTION_BYTES, lang)?;
         part.check(request)
-            .map_err(|fault| Unusable(format!("{}: {}", shown(path), fault.say(lang))))?;
+            .map_err(|fault| CommandError(format!("{}: {}", shown(path), fault.say(lang))))?;
         if parts.iter().any(|known| known.owner == part.owner) {
             let text = lang.pick(
                 "这位保管人的数据写了两次",
                 "this trustee's partial decryption was given twice",
             );
-            return Err(Unusable(format!("{}: {text}", shown(path))));
+            return Err(CommandError(format!("{}: {text}", shown(path))));
         }
         parts.push(part);
     }
@@ -199,10 +199,10 @@ fn read<T: serde::Serialize + serde::de::DeserializeOwned>(
     path: &Path,
     max_bytes: u64,
     lang: Language,
-) -> Result<T, Unusable> {
+) -> Result<T, CommandError> {
     let bytes = files::as_utf8(vault::read_small(path, max_bytes, lang)?);
     json::from_canonical(bytes.trim_ascii_end())
-        .map_err(|fault| Unusable(format!("{}: {}", shown(path), fault.say(lang))))
+        .map_err(|fault| CommandError(format!("{}: {}", shown(path), fault.say(lang))))
 }
 
 /// Copies the record's files in order, appending the new partial decryptions to the archives. Then

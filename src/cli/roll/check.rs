@@ -18,7 +18,7 @@ use yepiao_election::rules::{RuleSet, find_place};
 use super::{human, json};
 use crate::cli::terminal::{print, printable, shown};
 use crate::cli::text::Chinese as _;
-use crate::cli::{Exit, Unusable, files, unix_seconds};
+use crate::cli::{Exit, CommandError, files, unix_seconds};
 
 /// China's UTC offset. The local date determines who is a minor.
 const UTC_OFFSET_HOURS: i8 = 8;
@@ -124,7 +124,7 @@ fn parse_word(text: &str) -> Result<WordMeaning, &'static str> {
     Ok(WordMeaning { column, word: word.to_owned(), meaning: meaning.to_owned() })
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let path = matches.get_one::<PathBuf>("file").map_or(Path::new("-"), PathBuf::as_path);
     let as_json = matches.get_flag("json");
     let mapping =
@@ -150,7 +150,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
                 print(&json::unusable(&en), lang)?;
             }
             let words = lang.select([zh, en]);
-            return Err(Unusable(format!("{}: {}", shown(path), printable(&words, 400))));
+            return Err(CommandError(format!("{}: {}", shown(path), printable(&words, 400))));
         }
     };
 
@@ -159,7 +159,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         Ok(roll) => roll,
         Err(faults) => {
             let fault = faults.first().map(ToString::to_string).unwrap_or_default();
-            return Err(Unusable(format!("{}: {fault}", shown(path))));
+            return Err(CommandError(format!("{}: {fault}", shown(path))));
         }
     };
 
@@ -174,7 +174,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     Ok(if preview.waiting.is_empty() { Exit::Good } else { Exit::Invalid })
 }
 
-fn load_rules(matches: &ArgMatches, lang: Language) -> Result<Counting, Unusable> {
+fn load_rules(matches: &ArgMatches, lang: Language) -> Result<Counting, CommandError> {
     let named = matches.get_one::<String>("rules").map_or("national", String::as_str);
     let built_in = find_place(named).and_then(|text| RuleSet::parse(text.as_bytes()).ok());
     let rules = match built_in {
@@ -183,14 +183,14 @@ fn load_rules(matches: &ArgMatches, lang: Language) -> Result<Counting, Unusable
             let path = Path::new(named);
             RuleSet::parse(&files::read(path, lang)?).map_err(|faults| {
                 let fault = faults.first().map(ToString::to_string).unwrap_or_default();
-                Unusable(format!("{}: {}", shown(path), printable(&fault, 300)))
+                CommandError(format!("{}: {}", shown(path), printable(&fault, 300)))
             })?
         }
     };
     Ok(Counting { parking_as_area: rules.rules().parking_as_area.value })
 }
 
-fn load_decisions(matches: &ArgMatches, lang: Language) -> Result<Vec<Decision>, Unusable> {
+fn load_decisions(matches: &ArgMatches, lang: Language) -> Result<Vec<Decision>, CommandError> {
     let Some(path) = matches.get_one::<PathBuf>("decisions") else { return Ok(Vec::new()) };
     // Omit the parser's message, which could quote an ID or phone number.
     serde_json::from_slice(&files::as_utf8(files::read(path, lang)?)).map_err(|error| {
@@ -198,12 +198,12 @@ fn load_decisions(matches: &ArgMatches, lang: Language) -> Result<Vec<Decision>,
             "不是规定格式的决定；见 roll check --help",
             "invalid decisions file; see roll check --help for the format",
         );
-        Unusable(format!("{}: {what} ({}:{})", shown(path), error.line(), error.column()))
+        CommandError(format!("{}: {what} ({}:{})", shown(path), error.line(), error.column()))
     })
 }
 
-fn today(lang: Language) -> Result<jiff::civil::Date, Unusable> {
-    let clock_error = || Unusable(lang.pick("系统时间不对", "the system's clock is wrong").into());
+fn today(lang: Language) -> Result<jiff::civil::Date, CommandError> {
+    let clock_error = || CommandError(lang.pick("系统时间不对", "the system's clock is wrong").into());
     let seconds = i64::try_from(unix_seconds(lang)?).map_err(|_| clock_error())?;
     let time = jiff::Timestamp::from_second(seconds).map_err(|_| clock_error())?;
     Ok(time.to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(UTC_OFFSET_HOURS))).date())

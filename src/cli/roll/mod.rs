@@ -8,7 +8,7 @@ mod template;
 use clap::{ArgMatches, Command};
 use yepiao_election::language::Language;
 
-use super::{Exit, Unusable};
+use super::{Exit, CommandError};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("roll")
@@ -22,7 +22,7 @@ pub(super) fn command(lang: Language) -> Command {
         .subcommand(template::command(lang))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     match matches.subcommand() {
         Some(("check", matches)) => check::run(matches, lang),
         Some(("template", matches)) => template::run(matches, lang),

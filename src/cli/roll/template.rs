@@ -8,7 +8,7 @@ use yepiao_election::language::Language;
 
 use crate::cli::files::NewFile;
 use crate::cli::terminal::{print, shown};
-use crate::cli::{Exit, Unusable};
+use crate::cli::{Exit, CommandError};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("template")
@@ -28,10 +28,10 @@ pub(super) fn command(lang: Language) -> Command {
         )
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let path =
         matches.get_one::<PathBuf>("out").map_or(Path::new("template.xlsx"), PathBuf::as_path);
-    let bytes = template().map_err(|fault| Unusable(format!("{}: {fault}", shown(path))))?;
+    let bytes = template().map_err(|fault| CommandError(format!("{}: {fault}", shown(path))))?;
     NewFile::with_content(path, &bytes, lang)?.finish()?;
     print(&format!("{}\n", shown(path)), lang)?;
     Ok(Exit::Good)

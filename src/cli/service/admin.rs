@@ -15,7 +15,7 @@ use super::restore::{LostPolls, check_complete, describe_undone_changes};
 use super::{describe_start_fault, erase, options, sms};
 use crate::cli::terminal::{print, print_error, printable, shown};
 use crate::cli::verify::parse_saved_note;
-use crate::cli::{Exit, Unusable, files};
+use crate::cli::{Exit, CommandError, files};
 
 pub(super) fn command(lang: Language) -> Command {
     let invite = options::with_service(Command::new("invite"), lang)
@@ -125,7 +125,7 @@ pub(super) fn command(lang: Language) -> Command {
         .subcommand(erase::command(lang))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let Some((name, matches)) = matches.subcommand() else { return Ok(Exit::Good) };
     if name == "sms-templates" {
         print(&format_templates(matches, sms::parse_provider(matches, lang)?, lang), lang)?;
@@ -271,7 +271,7 @@ fn describe_set(set: TemplateSet, lang: Language) -> &'static str {
 
 /// Runs `yepiao admin resume`: checks each poll's log against the given checkpoints, and resumes
 /// the logs that pass. Exits with a failure while any log still needs a checkpoint.
-fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     service.check_keys().map_err(|fault| describe_start_fault(&fault, lang))?;
 
     let accept_loss = matches.get_flag("accept-loss");
@@ -301,10 +301,10 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
     let read_file = |path: &PathBuf| {
         let note = parse_saved_note(&files::read(path, lang)?);
         note.map_err(|fault| {
-            Unusable(format!("{}: {}", shown(path), printable(&fault.to_string(), 200)))
+            CommandError(format!("{}: {}", shown(path), printable(&fault.to_string(), 200)))
         })
     };
-    let notes = paths.iter().map(read_file).collect::<Result<Vec<Note>, Unusable>>()?;
+    let notes = paths.iter().map(read_file).collect::<Result<Vec<Note>, CommandError>>()?;
     service.record_proven_losses(&notes).map_err(|fault| describe_start_fault(&fault, lang))?;
 
     let lost_polls = LostPolls::find(&mut options::connect(matches, lang)?, &saved_polls, &notes)
@@ -375,13 +375,13 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
              --accept-loss, and ask the chair to post a notice and hold the vote again",
         );
         errors.push(advice.into());
-        return Err(Unusable(errors.join("\n")));
+        return Err(CommandError(errors.join("\n")));
     }
 
     let waiting_polls =
         service.list_unconfirmed_logs().map_err(|fault| describe_start_fault(&fault, lang))?;
     if !errors.is_empty() {
-        return Err(Unusable(errors.join("\n")));
+        return Err(CommandError(errors.join("\n")));
     }
     if waiting_polls.is_empty() {
         let outcome = if lost_polls.is_empty() {

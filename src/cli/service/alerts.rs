@@ -6,7 +6,7 @@ use yepiao_election::language::{Language, Text};
 
 use crate::cli::service::options;
 use crate::cli::terminal::print;
-use crate::cli::{Exit, Unusable};
+use crate::cli::{Exit, CommandError};
 
 pub(super) fn url_arg(lang: Language) -> Arg {
     Arg::new("alert-url")
@@ -29,8 +29,8 @@ pub(super) fn read_webhook(matches: &ArgMatches) -> Result<Option<AlertWebhook>,
         .transpose()
 }
 
-pub(super) fn describe_fault(words: &Text<String>, lang: Language) -> Unusable {
-    Unusable(lang.select(words.each_ref().map(String::as_str)).to_owned())
+pub(super) fn describe_fault(words: &Text<String>, lang: Language) -> CommandError {
+    CommandError(lang.select(words.each_ref().map(String::as_str)).to_owned())
 }
 
 pub(super) fn test_command(lang: Language) -> Command {
@@ -38,13 +38,13 @@ pub(super) fn test_command(lang: Language) -> Command {
         .about(lang.pick("给群机器人发一条测试消息", "send a test message to the alert webhook"))
 }
 
-pub(super) fn run_test(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run_test(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let Some(webhook) = read_webhook(matches).map_err(|words| describe_fault(&words, lang))? else {
         let advice = lang.pick(
             "还没有设置群机器人。请运行 sudo yepiao setup（或者设置 --alert-url）",
             "no alert webhook is configured. Run sudo yepiao setup (or set --alert-url)",
         );
-        return Err(Unusable(advice.into()));
+        return Err(CommandError(advice.into()));
     };
 
     let text =

@@ -13,12 +13,12 @@ use yepiao_election::language::{Language, Text};
 use yepiao_flows::accounts::audit::{self, ChainStatus};
 use yepiao_flows::upkeep::moving;
 use yepiao_store::base::identity;
-use yepiao_store::{self as store, BackupFault, Connection, Millis, StoreError};
+use yepiao_store::{self as store, BackupError, Connection, Millis, StoreError};
 
 use super::{describe_start_fault, options, rotate};
 use crate::cli::files::{fault, folder_of};
 use crate::cli::terminal::{print, print_error, shown};
-use crate::cli::{Exit, Unusable, unix_seconds};
+use crate::cli::{Exit, CommandError, unix_seconds};
 
 /// The name prefix of the temporary files and folders that backups and restores create.
 pub(super) const UNFINISHED_PREFIX: &str = ".yepiao-unfinished-";
@@ -67,40 +67,40 @@ pub(super) fn command(lang: Language) -> Command {
 }
 
 /// Converts a backup error into a message in the user's language.
-fn describe_backup_fault(path: &Path, copy: &BackupFault, lang: Language) -> Unusable {
+fn describe_backup_error(path: &Path, copy: &BackupError, lang: Language) -> CommandError {
     let what = match copy {
-        BackupFault::Postgres => {
+        BackupError::Postgres => {
             let advice = lang.pick(
                 "PostgreSQL 请用 yepiao backup --rotate 或 pg_dump --format=custom 备份",
                 "for PostgreSQL, use yepiao backup --rotate, or pg_dump --format=custom",
             );
-            return Unusable(format!("{}: {advice}", shown(path)));
+            return CommandError(format!("{}: {advice}", shown(path)));
         }
-        BackupFault::Damaged(_) => lang.pick("备份已损坏", "the backup is damaged"),
-        BackupFault::Store(_) => lang.pick("数据库不能用", "database"),
+        BackupError::Damaged(_) => lang.pick("备份已损坏", "the backup is damaged"),
+        BackupError::Store(_) => lang.pick("数据库不能用", "database"),
     };
-    Unusable(format!("{}: {what}: {copy}", shown(path)))
+    CommandError(format!("{}: {what}: {copy}", shown(path)))
 }
 
-pub(super) fn describe_store_error(error: StoreError, lang: Language) -> Unusable {
+pub(super) fn describe_store_error(error: StoreError, lang: Language) -> CommandError {
     describe_start_fault(&error.into(), lang)
 }
 
-pub(super) fn cannot_read(path: &Path, error: &io::Error, lang: Language) -> Unusable {
+pub(super) fn cannot_read(path: &Path, error: &io::Error, lang: Language) -> CommandError {
     fault(path, lang.pick("不能读取", "cannot be read"), error, lang)
 }
 
-pub(super) fn cannot_write(path: &Path, error: &io::Error, lang: Language) -> Unusable {
+pub(super) fn cannot_write(path: &Path, error: &io::Error, lang: Language) -> CommandError {
     fault(path, lang.pick("不能写入", "cannot be written"), error, lang)
 }
 
 /// The current time, rounded down to a second.
-pub(super) fn read_clock(lang: Language) -> Result<Millis, Unusable> {
+pub(super) fn read_clock(lang: Language) -> Result<Millis, CommandError> {
     Ok(Millis::try_from(unix_seconds(lang)?).unwrap_or(0).saturating_mul(1000))
 }
 
 /// Connects to a database without creating it.
-pub(super) fn connect(url: &str, lang: Language) -> Result<Connection, Unusable> {
+pub(super) fn connect(url: &str, lang: Language) -> Result<Connection, CommandError> {
     options::check_sqlite_url(url, true, lang)?;
 
     Connection::open(url).map_err(|error| describe_store_error(error, lang))
@@ -126,11 +126,11 @@ pub(super) fn check_free_space(
     url: &str,
     path: &Path,
     lang: Language,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     let folder = folder_of(path);
     let Some(words) = describe_space_shortage(connection, url, folder) else { return Ok(()) };
     let what = lang.pick("没有备份，也没有删除", "nothing was written or deleted");
-    Err(Unusable(format!("{}: {what}: {}", shown(folder), lang.select(words))))
+    Err(CommandError(format!("{}: {what}: {}", shown(folder), lang.select(words))))
 }
 
 /// Creates an empty temporary file in the folder of `path`.
@@ -140,7 +140,7 @@ pub(super) fn check_free_space(
 pub(super) fn create_temp_file_beside(
     path: &Path,
     lang: Language,
-) -> Result<NamedTempFile, Unusable> {
+) -> Result<NamedTempFile, CommandError> {
     let file = tempfile::Builder::new().prefix(UNFINISHED_PREFIX).tempfile_in(folder_of(path));
 
     file.map_err(|error| cannot_write(path, &error, lang))
@@ -151,7 +151,7 @@ pub(super) fn sync_and_rename(
     file: NamedTempFile,
     path: &Path,
     lang: Language,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     let persist_result = file
         .as_file()
         .sync_all()
@@ -169,14 +169,14 @@ pub(super) fn verify_audit_log(
     path: &Path,
     copy: &mut Connection,
     lang: Language,
-) -> Result<Vec<ChainStatus>, Unusable> {
+) -> Result<Vec<ChainStatus>, CommandError> {
     let chains =
-        audit::verify(copy).map_err(|error| describe_backup_fault(path, &error.into(), lang))?;
+        audit::verify(copy).map_err(|error| describe_backup_error(path, &error.into(), lang))?;
     match chains.iter().find_map(|chain| Some((chain, chain.fault?))) {
         None => Ok(chains),
         Some((chain, why)) => {
             let what = lang.pick("操作记录断了", "the audit log is broken");
-            Err(Unusable(format!(
+            Err(CommandError(format!(
                 "{}: {what}: {} {}: {why}",
                 shown(path),
                 chain.id,
@@ -193,17 +193,17 @@ pub(super) fn copy_sqlite(
     file: &NamedTempFile,
     path: &Path,
     lang: Language,
-) -> Result<Vec<ChainStatus>, Unusable> {
+) -> Result<Vec<ChainStatus>, CommandError> {
     store::copy_to(connection, file.path())
-        .map_err(|fault| describe_backup_fault(path, &fault, lang))?;
+        .map_err(|fault| describe_backup_error(path, &fault, lang))?;
     let mut copy = store::open_and_verify_backup(file.path())
-        .map_err(|fault| describe_backup_fault(path, &fault, lang))?;
+        .map_err(|fault| describe_backup_error(path, &fault, lang))?;
     let chains = verify_audit_log(path, &mut copy, lang)?;
 
     // Mark the copy, so that a service started on it without `yepiao restore` does not reuse log
     // indexes.
     identity::mark_as_backup(&mut copy)
-        .map_err(|error| describe_backup_fault(path, &error.into(), lang))?;
+        .map_err(|error| describe_backup_error(path, &error.into(), lang))?;
     Ok(chains)
 }
 
@@ -227,7 +227,7 @@ pub(super) fn save_and_report(
     path: &Path,
     chains: &[ChainStatus],
     lang: Language,
-) -> Result<String, Unusable> {
+) -> Result<String, CommandError> {
     let digest = hash_file(file.path()).map_err(|error| cannot_read(path, &error, lang))?;
     sync_and_rename(file, path, lang)?;
 
@@ -242,7 +242,7 @@ pub(super) fn save_and_report(
     Ok(text)
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let Some(path) = matches.get_one::<PathBuf>("file") else { return rotate::run(matches, lang) };
 
     print(&back_up_sqlite(options::database(matches), path, lang)?, lang)?;
@@ -254,7 +254,7 @@ pub(in crate::cli) fn back_up_sqlite(
     url: &str,
     path: &Path,
     lang: Language,
-) -> Result<String, Unusable> {
+) -> Result<String, CommandError> {
     let mut connection = connect(url, lang)?;
     // Only warn, because a manual backup deletes no older ones, and the operator may want a copy of
     // an abandoned database.

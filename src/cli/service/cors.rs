@@ -1,10 +1,10 @@
 //! The option `--cors-origins`.
 
 use clap::{Arg, ArgMatches};
-use yepiao_api::http::cors::{AllowedOrigins, InvalidOrigin};
+use yepiao_api::http::cors::{AllowedOrigins, OriginError};
 use yepiao_election::language::Language;
 
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 use crate::cli::terminal::printable;
 
 const OPTION: &str = "cors-origins";
@@ -19,13 +19,13 @@ pub(in crate::cli) fn option(lang: Language) -> Arg {
 pub(in crate::cli) fn read_origins(
     matches: &ArgMatches,
     lang: Language,
-) -> Result<AllowedOrigins, Unusable> {
+) -> Result<AllowedOrigins, CommandError> {
     let list = matches.get_one::<String>(OPTION).map_or("", String::as_str);
-    AllowedOrigins::parse(list).map_err(|InvalidOrigin(entry)| {
+    AllowedOrigins::parse(list).map_err(|OriginError(entry)| {
         let advice = lang.pick(
             "请写成 https://app.example.cn 这样，不能带路径或 *",
             "expected an origin such as https://app.example.cn, without a path or *",
         );
-        Unusable(format!("--{OPTION}: {}: {advice}", printable(&entry, 200)))
+        CommandError(format!("--{OPTION}: {}: {advice}", printable(&entry, 200)))
     })
 }

@@ -13,7 +13,7 @@ use yepiao_store::base::public_url;
 
 use crate::cli::service::{options, sms};
 use crate::cli::terminal::{print, printable};
-use crate::cli::{Exit, Unusable};
+use crate::cli::{Exit, CommandError};
 
 pub(super) fn command(lang: Language) -> Command {
     options::with_service(Command::new("doctor"), lang)
@@ -46,7 +46,7 @@ struct LoadedSecrets {
 }
 
 fn load_secrets(matches: &ArgMatches, lang: Language) -> Result<LoadedSecrets, String> {
-    let text = options::read_secrets(matches, lang).map_err(|Unusable(message)| message)?;
+    let text = options::read_secrets(matches, lang).map_err(|CommandError(message)| message)?;
     let secrets = Secrets::read(&text).map_err(|fault| fault.to_string())?;
     let is_test = secrets.is_test;
     let vault = Vault::new(&secrets).map_err(|fault| fault.to_string())?;
@@ -57,7 +57,7 @@ fn load_secrets(matches: &ArgMatches, lang: Language) -> Result<LoadedSecrets, S
     let sender = (options::sms(matches)
         .check(&keys, options::public_url(matches))
         .map_err(|fault| fault.to_string()))
-    .and_then(|_| sms::build_sender(matches, &keys, lang).map_err(|Unusable(message)| message));
+    .and_then(|_| sms::build_sender(matches, &keys, lang).map_err(|CommandError(message)| message));
     Ok(LoadedSecrets { keys, is_test, vault, sender })
 }
 
@@ -106,7 +106,7 @@ fn find_local_url(connection: &mut Connection) -> Option<String> {
     url.starts_with("http://localhost").then_some(url)
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let holidays = options::read_holidays(matches, lang);
     let https_ca_file = options::https_ca_file(matches);
     let backup_folder = options::backup_folder(matches);
@@ -114,7 +114,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
 
     // The check must not create a database if there is none.
     let mut database =
-        options::connect_with_link(matches, lang).map_err(|Unusable(message)| message);
+        options::connect_with_link(matches, lang).map_err(|CommandError(message)| message);
     let local_url = match &mut database {
         Ok((connection, _)) if !options::has_public_url(matches) => find_local_url(connection),
         _ => None,
@@ -141,7 +141,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         holidays: holidays
             .as_ref()
             .map(Option::as_ref)
-            .map_err(|Unusable(message)| message.clone()),
+            .map_err(|CommandError(message)| message.clone()),
         holiday_gaps: None,
         secrets: secrets_result.as_ref().map_err(String::clone).map(
             |LoadedSecrets { keys, is_test, vault, sender }| KeyedSetup {

@@ -8,7 +8,7 @@ use yepiao_flows::upkeep::retention::community::EraseOutcome;
 
 use super::{describe_start_fault, options};
 use crate::cli::terminal::{print, printable};
-use crate::cli::{Exit, Unusable};
+use crate::cli::{Exit, CommandError};
 
 pub(super) fn command(lang: Language) -> Command {
     let confirm = lang.pick(
@@ -33,7 +33,7 @@ pub(super) fn run(
     service: &Service,
     matches: &ArgMatches,
     lang: Language,
-) -> Result<Exit, Unusable> {
+) -> Result<Exit, CommandError> {
     let text = |name: &str| matches.get_one::<String>(name).map(String::as_str);
     let outcome = service
         .erase_community(&CommunityId::new(text("community").unwrap_or_default()), text("confirm"))
@@ -41,7 +41,7 @@ pub(super) fn run(
 
     let message = printable(&lang.select(describe_outcome(&outcome)), 1000);
     if !matches!(outcome, EraseOutcome::Erased { .. }) {
-        return Err(Unusable(message));
+        return Err(CommandError(message));
     }
     print(&format!("{message}\n"), lang)?;
     Ok(Exit::Good)

@@ -9,7 +9,7 @@ use yepiao_election::language::Language;
 use yepiao_platform::files::{lock_folder, sync_folder};
 use yepiao_store as store;
 
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 use crate::cli::files::{fault, folder_of};
 use crate::cli::service::{options, secrets, serve};
 use crate::cli::terminal::shown;
@@ -40,7 +40,7 @@ pub(super) fn default_secrets_file(matches: &ArgMatches) -> Option<PathBuf> {
 ///
 /// Returns a lock on their folder. Hold it until the database is open, because SQLite fails when
 /// two processes initialise one file.
-pub(super) fn prepare(matches: &ArgMatches, lang: Language) -> Result<Option<File>, Unusable> {
+pub(super) fn prepare(matches: &ArgMatches, lang: Language) -> Result<Option<File>, CommandError> {
     let Some((database, secrets)) = database_file(matches).zip(default_secrets_file(matches))
     else {
         return Ok(None);
@@ -82,7 +82,7 @@ fn check_outside_backups(
     folder: &Path,
     matches: &ArgMatches,
     lang: Language,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     if let Some(backups) = matches.get_one::<String>("backup-dir")
         && let Ok(backups) = Path::new(backups).canonicalize()
         && folder.canonicalize().is_ok_and(|folder| folder.starts_with(backups))
@@ -91,7 +91,7 @@ fn check_outside_backups(
             "密钥文件要放在数据库旁边，但不能在备份文件夹里。请给 --backup-dir 另选一个文件夹",
             "the secrets would be created inside the backup folder. Choose another --backup-dir",
         );
-        return Err(Unusable(message.into()));
+        return Err(CommandError(message.into()));
     }
 
     Ok(())

@@ -30,7 +30,7 @@ use clap::{ArgMatches, Command};
 use yepiao_api::StartFault;
 use yepiao_election::language::{Language, Text};
 
-use super::{Exit, Unusable, demo, vote};
+use super::{Exit, CommandError, demo, vote};
 
 const INVALID_PUBLIC_URL: Text = [
     "公开网址（--public-url）不对：请写成 https://vote.example.cn 这样，域名后面不要再加别的。只有 localhost 可以用 http://",
@@ -66,7 +66,7 @@ pub(super) fn run(
     name: &str,
     matches: &ArgMatches,
     lang: Language,
-) -> Option<Result<Exit, Unusable>> {
+) -> Option<Result<Exit, CommandError>> {
     Some(match name {
         "demo" => demo::run(matches, lang),
         "vote" => vote::run(matches, lang),
@@ -90,11 +90,11 @@ pub(super) fn run(
 
 /// Converts a service error into a message: a topic in the user's language, followed by the
 /// original error text.
-pub(super) fn describe_start_fault(fault: &StartFault, lang: Language) -> Unusable {
+pub(super) fn describe_start_fault(fault: &StartFault, lang: Language) -> CommandError {
     let heading = match fault {
         StartFault::Secrets(_) => lang.pick("密钥不能用", "secrets"),
         StartFault::TestClock => lang.pick("测试时钟只能配合测试密钥", "test clock"),
-        StartFault::PublicUrl => return Unusable(lang.select(INVALID_PUBLIC_URL).into()),
+        StartFault::PublicUrl => return CommandError(lang.select(INVALID_PUBLIC_URL).into()),
         StartFault::Sms(_) => lang.pick("短信的设置不对", "messages"),
         StartFault::Identity(_) => lang.pick("实名认证的设置不对", "real-name service"),
         StartFault::Database(_) => lang.pick("数据库不能用", "database"),
@@ -106,5 +106,5 @@ pub(super) fn describe_start_fault(fault: &StartFault, lang: Language) -> Unusab
         StartFault::Machine(_) => lang.pick("系统出错", "machine"),
         StartFault::Refused(_) => lang.pick("不能这样做", "refused"),
     };
-    Unusable(format!("{heading}: {}", super::terminal::printable(&fault.to_string(), 400)))
+    CommandError(format!("{heading}: {}", super::terminal::printable(&fault.to_string(), 400)))
 }

@@ -3,12 +3,12 @@
 use clap::{Arg, ArgMatches, Command};
 use rand_core::Rng as _;
 use yepiao_election::language::Language;
-use yepiao_flows::upkeep::moving::{self, MoveFault, MoveOutcome};
+use yepiao_flows::upkeep::moving::{self, MoveError, MoveOutcome};
 use yepiao_store::{self as store, Connection};
 
 use super::{describe_start_fault, options};
 use crate::cli::terminal::{print, printable};
-use crate::cli::{Exit, Unusable, random};
+use crate::cli::{Exit, CommandError, random};
 
 pub(super) fn command(lang: Language) -> Command {
     let to = Arg::new("to")
@@ -29,7 +29,7 @@ pub(super) fn command(lang: Language) -> Command {
         )
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let to = matches.get_one::<String>("to").map_or("", String::as_str);
     if store::sqlite_path(options::database(matches)).is_none() || store::sqlite_path(to).is_some()
     {
@@ -38,7 +38,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
             "you can only move from SQLite to PostgreSQL: use --database sqlite:FILE and --to \
              postgres://…",
         );
-        return Err(Unusable(advice.into()));
+        return Err(CommandError(advice.into()));
     }
 
     let mut source = options::connect(matches, lang)?;
@@ -87,33 +87,33 @@ fn describe_outcome(outcome: &MoveOutcome, lang: Language) -> String {
     }
 }
 
-fn describe_fault(fault: &MoveFault, lang: Language) -> Unusable {
+fn describe_fault(error: &MoveError, lang: Language) -> CommandError {
     let is_technical =
-        matches!(fault, MoveFault::Migration(_) | MoveFault::Store(_) | MoveFault::Flow(_));
-    let text = match (lang, fault) {
+        matches!(error, MoveError::Migration(_) | MoveError::Store(_) | MoveError::Flow(_));
+    let text = match (lang, error) {
         (Language::English, _) if is_technical => {
-            format!("{fault}. Nothing was lost; run the same command again")
+            format!("{error}. Nothing was lost; run the same command again")
         }
-        (Language::English, _) => fault.to_string(),
-        (Language::Chinese, MoveFault::SourceInUse) => {
+        (Language::English, _) => error.to_string(),
+        (Language::Chinese, MoveError::SourceInUse) => {
             "还有程序开着这个 SQLite 数据库，请先停止服务".into()
         }
-        (Language::Chinese, MoveFault::SourceIsBackup) => {
+        (Language::Chinese, MoveError::SourceIsBackup) => {
             "这个文件是备份，可能缺最新的选票。请搬服务自己的数据库，或者先用 yepiao restore 恢复".into()
         }
-        (Language::Chinese, MoveFault::MovedElsewhere) => {
+        (Language::Chinese, MoveError::MovedElsewhere) => {
             "这个数据库已经搬到另一个 PostgreSQL 数据库，请用那一个；那一个丢了的话，请看 docs/operate/postgresql.md".into()
         }
-        (Language::Chinese, MoveFault::TargetInUse) => {
+        (Language::Chinese, MoveError::TargetInUse) => {
             "这个 PostgreSQL 数据库里已经有账号或小区，请换一个新的空数据库".into()
         }
-        (Language::Chinese, MoveFault::TableDiffers(table)) => {
+        (Language::Chinese, MoveError::TableDiffers(table)) => {
             format!("两边的 {table} 表不一样，没有搬")
         }
-        (Language::Chinese, MoveFault::LogBroken(id)) => {
+        (Language::Chinese, MoveError::LogBroken(id)) => {
             format!("记录 {id} 前后对不上，没有搬。请留好数据库和备份，运行 yepiao doctor")
         }
-        (Language::Chinese, _) => format!("没有搬完，资料没有丢，请再运行一次。系统原话：{fault}"),
+        (Language::Chinese, _) => format!("没有搬完，资料没有丢，请再运行一次。系统原话：{error}"),
     };
-    Unusable(printable(&text, 600))
+    CommandError(printable(&text, 600))
 }

@@ -4,7 +4,7 @@ use clap::Command;
 use yepiao_election::language::Language;
 
 use crate::cli::terminal::print;
-use crate::cli::{Exit, Unusable};
+use crate::cli::{Exit, CommandError};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("openapi").about(
@@ -12,7 +12,7 @@ pub(super) fn command(lang: Language) -> Command {
     )
 }
 
-pub(super) fn run(lang: Language) -> Result<Exit, Unusable> {
-    print(&yepiao_api_routes::openapi().map_err(Unusable)?, lang)?;
+pub(super) fn run(lang: Language) -> Result<Exit, CommandError> {
+    print(&yepiao_api_routes::openapi().map_err(CommandError)?, lang)?;
     Ok(Exit::Good)
 }

@@ -16,7 +16,7 @@ use zeroize::Zeroizing;
 
 use crate::cli::service::first_start;
 use crate::cli::terminal::{print, print_error, printable, shown};
-use crate::cli::{Exit, Unusable, files};
+use crate::cli::{Exit, CommandError, files};
 use crate::pages::PAGES;
 
 /// Adds the option `--database`.
@@ -297,7 +297,7 @@ fn get_number(matches: &ArgMatches, name: &str) -> u32 {
 pub(super) fn read_secrets(
     matches: &ArgMatches,
     lang: Language,
-) -> Result<Zeroizing<String>, Unusable> {
+) -> Result<Zeroizing<String>, CommandError> {
     if let Some(path) = matches.get_one::<PathBuf>("secrets-file") {
         files::check_private(path, lang)?;
         return files::read_text(path, lang);
@@ -318,19 +318,19 @@ pub(super) fn read_secrets(
             "这是测试用的密钥。正式使用请换一个空文件夹；只是测试，请用 --secrets-file 指定它",
             "these are test secrets. Start in an empty folder, or pass them with --secrets-file",
         );
-        return Err(Unusable(format!("{}: {advice}", shown(&path))));
+        return Err(CommandError(format!("{}: {advice}", shown(&path))));
     }
 
     Ok(text)
 }
 
-fn describe_missing_secrets(matches: &ArgMatches, lang: Language) -> Unusable {
+fn describe_missing_secrets(matches: &ArgMatches, lang: Language) -> CommandError {
     let Some(database) = first_start::database_file(matches) else {
         let advice = lang.pick(
             "没有密钥：请用 --secrets-file 指定。如果是新的数据库，先运行 yepiao secrets --out secrets.toml",
             "no secrets: pass them with --secrets-file. For a new database, create them with yepiao secrets --out secrets.toml",
         );
-        return Unusable(advice.into());
+        return CommandError(advice.into());
     };
 
     let advice = if database.exists() {
@@ -344,7 +344,7 @@ fn describe_missing_secrets(matches: &ArgMatches, lang: Language) -> Unusable {
             "there is no database here, and no secrets. Run this in the same folder as yepiao serve, or use sudo yepiaoctl if you installed the package",
         )
     };
-    Unusable(format!("{}: {advice}", shown(&database)))
+    CommandError(format!("{}: {advice}", shown(&database)))
 }
 
 /// Reads the holiday file, if one is configured. An empty value counts as unset, because unused
@@ -352,7 +352,7 @@ fn describe_missing_secrets(matches: &ArgMatches, lang: Language) -> Unusable {
 pub(super) fn read_holidays(
     matches: &ArgMatches,
     lang: Language,
-) -> Result<Option<HolidayTable>, Unusable> {
+) -> Result<Option<HolidayTable>, CommandError> {
     let Some(path) =
         matches.get_one::<String>("holidays").filter(|path| !path.is_empty()).map(Path::new)
     else {
@@ -363,7 +363,7 @@ pub(super) fn read_holidays(
     HolidayTable::parse(&bytes).map(Some).map_err(|fault| {
         let what = lang.pick("不是放假安排", "is no table of holidays");
         let why = describe_holiday_fault(&String::from_utf8_lossy(&bytes), &fault, lang);
-        Unusable(format!("{}: {what}: {}", shown(path), printable(&why, 400)))
+        CommandError(format!("{}: {what}: {}", shown(path), printable(&why, 400)))
     })
 }
 
@@ -434,7 +434,7 @@ pub(super) fn settings(
     matches: &ArgMatches,
     public_url: &str,
     lang: Language,
-) -> Result<Settings, Unusable> {
+) -> Result<Settings, CommandError> {
     check_sqlite_files(matches, false, lang)?;
     Ok(Settings {
         database: database(matches).to_owned(),
@@ -469,7 +469,7 @@ pub(super) fn replication(matches: &ArgMatches) -> Replication {
 }
 
 /// Opens the service for an `admin` command.
-pub(super) fn service(matches: &ArgMatches, lang: Language) -> Result<Service, Unusable> {
+pub(super) fn service(matches: &ArgMatches, lang: Language) -> Result<Service, CommandError> {
     let new_database = first_start::database_file(matches).filter(|path| !path.exists());
     let service = open_service(matches, public_url(matches), lang)?;
 
@@ -494,7 +494,7 @@ pub(super) fn open_service(
     matches: &ArgMatches,
     public_url: &str,
     lang: Language,
-) -> Result<Service, Unusable> {
+) -> Result<Service, CommandError> {
     open_with_settings(matches, settings(matches, public_url, lang)?, lang)
 }
 
@@ -502,7 +502,7 @@ pub(super) fn open_with_settings(
     matches: &ArgMatches,
     settings: Settings,
     lang: Language,
-) -> Result<Service, Unusable> {
+) -> Result<Service, CommandError> {
     let open_result = Service::open(settings, replication(matches), PAGES);
     Ok(open_result
         .map_err(|fault| super::describe_start_fault(&fault, lang))?
@@ -561,7 +561,7 @@ pub(super) fn check_sqlite_files(
     matches: &ArgMatches,
     must_exist: bool,
     lang: Language,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     check_sqlite_url(database(matches), must_exist, lang)
 }
 
@@ -570,12 +570,12 @@ pub(super) fn check_sqlite_url(
     url: &str,
     must_exist: bool,
     lang: Language,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     let Some(path) = store::sqlite_path(url) else { return Ok(()) };
     let file = printable(path, 4096);
     if let Some(journal) = store::find_orphaned_journal(path) {
         let journal = shown(&journal);
-        return Err(Unusable(match lang {
+        return Err(CommandError(match lang {
             Language::Chinese => format!(
                 "{file} 不在，它最新的记录还在 {journal} 里：别删。把 {file} 放回原处；或者把 \
                  {journal} 移到它旁边，两个文件一起用 yepiao restore 恢复"
@@ -592,13 +592,13 @@ pub(super) fn check_sqlite_url(
             "没有这个数据库；地址用 --database 指定",
             "there is no such database; --database says where it is",
         );
-        return Err(Unusable(format!("{file}: {what}")));
+        return Err(CommandError(format!("{file}: {what}")));
     }
     Ok(())
 }
 
 /// Connects to an existing database, for commands that do not open the whole service.
-pub(super) fn connect(matches: &ArgMatches, lang: Language) -> Result<Connection, Unusable> {
+pub(super) fn connect(matches: &ArgMatches, lang: Language) -> Result<Connection, CommandError> {
     Ok(connect_with_link(matches, lang)?.0)
 }
 
@@ -606,18 +606,18 @@ pub(super) fn connect(matches: &ArgMatches, lang: Language) -> Result<Connection
 pub(super) fn connect_with_link(
     matches: &ArgMatches,
     lang: Language,
-) -> Result<(Connection, Link), Unusable> {
+) -> Result<(Connection, Link), CommandError> {
     check_sqlite_files(matches, true, lang)?;
     open_connection(matches, lang)
 }
 
-fn open_connection(matches: &ArgMatches, lang: Language) -> Result<(Connection, Link), Unusable> {
+fn open_connection(matches: &ArgMatches, lang: Language) -> Result<(Connection, Link), CommandError> {
     Connection::open_with_timeout(database(matches), None)
         .map_err(|error| super::describe_start_fault(&error.into(), lang))
 }
 
 /// Runs `yepiao migrate`.
-pub(super) fn migrate(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn migrate(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     check_sqlite_files(matches, false, lang)?;
     let (mut connection, _) = open_connection(matches, lang)?;
     let applied_migrations = store::migrate(&mut connection)

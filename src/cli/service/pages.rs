@@ -9,7 +9,7 @@ use yepiao_election::language::Language;
 
 use crate::cli::files::{NewFile, create_folder};
 use crate::cli::terminal::print;
-use crate::cli::{Exit, Unusable, version};
+use crate::cli::{Exit, CommandError, version};
 use crate::pages::PAGES;
 
 pub(super) fn command(lang: Language) -> Command {
@@ -21,13 +21,13 @@ pub(super) fn command(lang: Language) -> Command {
         .arg(out.help(lang.pick("同时把它们存到这个文件夹里", "also save them in this folder")))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let without = lang.pick(
         "这个程序没有网页；请去掉 YEPIAO_PAGES=none，再重新编译",
         "this binary was built without the web app; rebuild it without YEPIAO_PAGES=none",
     );
     let pages = yepiao_api::offline_pages(PAGES, version::label())
-        .ok_or_else(|| Unusable(without.into()))?;
+        .ok_or_else(|| CommandError(without.into()))?;
 
     if let Some(folder) = matches.get_one::<PathBuf>("out") {
         create_folder(folder, lang)?;

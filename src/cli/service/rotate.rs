@@ -9,23 +9,23 @@ use yepiao_api::BackupFolder;
 use yepiao_election::language::Language;
 use yepiao_flows::upkeep::moving;
 use yepiao_store::upkeep::contents::{self, Contents};
-use yepiao_store::{self as store, Connection, DumpFault, Millis};
+use yepiao_store::{self as store, Connection, DumpError, Millis};
 
 use crate::cli::files::fault;
 use crate::cli::service::{backup, options, restore};
 use crate::cli::terminal::{print, printable, shown};
-use crate::cli::{Exit, Unusable};
+use crate::cli::{Exit, CommandError};
 
 const DEFAULT_KEEP_COUNT: usize = 14;
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let Some(folder) = options::backup_folder(matches) else {
         let text = lang.pick(
             "没有备份文件夹：请用 --backup-dir 或 YEPIAO_BACKUP_DIR 指定。用 yepiao setup 设置过的，请运行 sudo yepiaoctl backup --rotate",
             "there is no backup folder: set one with --backup-dir or YEPIAO_BACKUP_DIR. If you \
              used yepiao setup, run sudo yepiaoctl backup --rotate",
         );
-        return Err(Unusable(text.into()));
+        return Err(CommandError(text.into()));
     };
 
     let keep = parse_keep_count(matches, lang)?;
@@ -46,12 +46,12 @@ pub(in crate::cli) fn back_up(
     folder: &BackupFolder,
     keep: usize,
     lang: Language,
-) -> Result<Rotation, Unusable> {
+) -> Result<Rotation, CommandError> {
     let folder_error = |error: io::Error| describe_folder_error(folder, &error, lang);
     let mut connection = backup::connect(url, lang)?;
-    let contents = check_database(&mut connection, folder, lang).map_err(|Unusable(cause)| {
+    let contents = check_database(&mut connection, folder, lang).map_err(|CommandError(cause)| {
         let heading = lang.pick("没有备份，也没有删除", "nothing was backed up or deleted");
-        Unusable(format!("{heading}: {cause}"))
+        CommandError(format!("{heading}: {cause}"))
     })?;
 
     let is_sqlite = store::sqlite_path(url).is_some();
@@ -69,7 +69,7 @@ pub(in crate::cli) fn back_up(
         // database instead.
         let chains = backup::verify_audit_log(&path, &mut connection, lang)?;
         store::dump_to(url, file.path())
-            .map_err(|fault| describe_dump_fault(&path, &fault, lang))?;
+            .map_err(|fault| describe_dump_error(&path, &fault, lang))?;
         chains
     };
 
@@ -82,14 +82,14 @@ fn check_database(
     connection: &mut Connection,
     folder: &BackupFolder,
     lang: Language,
-) -> Result<Contents, Unusable> {
+) -> Result<Contents, CommandError> {
     let store_error = |error| backup::describe_store_error(error, lang);
     restore::check_complete(connection, lang)?;
 
     // After `yepiao move`, the old database has the same ID as the new one, so its backups would be
     // mistaken for current ones.
     if let Some(advice) = moving::find_startup_blocker(connection).map_err(store_error)? {
-        return Err(Unusable(lang.select(advice).into()));
+        return Err(CommandError(lang.select(advice).into()));
     }
 
     let contents = contents::read(connection).map_err(store_error)?;
@@ -103,7 +103,7 @@ pub(super) fn claim_folder(
     folder: &BackupFolder,
     database: &Contents,
     lang: Language,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     let folder_error = |error: io::Error| describe_folder_error(folder, &error, lang);
     let id = database.database_id.as_deref();
     let mut is_foreign = folder.has_foreign_backups(id).map_err(folder_error)?;
@@ -126,7 +126,7 @@ pub(super) fn claim_folder(
             "the backups here belong to another database. If that one was lost, restore it; to \
              start over, move these backups away first",
         );
-        return Err(Unusable(format!("{}: {what}", shown(folder.path()))));
+        return Err(CommandError(format!("{}: {what}", shown(folder.path()))));
     }
 
     if database.is_unused() { Ok(()) } else { folder.save_database_id(id).map_err(folder_error) }
@@ -164,7 +164,7 @@ fn plan(
 }
 
 /// Deletes old backups, and returns a line for each.
-fn delete_backups(paths: &[PathBuf], lang: Language) -> Result<String, Unusable> {
+fn delete_backups(paths: &[PathBuf], lang: Language) -> Result<String, CommandError> {
     let heading = lang.pick("已删除旧备份", "deleted");
     let mut report = String::new();
     for path in paths {
@@ -186,7 +186,7 @@ fn delete_backups(paths: &[PathBuf], lang: Language) -> Result<String, Unusable>
 
 /// The number of backups to keep. An empty value counts as unset, because unused environment
 /// variables are often set to an empty string.
-fn parse_keep_count(matches: &ArgMatches, lang: Language) -> Result<usize, Unusable> {
+fn parse_keep_count(matches: &ArgMatches, lang: Language) -> Result<usize, CommandError> {
     let Some(text) = matches.get_one::<String>("backup-keep").filter(|text| !text.is_empty())
     else {
         return Ok(DEFAULT_KEEP_COUNT);
@@ -194,11 +194,11 @@ fn parse_keep_count(matches: &ArgMatches, lang: Language) -> Result<usize, Unusa
     text.parse().ok().filter(|keep| *keep > 0).ok_or_else(|| {
         let what = lang
             .pick("请写保留的份数，至少是 1", "the number of backups to keep must be at least 1");
-        Unusable(format!("--backup-keep (YEPIAO_BACKUP_KEEP): {}: {what}", printable(text, 40)))
+        CommandError(format!("--backup-keep (YEPIAO_BACKUP_KEEP): {}: {what}", printable(text, 40)))
     })
 }
 
-fn describe_folder_error(folder: &BackupFolder, error: &io::Error, lang: Language) -> Unusable {
+fn describe_folder_error(folder: &BackupFolder, error: &io::Error, lang: Language) -> CommandError {
     let what = lang.pick(
         "备份文件夹不能用，请检查它在不在、磁盘挂上没有、能不能写入",
         "the backup folder cannot be used; check that it exists and is mounted and writable",
@@ -207,13 +207,13 @@ fn describe_folder_error(folder: &BackupFolder, error: &io::Error, lang: Languag
     fault(folder.path(), what, error, lang)
 }
 
-fn describe_dump_fault(path: &Path, fault: &DumpFault, lang: Language) -> Unusable {
-    let what = match fault {
-        DumpFault::NoConnection(_) => lang.pick("数据库不能用", "database"),
-        DumpFault::CannotRun { .. } => lang.select(backup::INSTALL_POSTGRES_TOOLS),
+fn describe_dump_error(path: &Path, error: &DumpError, lang: Language) -> CommandError {
+    let what = match error {
+        DumpError::NoConnection(_) => lang.pick("数据库不能用", "database"),
+        DumpError::CannotRun { .. } => lang.select(backup::INSTALL_POSTGRES_TOOLS),
         _ => {
             lang.pick("没有备份成，旧的备份都还在", "the backup failed; existing backups were kept")
         }
     };
-    Unusable(format!("{}: {what}: {}", shown(path), printable(&fault.to_string(), 600)))
+    CommandError(format!("{}: {what}: {}", shown(path), printable(&error.to_string(), 600)))
 }

@@ -3,7 +3,7 @@
 
 use clap::{Arg, ArgMatches, Command};
 use yepiao_store::ids::AccountId;
-use yepiao_api::{Service, SmsFault};
+use yepiao_api::{Service, SmsError};
 use yepiao_assembly::message::set::StaffText;
 use yepiao_election::language::Language;
 use yepiao_flows::accounts::second_factor::Readiness;
@@ -11,7 +11,7 @@ use yepiao_flows::owners::codes::staff::OPERATOR_CODE_MINUTES;
 
 use super::{describe_start_fault, options, sms};
 use crate::cli::terminal::{print, printable};
-use crate::cli::{Exit, Unusable};
+use crate::cli::{Exit, CommandError};
 
 pub(super) fn commands(lang: Language) -> [Command; 4] {
     let command = |name: &'static str, zh, en| {
@@ -66,8 +66,8 @@ pub(super) fn run(
     name: &str,
     matches: &ArgMatches,
     lang: Language,
-) -> Option<Result<Exit, Unusable>> {
-    let job: fn(Service, &ArgMatches, Language) -> Result<String, Unusable> = match name {
+) -> Option<Result<Exit, CommandError>> {
+    let job: fn(Service, &ArgMatches, Language) -> Result<String, CommandError> = match name {
         "second-factor" => switch,
         "sign-in-code" => make_code,
         "set-phone" => set_phone,
@@ -93,7 +93,7 @@ fn connect_sms(
     service: Service,
     matches: &ArgMatches,
     lang: Language,
-) -> Result<Service, Unusable> {
+) -> Result<Service, CommandError> {
     sms::connect_provider(service.with_template_set(options::sms_templates(matches)), matches, lang)
 }
 
@@ -101,7 +101,7 @@ fn find_account(
     service: &Service,
     matches: &ArgMatches,
     lang: Language,
-) -> Result<AccountId, Unusable> {
+) -> Result<AccountId, CommandError> {
     let login = matches.get_one::<String>("login").map_or("", String::as_str);
     service.find_account(login).map_err(|fault| describe_start_fault(&fault, lang))?.ok_or_else(
         || {
@@ -109,12 +109,12 @@ fn find_account(
                 "没有这个登录名。登录名在工作台的“人员与设置”里",
                 "there is no such login. Logins are listed under Staff and settings in the staff console",
             );
-            Unusable(format!("{}: {fault}", printable(login, 100)))
+            CommandError(format!("{}: {fault}", printable(login, 100)))
         },
     )
 }
 
-fn switch(service: Service, matches: &ArgMatches, lang: Language) -> Result<String, Unusable> {
+fn switch(service: Service, matches: &ArgMatches, lang: Language) -> Result<String, CommandError> {
     let turns_on = matches.get_one::<String>("state").map(|state| state == "on");
     // Disabling sign-in codes must work even if the SMS settings are broken.
     let service =
@@ -123,9 +123,9 @@ fn switch(service: Service, matches: &ArgMatches, lang: Language) -> Result<Stri
         .sms()
         .check_can_send(StaffText::Code)
         .err()
-        .map(|SmsFault(words)| lang.select(words));
+        .map(|SmsError(words)| lang.select(words));
     if let (Some(true), Some(obstacle)) = (turns_on, &obstacle) {
-        return Err(Unusable(format!(
+        return Err(CommandError(format!(
             "{}{obstacle}",
             lang.pick("没有开启登录验证码：", "Sign-in codes were not turned on: ")
         )));
@@ -175,7 +175,7 @@ fn describe_state(readiness: &Readiness, obstacle: Option<String>, lang: Languag
     lines.join("\n")
 }
 
-fn make_code(service: Service, matches: &ArgMatches, lang: Language) -> Result<String, Unusable> {
+fn make_code(service: Service, matches: &ArgMatches, lang: Language) -> Result<String, CommandError> {
     service.check_keys().map_err(|fault| describe_start_fault(&fault, lang))?;
     let account = find_account(&service, matches, lang)?;
     let code =
@@ -193,7 +193,7 @@ fn make_code(service: Service, matches: &ArgMatches, lang: Language) -> Result<S
     Ok(format!("{}\n{advice}", code.as_str()))
 }
 
-fn set_phone(service: Service, matches: &ArgMatches, lang: Language) -> Result<String, Unusable> {
+fn set_phone(service: Service, matches: &ArgMatches, lang: Language) -> Result<String, CommandError> {
     service.check_keys().map_err(|fault| describe_start_fault(&fault, lang))?;
     let account = find_account(&service, matches, lang)?;
     let phone = sms::read_phone(lang)?;
@@ -205,7 +205,7 @@ fn set_phone(service: Service, matches: &ArgMatches, lang: Language) -> Result<S
             "没有改：请输入 11 位的中国大陆手机号",
             "Nothing was changed: enter an 11-digit mainland China mobile number",
         );
-        return Err(Unusable(fault.into()));
+        return Err(CommandError(fault.into()));
     }
 
     Ok(String::from(lang.pick(
@@ -219,14 +219,14 @@ fn remove_authenticator(
     service: Service,
     matches: &ArgMatches,
     lang: Language,
-) -> Result<String, Unusable> {
+) -> Result<String, CommandError> {
     let account = find_account(&service, matches, lang)?;
     let was_removed = service
         .remove_lost_authenticator(&account)
         .map_err(|fault| describe_start_fault(&fault, lang))?;
     if !was_removed {
         let fault = lang.pick("这个账号没有启用验证器", "This account has no authenticator app");
-        return Err(Unusable(fault.into()));
+        return Err(CommandError(fault.into()));
     }
 
     Ok(String::from(lang.pick(

@@ -10,7 +10,7 @@ use zeroize::Zeroizing;
 
 use crate::cli::files::{fault, folder_of};
 use crate::cli::terminal::{print, shown};
-use crate::cli::{Exit, Unusable, random};
+use crate::cli::{Exit, CommandError, random};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("secrets")
@@ -35,7 +35,7 @@ pub(super) fn command(lang: Language) -> Command {
 }
 
 /// Generates the text of a new secrets file. The key id is today's date.
-pub(super) fn generate(is_test: bool, lang: Language) -> Result<Zeroizing<String>, Unusable> {
+pub(super) fn generate(is_test: bool, lang: Language) -> Result<Zeroizing<String>, CommandError> {
     let day =
         jiff::Timestamp::from_second(i64::try_from(crate::cli::unix_seconds(lang)?).unwrap_or(0));
     let id = day
@@ -53,7 +53,7 @@ pub(super) fn write_private(path: &Path, text: &str) -> io::Result<()> {
     Ok(())
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let path = matches.get_one::<PathBuf>("out").cloned().unwrap_or_default();
     let text = generate(matches.get_flag("test"), lang)?;
     write_private(&path, &text)

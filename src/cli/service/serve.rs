@@ -13,7 +13,7 @@ use yepiao_flows::base::cache::DEFAULT_CACHE_BYTES;
 
 use super::{describe_start_fault, first_account, first_start, options};
 use crate::cli::terminal::print_error;
-use crate::cli::{Exit, Unusable};
+use crate::cli::{Exit, CommandError};
 
 pub(super) fn command(lang: Language) -> Command {
     options::with_service(Command::new("serve"), lang)
@@ -122,11 +122,11 @@ fn choose_log_filter(matches: &ArgMatches, is_terminal: bool) -> &str {
 }
 
 /// Sets up logging to standard error, with one line per event.
-fn init_logging(matches: &ArgMatches, lang: Language) -> Result<(), Unusable> {
+fn init_logging(matches: &ArgMatches, lang: Language) -> Result<(), CommandError> {
     let filter = choose_log_filter(matches, std::io::stderr().is_terminal());
     let filter = EnvFilter::builder()
         .parse(translate_log_filter(filter))
-        .map_err(|_| Unusable(lang.pick("--log: 写法不对", "--log: invalid filter").into()))?;
+        .map_err(|_| CommandError(lang.pick("--log: 写法不对", "--log: invalid filter").into()))?;
 
     let builder = tracing_subscriber::fmt()
         .with_env_filter(filter)
@@ -136,7 +136,7 @@ fn init_logging(matches: &ArgMatches, lang: Language) -> Result<(), Unusable> {
         Some("json") => builder.json().flatten_event(true).try_init(),
         _ => builder.try_init(),
     };
-    init_result.map_err(|error| Unusable(error.to_string()))
+    init_result.map_err(|error| CommandError(error.to_string()))
 }
 
 /// Prints a message for the operator. A JSON log gets it as an event, so that it can be parsed.
@@ -185,7 +185,7 @@ fn choose_public_url(
     Ok((url, listener))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     init_logging(matches, lang)?;
     if matches.get_flag("test-clock") {
         print_error(lang.pick(

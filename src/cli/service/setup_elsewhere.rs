@@ -3,7 +3,7 @@
 use clap::{Arg, ArgMatches, Command};
 use yepiao_election::language::Language;
 
-use crate::cli::{Exit, Unusable};
+use crate::cli::{Exit, CommandError};
 
 pub(super) fn command(lang: Language) -> Command {
     // Accept any options, so that a command copied from the manual gets the explanation too.
@@ -14,11 +14,11 @@ pub(super) fn command(lang: Language) -> Command {
         .arg(options)
 }
 
-pub(super) fn run(_: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(_: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let message = lang.pick(
         "yepiao setup 只用于 Linux 服务器。在这台电脑上不用设置，请运行 yepiao serve",
         "yepiao setup is only for Linux servers. This computer needs no setup: run yepiao serve",
     );
 
-    Err(Unusable(message.into()))
+    Err(CommandError(message.into()))
 }

@@ -8,7 +8,7 @@ use yepiao_election::language::Language;
 
 use crate::cli::files::fault;
 use crate::cli::terminal::print;
-use crate::cli::{self, Exit, Unusable};
+use crate::cli::{self, Exit, CommandError};
 
 pub(super) fn completions_command(lang: Language) -> Command {
     let shell =
@@ -30,7 +30,7 @@ pub(super) fn man_command(lang: Language) -> Command {
     Command::new("man").about(lang.pick("生成 man 手册", "write the man pages")).arg(out)
 }
 
-pub(super) fn print_completions(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn print_completions(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let shell = matches.get_one::<Shell>("shell").copied().unwrap_or(Shell::Bash);
 
     let mut command = remove_colons(cli::command(lang));
@@ -54,7 +54,7 @@ fn remove_colons(command: Command) -> Command {
     })
 }
 
-pub(super) fn write_man_pages(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn write_man_pages(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let folder = matches.get_one::<PathBuf>("out").cloned().unwrap_or_default();
 
     std::fs::create_dir_all(&folder)

@@ -3,13 +3,13 @@
 use std::io::{BufRead as _, IsTerminal as _, Read as _};
 
 use clap::{Arg, ArgMatches, Command};
-use yepiao_api::{Keys, Provider, ProviderSettings, Service, SmsFault, SmsSender, StartFault, Way};
+use yepiao_api::{Keys, Provider, ProviderSettings, Service, SmsError, SmsSender, StartFault, Way};
 use yepiao_election::language::Language;
 use zeroize::Zeroizing;
 
 use super::{describe_start_fault, options};
 use crate::cli::terminal::{print, print_error, printable};
-use crate::cli::{Exit, Unusable};
+use crate::cli::{Exit, CommandError};
 
 /// The longest line that is read as a phone number, in bytes.
 const MAX_LINE_BYTES: u64 = 200;
@@ -87,16 +87,16 @@ pub(super) fn provider_settings(matches: &ArgMatches) -> ProviderSettings {
     }
 }
 
-fn describe_sms_fault(fault: &SmsFault, lang: Language) -> String {
-    printable(lang.select(fault.0.each_ref().map(String::as_str)), 600)
+fn describe_sms_fault(error: &SmsError, lang: Language) -> String {
+    printable(lang.select(error.0.each_ref().map(String::as_str)), 600)
 }
 
-fn to_settings_error(fault: &SmsFault, lang: Language) -> Unusable {
-    describe_start_fault(&StartFault::Sms(describe_sms_fault(fault, lang)), lang)
+fn to_settings_error(error: &SmsError, lang: Language) -> CommandError {
+    describe_start_fault(&StartFault::Sms(describe_sms_fault(error, lang)), lang)
 }
 
 /// Parses the provider selected by `--sms-provider`.
-pub(super) fn parse_provider(matches: &ArgMatches, lang: Language) -> Result<Provider, Unusable> {
+pub(super) fn parse_provider(matches: &ArgMatches, lang: Language) -> Result<Provider, CommandError> {
     provider_settings(matches).parse_provider().map_err(|fault| to_settings_error(&fault, lang))
 }
 
@@ -106,7 +106,7 @@ pub(super) fn connect_provider(
     service: Service,
     matches: &ArgMatches,
     lang: Language,
-) -> Result<Service, Unusable> {
+) -> Result<Service, CommandError> {
     service
         .with_sms_provider(&provider_settings(matches))
         .map_err(|fault| to_settings_error(&fault, lang))
@@ -117,7 +117,7 @@ pub(super) fn build_sender(
     matches: &ArgMatches,
     keys: &Keys,
     lang: Language,
-) -> Result<SmsSender, Unusable> {
+) -> Result<SmsSender, CommandError> {
     let mut sender = SmsSender::open(&options::sms(matches), keys, options::public_url(matches))
         .map_err(|fault| describe_start_fault(&fault, lang))?;
     sender.set_templates(options::sms_templates(matches));
@@ -136,7 +136,7 @@ pub(super) fn test_command(lang: Language) -> Command {
 
 /// Reads the number from standard input, because other users of the machine can see a command's
 /// arguments.
-pub(super) fn read_phone(lang: Language) -> Result<Zeroizing<String>, Unusable> {
+pub(super) fn read_phone(lang: Language) -> Result<Zeroizing<String>, CommandError> {
     let input = std::io::stdin();
     if input.is_terminal() {
         print_error(lang.pick("请输入手机号，再按回车：", "Type a mobile number and press Enter:"));
@@ -145,7 +145,7 @@ pub(super) fn read_phone(lang: Language) -> Result<Zeroizing<String>, Unusable> 
     let mut line = Zeroizing::new(String::new());
     let read_result = input.lock().take(MAX_LINE_BYTES).read_line(&mut line);
     read_result.map_err(|error| {
-        Unusable(format!(
+        CommandError(format!(
             "{}: {error}",
             lang.pick("读不到手机号", "the phone number cannot be read")
         ))
@@ -157,13 +157,13 @@ pub(super) fn run_test(
     service: Service,
     matches: &ArgMatches,
     lang: Language,
-) -> Result<Exit, Unusable> {
+) -> Result<Exit, CommandError> {
     let service = connect_provider(
         service.with_template_set(options::sms_templates(matches)),
         matches,
         lang,
     )?;
-    let not_sent = |why: &str| Unusable(format!("{}{why}", lang.pick("没有发出：", "not sent: ")));
+    let not_sent = |why: &str| CommandError(format!("{}{why}", lang.pick("没有发出：", "not sent: ")));
     if service.sms().way() == Way::Outbox {
         return Err(not_sent(lang.pick(
             "这是测试用的密钥文件，也没有设置短信（--sms-provider 或 --sms-url）",

@@ -22,7 +22,7 @@ use yepiao_election::{json, record};
 
 use super::Plan;
 use super::community::{self, NAME};
-use super::failure::Failure;
+use super::error::SimulationError;
 use super::progress::Progress;
 use super::schedule::{VoteEvent, acts, on_paper};
 use super::source::{Source, below};
@@ -52,7 +52,7 @@ pub(super) fn hold(
     close: Timestamp,
     outputs: Outputs<'_>,
     mut progress: Progress,
-) -> Result<Outcome, Failure> {
+) -> Result<Outcome, SimulationError> {
     let source = Source(seed);
     let poll = Poll::prepare(plan, &source, close)?;
     let mut log = Log::open(&poll, &source)?;
@@ -82,7 +82,7 @@ pub(super) fn hold(
     if decrypted.as_ref().is_some_and(|decrypted| {
         decrypted.people != plaintext_totals.people || decrypted.area != plaintext_totals.area
     }) {
-        return Err(Failure::Differs);
+        return Err(SimulationError::Differs);
     }
 
     for mut out in pair.into_inner() {
@@ -93,9 +93,9 @@ pub(super) fn hold(
 }
 
 /// Checks that the plan fits into a record, since running it can take hours.
-pub(super) fn check_record_size(plan: &Plan) -> Result<(), Failure> {
+pub(super) fn check_record_size(plan: &Plan) -> Result<(), SimulationError> {
     let rules = RuleSet::parse(community::rules(plan).as_bytes())
-        .map_err(|faults| Failure::own(format!("{faults:?}")))?;
+        .map_err(|faults| SimulationError::own(format!("{faults:?}")))?;
     let questions = community::package(plan, &rules, Digest([0; 32])).questions();
     let votes = [plan.voters, plan.voids, plan.revotes].map(u64::from);
     let ballots = votes.into_iter().fold(0, u64::saturating_add);
@@ -111,7 +111,7 @@ fn vote<W: std::io::Write>(
     pair: &mut Pair<W>,
     cast: &mut File,
     progress: &mut Progress,
-) -> Result<Outcome, Failure> {
+) -> Result<Outcome, SimulationError> {
     let questions = &poll.election.parameters().questions;
     let sealer = Sealer::new(&poll.election);
     let zero = || questions.iter().map(|q| vec![0_u64; q.ciphertexts()]).collect::<Vec<_>>();
@@ -122,7 +122,7 @@ fn vote<W: std::io::Write>(
     let count = acts.len();
     for (index, acts) in acts.chunks(CHUNK).enumerate() {
         progress.show_voting(index.saturating_mul(CHUNK), count);
-        let make = |act: &VoteEvent| -> Result<_, Failure> {
+        let make = |act: &VoteEvent| -> Result<_, SimulationError> {
             let VoteEvent::Cast { voter, time, .. } = *act else { return Ok(None) };
             let who = poll.voter(voter)?;
             let mut rng = source.of(if time == 0 { "ballot" } else { "second ballot" }, voter);
@@ -133,7 +133,7 @@ fn vote<W: std::io::Write>(
             let checked = check(&poll.election, &bytes)?;
             Ok(Some((bytes, checked, selections)))
         };
-        let made = acts.par_iter().map(make).collect::<Result<Vec<_>, Failure>>()?;
+        let made = acts.par_iter().map(make).collect::<Result<Vec<_>, SimulationError>>()?;
 
         for (at, (act, made)) in acts.iter().zip(made).enumerate() {
             let number = index.saturating_mul(CHUNK).saturating_add(at);

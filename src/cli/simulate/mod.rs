@@ -6,7 +6,7 @@
 
 mod election;
 mod community;
-mod failure;
+mod error;
 mod progress;
 mod schedule;
 mod source;
@@ -28,7 +28,7 @@ use yepiao_election::trustees::Item;
 use super::files::{NewFile, create_folder, fault};
 use super::terminal::{print, shown};
 use super::text::Chinese as _;
-use super::{Exit, Unusable, files};
+use super::{Exit, CommandError, files};
 
 /// The parameters of a simulation.
 #[derive(Default)]
@@ -163,18 +163,18 @@ fn parse_trustees(text: &str) -> Result<(u32, u32), String> {
 }
 
 /// Reads `--trustee-list`. Any whitespace is accepted, because people assemble the file by hand.
-fn read_trustees(path: &Path, lang: Language) -> Result<Vec<Item>, Unusable> {
+fn read_trustees(path: &Path, lang: Language) -> Result<Vec<Item>, CommandError> {
     serde_json::from_slice(&files::as_utf8(files::read(path, lang)?)).map_err(|error| {
         let what = lang.pick(
             "不是保管人公钥的列表：[第一个文件的内容,第二个文件的内容]",
             "not a list of trustees' public keys; expected a JSON array of the key files' contents",
         );
-        Unusable(format!("{}: {what} ({}:{})", shown(path), error.line(), error.column()))
+        CommandError(format!("{}: {what} ({}:{})", shown(path), error.line(), error.column()))
     })
 }
 
-fn plan(matches: &ArgMatches, lang: Language) -> Result<Plan, Unusable> {
-    let refuse = |zh, en| Err(Unusable(lang.pick(zh, en).to_owned()));
+fn plan(matches: &ArgMatches, lang: Language) -> Result<Plan, CommandError> {
+    let refuse = |zh, en| Err(CommandError(lang.pick(zh, en).to_owned()));
     let number = |name| matches.get_one::<u32>(name).copied();
     let voters = number("voters").unwrap_or_default();
     let candidates = number("candidates").unwrap_or_default();
@@ -230,7 +230,7 @@ fn plan(matches: &ArgMatches, lang: Language) -> Result<Plan, Unusable> {
     Ok(plan)
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let plan = plan(matches, lang)?;
     let (mut rng, time) = match matches.get_one::<String>("seed") {
         Some(seed) => (
@@ -240,11 +240,11 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         None => (super::random(lang)?, super::unix_seconds(lang)?),
     };
     let time = Timestamp::new(time)
-        .ok_or_else(|| Unusable(lang.pick("系统时间不对", "the system's clock is wrong").into()))?;
+        .ok_or_else(|| CommandError(lang.pick("系统时间不对", "the system's clock is wrong").into()))?;
 
     let folder = matches.get_one::<PathBuf>("out").map_or(Path::new("."), |path| path.as_path());
     let failed =
-        |fault: failure::Failure| Unusable(format!("{}: {}", shown(folder), fault.say(lang)));
+        |fault: error::SimulationError| CommandError(format!("{}: {}", shown(folder), fault.say(lang)));
     check_record_size(&plan).map_err(failed)?;
     create_folder(folder, lang)?;
 

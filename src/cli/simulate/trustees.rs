@@ -9,7 +9,7 @@ use yepiao_election::trustees::{Item, Trustees};
 use zeroize::Zeroizing;
 
 use super::Plan;
-use super::failure::Failure;
+use super::error::SimulationError;
 use super::source::Source;
 
 /// The trustees' public keys, and the secret keys needed to decrypt.
@@ -20,7 +20,7 @@ pub(super) struct TrusteeKeys {
     pub(super) quorum: Vec<(u32, Zeroizing<Scalar>)>,
 }
 
-pub(super) fn make(plan: &Plan, source: &Source) -> Result<TrusteeKeys, Failure> {
+pub(super) fn make(plan: &Plan, source: &Source) -> Result<TrusteeKeys, SimulationError> {
     if let Some(list) = &plan.trustee_list {
         return Ok(TrusteeKeys { items: list.clone(), quorum: Vec::new() });
     }
@@ -42,7 +42,7 @@ fn generate_individual_keys(plan: &Plan, source: &Source) -> TrusteeKeys {
 }
 
 /// Runs the key ceremony for all members.
-fn generate_joint_key(plan: &Plan, source: &Source) -> Result<TrusteeKeys, Failure> {
+fn generate_joint_key(plan: &Plan, source: &Source) -> Result<TrusteeKeys, SimulationError> {
     let size = usize::try_from(plan.trustees).unwrap_or(usize::MAX);
     let shape = Shape::new(size, plan.threshold)?;
     let members: Vec<Member> = (0..plan.trustees)
@@ -75,22 +75,22 @@ fn generate_joint_key(plan: &Plan, source: &Source) -> Result<TrusteeKeys, Failu
         .zip(&assembled.shares)
         .take(usize::try_from(plan.threshold).unwrap_or(usize::MAX));
     let open = |(number, (member, share)): (u32, (&Member, &String))| {
-        let opened = member.open(share.as_bytes(), &assembled.joint).map_err(Failure::own)?;
+        let opened = member.open(share.as_bytes(), &assembled.joint).map_err(SimulationError::own)?;
         Ok((number, opened.secret))
     };
-    let quorum = (1..).zip(needed).map(open).collect::<Result<Vec<_>, Failure>>()?;
+    let quorum = (1..).zip(needed).map(open).collect::<Result<Vec<_>, SimulationError>>()?;
     Ok(TrusteeKeys { items: vec![Item::Pedersen(assembled.joint)], quorum })
 }
 
 /// Computes the election's public key.
-pub(super) fn joint_key(trustees: &[u8]) -> Result<Encoding, Failure> {
+pub(super) fn joint_key(trustees: &[u8]) -> Result<Encoding, SimulationError> {
     let (trustees, faults) = Trustees::parse(trustees);
     match faults.first() {
-        Some(fault) => Err(Failure::own(fault)),
+        Some(fault) => Err(SimulationError::own(fault)),
         None => trustees
             .joint_key()
             .as_ref()
             .map(Point::encode)
-            .ok_or_else(|| Failure::own("no joint key")),
+            .ok_or_else(|| SimulationError::own("no joint key")),
     }
 }

@@ -14,7 +14,7 @@ use super::{key_argument, path_argument, required};
 use crate::cli::files::NewFile;
 use crate::cli::terminal::{print, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
-use crate::cli::{Exit, Unusable, passphrase, random, vault};
+use crate::cli::{Exit, CommandError, passphrase, random, vault};
 
 /// The size limit for a message. A polynomial for 255 members takes 400 kB.
 const MAX_MESSAGE_BYTES: u64 = 1 << 20;
@@ -93,7 +93,7 @@ pub(super) fn command(lang: Language) -> Command {
         .arg(vault::work_argument(lang))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let key_path = required(matches, "key")?;
     let folder = required(matches, "folder")?;
     let new_member = matches.get_one::<u32>("member");
@@ -102,12 +102,12 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
             "没有这个钥匙文件；第一次运行要写 --member、--members 和 --threshold",
             "there is no such key file; on the first run, pass --member, --members and --threshold",
         );
-        return Err(Unusable(format!("{}: {text}", shown(key_path))));
+        return Err(CommandError(format!("{}: {text}", shown(key_path))));
     }
     if !folder.is_dir() {
         let text =
             lang.pick("没有这个文件夹；请先建好", "there is no such folder; create it first");
-        return Err(Unusable(format!("{}: {text}", shown(folder))));
+        return Err(CommandError(format!("{}: {text}", shown(folder))));
     }
 
     let mut key = match new_member {
@@ -117,7 +117,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let Some((index, shape)) = key.custody().seat() else {
         let text = lang
             .pick("这是一人一把的钥匙，不是共管钥匙", "this is an individual key, not a joint key");
-        return Err(Unusable(format!("{}: {text}", shown(key_path))));
+        return Err(CommandError(format!("{}: {text}", shown(key_path))));
     };
 
     let table = read_message_table(folder, shape.members(), lang)?;
@@ -147,14 +147,14 @@ fn begin<'p>(
     key_path: &'p Path,
     member: u32,
     lang: Language,
-) -> Result<Key<'p>, Unusable> {
+) -> Result<Key<'p>, CommandError> {
     vault::ensure_absent(key_path, lang)?;
     let number = |name: &str| matches.get_one::<u32>(name).copied().unwrap_or_default();
     let count = |number: u32| usize::try_from(number).unwrap_or_default();
     let shape = Shape::new(count(number("members")), number("threshold"))
-        .map_err(|fault| Unusable(format!("--members, --threshold: {}", fault.say(lang))))?;
+        .map_err(|fault| CommandError(format!("--members, --threshold: {}", fault.say(lang))))?;
     let custody = Custody::member("", shape, count(member), &mut random(lang)?);
-    let custody = custody.map_err(|fault| Unusable(format!("--member: {}", fault.say(lang))))?;
+    let custody = custody.map_err(|fault| CommandError(format!("--member: {}", fault.say(lang))))?;
     Key::begin(key_path, &custody, matches, lang)
 }
 
@@ -171,7 +171,7 @@ fn file_name(step: Step, member: usize) -> String {
 
 /// Reads the messages in the folder, ignoring any trailing newline added by an editor or mail
 /// client.
-fn read_message_table(folder: &Path, members: usize, lang: Language) -> Result<Table, Unusable> {
+fn read_message_table(folder: &Path, members: usize, lang: Language) -> Result<Table, CommandError> {
     let mut table = Table::default();
     for step in Step::ALL {
         for member in 1..=members {
@@ -188,7 +188,7 @@ fn read_message_table(folder: &Path, members: usize, lang: Language) -> Result<T
 
 /// Writes the joint key. All members compute the same key, so an existing file that differs is
 /// reported and never overwritten.
-fn publish_joint(path: &Path, joint: &[u8], lang: Language) -> Result<(), Unusable> {
+fn publish_joint(path: &Path, joint: &[u8], lang: Language) -> Result<(), CommandError> {
     if !path.exists() {
         return NewFile::with_content(path, joint, lang)?.finish();
     }
@@ -199,16 +199,16 @@ fn publish_joint(path: &Path, joint: &[u8], lang: Language) -> Result<(), Unusab
         "与大家做出的共管钥匙不同；请移走它，再运行一次",
         "does not match the joint key from this ceremony; move it elsewhere and try again",
     );
-    Err(Unusable(format!("{}: {text}", shown(path))))
+    Err(CommandError(format!("{}: {text}", shown(path))))
 }
 
-fn member_error(folder: &Path, fault: &SeatFault, lang: Language) -> Unusable {
+fn member_error(folder: &Path, fault: &SeatFault, lang: Language) -> CommandError {
     let advice = lang.pick(
         "请当面或打电话问那位成员，换一份新的文件；问清楚以前不要再做下去",
         "ask that member in person or by telephone for a new file, and do not continue until you \
          know what went wrong",
     );
-    Unusable(format!("{}: {}; {advice}", shown(folder), fault.say(lang)))
+    CommandError(format!("{}: {}; {advice}", shown(folder), fault.say(lang)))
 }
 
 /// Describes the progress of the ceremony and what the member should do next.

@@ -4,7 +4,7 @@ use clap::{ArgMatches, Command};
 use yepiao_election::language::Language;
 
 use super::material::{arguments, with_checked_record};
-use crate::cli::{Exit, Unusable};
+use crate::cli::{Exit, CommandError};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("check")
@@ -15,6 +15,6 @@ pub(super) fn command(lang: Language) -> Command {
         .args(arguments(lang))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     with_checked_record(matches, lang, |_| Ok(Exit::Good))
 }

@@ -16,7 +16,7 @@ use super::{backup_warning, key_argument, path_argument, required};
 use crate::cli::files::NewFile;
 use crate::cli::terminal::{print, print_error, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
-use crate::cli::{Exit, Unusable, passphrase, vault};
+use crate::cli::{Exit, CommandError, passphrase, vault};
 
 /// The size limit for a signature file.
 const MAX_SIGNATURE_BYTES: u64 = 4096;
@@ -51,7 +51,7 @@ pub(super) fn command(lang: Language) -> Command {
         .arg(passphrase::argument(lang))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let key_path = required(matches, "key")?;
     let out = required(matches, "out")?;
     vault::ensure_absent(out, lang)?;
@@ -65,7 +65,7 @@ fn decrypt(
     out: &Path,
     matches: &ArgMatches,
     lang: Language,
-) -> Result<Exit, Unusable> {
+) -> Result<Exit, CommandError> {
     let closing = closing(matches, request, lang)?;
     let faults = closing.faults(&request.trustees, &request.statement);
     if !faults.is_empty() {
@@ -75,7 +75,7 @@ fn decrypt(
             .collect::<Vec<_>>()
             .join(lang.pick("；", "; "));
         let text = lang.pick("签名还不够，不能开票", "not enough signatures to decrypt");
-        return Err(Unusable(format!("{text}: {why}")));
+        return Err(CommandError(format!("{text}: {why}")));
     }
 
     print_error(backup_warning(lang));
@@ -102,11 +102,11 @@ fn decrypt(
 }
 
 /// Collects the signatures from the record and from files, one for each trustee.
-fn closing(matches: &ArgMatches, request: &ToDecrypt, lang: Language) -> Result<Closing, Unusable> {
+fn closing(matches: &ArgMatches, request: &ToDecrypt, lang: Language) -> Result<Closing, CommandError> {
     let mut signatures: Vec<ClosingSignature> =
         request.closing.iter().flat_map(|closing| closing.signatures.clone()).collect();
     for path in matches.get_many::<PathBuf>("signature").into_iter().flatten() {
-        let refused = |why: &str| Unusable(format!("{}: {why}", shown(path)));
+        let refused = |why: &str| CommandError(format!("{}: {why}", shown(path)));
         let bytes = crate::cli::files::as_utf8(vault::read_small(path, MAX_SIGNATURE_BYTES, lang)?);
         let signed: SignedStatement = json::from_canonical(bytes.trim_ascii_end())
             .map_err(|fault| refused(&fault.say(lang)))?;

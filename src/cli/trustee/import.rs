@@ -8,7 +8,7 @@ use zeroize::Zeroizing;
 use super::{key, key_argument, name_argument, optional, path_argument, required};
 use crate::cli::terminal::{print, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
-use crate::cli::{Exit, Unusable, passphrase, vault};
+use crate::cli::{Exit, CommandError, passphrase, vault};
 
 /// The size limit for a `belenios-tool` private file. A share takes about a kilobyte.
 const MAX_KEY_BYTES: u64 = 1 << 16;
@@ -54,7 +54,7 @@ pub(super) fn command(lang: Language) -> Command {
         .arg(vault::work_argument(lang))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let private = required(matches, "key")?;
     vault::ensure_absent(private, lang)?;
 
@@ -72,8 +72,8 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         )
     };
     let custody =
-        imported.map_err(|fault| Unusable(format!("{}: {}", shown(file), fault.say(lang))))?;
-    let public = custody.public_key().map_err(|fault| Unusable(fault.say(lang)))?;
+        imported.map_err(|fault| CommandError(format!("{}: {}", shown(file), fault.say(lang))))?;
+    let public = custody.public_key().map_err(|fault| CommandError(fault.say(lang)))?;
     key::create(private, &custody, matches, lang)?.finish()?;
 
     let private = shown(private);

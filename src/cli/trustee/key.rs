@@ -11,7 +11,7 @@ use zeroize::Zeroizing;
 use crate::cli::terminal::shown;
 use crate::cli::text::Chinese as _;
 use crate::cli::vault::{NewVault, Vault};
-use crate::cli::{Unusable, passphrase, random, vault};
+use crate::cli::{CommandError, passphrase, random, vault};
 
 /// Writes a key file under a temporary name and verifies it by reading it back.
 pub(super) fn create<'p>(
@@ -19,7 +19,7 @@ pub(super) fn create<'p>(
     custody: &Custody,
     matches: &ArgMatches,
     lang: Language,
-) -> Result<NewVault<'p>, Unusable> {
+) -> Result<NewVault<'p>, CommandError> {
     let passphrase = passphrase::choose(matches, path, lang)?;
     write_encrypted(path, custody, &passphrase, matches, lang)
 }
@@ -30,8 +30,8 @@ fn write_encrypted<'p>(
     passphrase: &str,
     matches: &ArgMatches,
     lang: Language,
-) -> Result<NewVault<'p>, Unusable> {
-    let text = custody.to_json().map_err(|fault| Unusable(fault.say(lang)))?;
+) -> Result<NewVault<'p>, CommandError> {
+    let text = custody.to_json().map_err(|fault| CommandError(fault.say(lang)))?;
     NewVault::create(path, &text, passphrase, vault::work(matches, lang), lang)
 }
 
@@ -50,7 +50,7 @@ impl<'p> Key<'p> {
         custody: &Custody,
         matches: &ArgMatches,
         lang: Language,
-    ) -> Result<Self, Unusable> {
+    ) -> Result<Self, CommandError> {
         let passphrase = passphrase::choose(matches, path, lang)?;
         write_encrypted(path, custody, &passphrase, matches, lang)?.finish()?;
         Self::open_with_passphrase(path, passphrase, lang)
@@ -61,7 +61,7 @@ impl<'p> Key<'p> {
         path: &'p Path,
         matches: &ArgMatches,
         lang: Language,
-    ) -> Result<Self, Unusable> {
+    ) -> Result<Self, CommandError> {
         // Check that the file is readable before prompting for its passphrase.
         vault::read_small(path, vault::MAX_VAULT_BYTES, lang)?;
         Self::open_with_passphrase(path, passphrase::ask(matches, path, lang)?, lang)
@@ -71,11 +71,11 @@ impl<'p> Key<'p> {
         path: &'p Path,
         passphrase: Zeroizing<String>,
         lang: Language,
-    ) -> Result<Self, Unusable> {
+    ) -> Result<Self, CommandError> {
         let (vault, plaintext) = Vault::open(path, passphrase, lang)?;
         let custody = Custody::parse(&plaintext);
         let custody =
-            custody.map_err(|fault| Unusable(format!("{}: {}", shown(path), fault.say(lang))))?;
+            custody.map_err(|fault| CommandError(format!("{}: {}", shown(path), fault.say(lang))))?;
         Ok(Self { path, vault, custody, lang })
     }
 
@@ -90,14 +90,14 @@ impl<'p> Key<'p> {
     }
 
     /// Writes the changed state to disk.
-    pub(super) fn save(&mut self) -> Result<(), Unusable> {
-        let text = self.custody.to_json().map_err(|fault| Unusable(fault.say(self.lang)))?;
+    pub(super) fn save(&mut self) -> Result<(), CommandError> {
+        let text = self.custody.to_json().map_err(|fault| CommandError(fault.say(self.lang)))?;
         self.vault.replace(&text)
     }
 
     /// Locks the key to the statement and saves the lock before anything is signed or decrypted.
     /// The key then rejects every other statement, even if this process crashes.
-    pub(super) fn locked(mut self, request: &ToDecrypt) -> Result<Locked<'p>, Unusable> {
+    pub(super) fn locked(mut self, request: &ToDecrypt) -> Result<Locked<'p>, CommandError> {
         // Never lock the key to a poll in which it is not a trustee.
         self.custody
             .owner(&request.trustees)
@@ -112,8 +112,8 @@ impl<'p> Key<'p> {
         Ok(Locked(self))
     }
 
-    fn refused(&self, why: &str) -> Unusable {
-        Unusable(format!("{}: {why}", shown(self.path)))
+    fn refused(&self, why: &str) -> CommandError {
+        CommandError(format!("{}: {why}", shown(self.path)))
     }
 }
 
@@ -122,13 +122,13 @@ pub(super) struct Locked<'p>(Key<'p>);
 
 impl Locked<'_> {
     /// Signs the statement and returns the contents of the signature file.
-    pub(super) fn sign(&self, request: &ToDecrypt) -> Result<Vec<u8>, Unusable> {
+    pub(super) fn sign(&self, request: &ToDecrypt) -> Result<Vec<u8>, CommandError> {
         let Self(key) = self;
         let signed = key
             .custody
             .sign(request, &mut random(key.lang)?)
             .map_err(|fault| key.refused(&fault.say(key.lang)))?;
-        yepiao_election::json::to_canonical(&signed).map_err(|fault| Unusable(fault.say(key.lang)))
+        yepiao_election::json::to_canonical(&signed).map_err(|fault| CommandError(fault.say(key.lang)))
     }
 
     /// Returns the partial decryptions of both archives with the strong proof, after saving them in
@@ -137,7 +137,7 @@ impl Locked<'_> {
         &mut self,
         request: &ToDecrypt,
         closing: &yepiao_election::log::closing::Closing,
-    ) -> Result<Vec<u8>, Unusable> {
+    ) -> Result<Vec<u8>, CommandError> {
         let Self(key) = self;
         let lang = key.lang;
         let bytes = key

@@ -10,7 +10,7 @@ use super::{key, key_argument, name_argument, path_argument, required};
 use crate::cli::files::NewFile;
 use crate::cli::terminal::{print, printable, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
-use crate::cli::{Exit, Unusable, passphrase, random, vault};
+use crate::cli::{Exit, CommandError, passphrase, random, vault};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("keygen")
@@ -32,7 +32,7 @@ pub(super) fn command(lang: Language) -> Command {
         .arg(vault::work_argument(lang))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let private = required(matches, "key")?;
     let public = required(matches, "out")?;
     vault::ensure_absent(private, lang)?;
@@ -44,7 +44,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     let Some(item @ Item::Single(_)) = custody.single_item(&mut rng) else { return Ok(Exit::Good) };
     let Item::Single(key) = &item else { return Ok(Exit::Good) };
     let shown_key = printable(&key.public_key.to_string(), 64);
-    let item = json::to_canonical(&item).map_err(|fault| Unusable(fault.say(lang)))?;
+    let item = json::to_canonical(&item).map_err(|fault| CommandError(fault.say(lang)))?;
 
     // Write both files before renaming either. The private key goes first, because votes encrypted
     // to a public key without it could never be decrypted.

@@ -18,7 +18,7 @@ use crate::cli::text::Chinese as _;
 use crate::cli::verify::{
     address, audited, describe_exposure, describe_losses, entries, parse_saved_note,
 };
-use crate::cli::{Exit, Unusable, vault};
+use crate::cli::{Exit, CommandError, vault};
 
 /// The size limit for a checkpoint, which allows for many cosigners.
 const MAX_CHECKPOINT_BYTES: u64 = 256 << 10;
@@ -67,11 +67,11 @@ impl KnownLog {
         matches: &ArgMatches,
         audited: &AuditedRecord,
         lang: Language,
-    ) -> Result<Result<Self, LaterFault>, Unusable> {
+    ) -> Result<Result<Self, LaterFault>, CommandError> {
         let mut since = Vec::new();
         let mut grown = false;
         for path in matches.get_many::<PathBuf>("later").into_iter().flatten() {
-            since.extend(entries(path).map_err(|obstacle| Unusable(obstacle.line(path, lang)))?);
+            since.extend(entries(path).map_err(|obstacle| CommandError(obstacle.line(path, lang)))?);
             grown = true;
         }
 
@@ -116,15 +116,15 @@ impl KnownLog {
 pub(super) fn with_checked_record(
     matches: &ArgMatches,
     lang: Language,
-    next: impl FnOnce(&ToDecrypt) -> Result<Exit, Unusable>,
-) -> Result<Exit, Unusable> {
+    next: impl FnOnce(&ToDecrypt) -> Result<Exit, CommandError>,
+) -> Result<Exit, CommandError> {
     match Material::read(matches, lang) {
         Ok(material) => {
             print(&wrap_prose(&material.shown(lang)), lang)?;
             next(&material.request)
         }
-        Err(Refused::Wrong) => Ok(Exit::Invalid),
-        Err(Refused::Unusable(unusable)) => Err(unusable),
+        Err(MaterialError::Wrong) => Ok(Exit::Invalid),
+        Err(MaterialError::Unusable(unusable)) => Err(unusable),
     }
 }
 
@@ -140,20 +140,20 @@ struct Material {
 
 /// The reason that a record cannot be signed. It is either invalid (exit code 1) or unusable (exit
 /// code 2).
-enum Refused {
+enum MaterialError {
     Wrong,
-    Unusable(Unusable),
+    Unusable(CommandError),
 }
 
-impl From<Unusable> for Refused {
-    fn from(unusable: Unusable) -> Self {
-        Self::Unusable(unusable)
+impl From<CommandError> for MaterialError {
+    fn from(error: CommandError) -> Self {
+        Self::Unusable(error)
     }
 }
 
 impl Material {
     /// Checks the whole record and the checkpoints. Prints everything that is wrong.
-    fn read(matches: &ArgMatches, lang: Language) -> Result<Self, Refused> {
+    fn read(matches: &ArgMatches, lang: Language) -> Result<Self, MaterialError> {
         let path = required(matches, "record")?;
         let (_, audited) = audited(path, lang)?;
         let known = KnownLog::of(matches, &audited, lang)?;
@@ -163,7 +163,7 @@ impl Material {
 
         let reject = |text: &str| {
             print_error(&format!("{}: {text}", shown(path)));
-            Refused::Wrong
+            MaterialError::Wrong
         };
         if report.is_valid() && report.stage == RecordStage::Cancelled {
             return Err(reject(lang.pick(

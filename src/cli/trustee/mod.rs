@@ -17,7 +17,7 @@ use std::path::{Path, PathBuf};
 use clap::{Arg, ArgMatches, Command, value_parser};
 use yepiao_election::language::Language;
 
-use super::{Exit, Unusable};
+use super::{Exit, CommandError};
 
 pub(super) fn command(lang: Language) -> Command {
     let about = lang.pick(
@@ -48,7 +48,7 @@ pub(super) fn command(lang: Language) -> Command {
         .subcommand(decrypt::command(lang))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     match matches.subcommand() {
         Some(("keygen", matches)) => keygen::run(matches, lang),
         Some(("ceremony", matches)) => ceremony::run(matches, lang),
@@ -70,8 +70,8 @@ fn optional<'m>(matches: &'m ArgMatches, name: &str) -> Option<&'m Path> {
     matches.get_one::<PathBuf>(name).map(PathBuf::as_path)
 }
 
-fn required<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, Unusable> {
-    optional(matches, name).ok_or_else(|| Unusable(format!("--{name}")))
+fn required<'m>(matches: &'m ArgMatches, name: &str) -> Result<&'m Path, CommandError> {
+    optional(matches, name).ok_or_else(|| CommandError(format!("--{name}")))
 }
 
 /// The `--key` option.

@@ -16,7 +16,7 @@ use super::{backup_warning, key_argument, path_argument, required};
 use crate::cli::confirm::{Confirmation, confirm_value, find_digit_mismatch};
 use crate::cli::files::NewFile;
 use crate::cli::terminal::{print, print_error, shown, wrap_prose};
-use crate::cli::{Exit, Unusable, passphrase, vault};
+use crate::cli::{Exit, CommandError, passphrase, vault};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("sign")
@@ -49,7 +49,7 @@ pub(super) fn command(lang: Language) -> Command {
         .arg(passphrase::argument(lang))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let key_path = required(matches, "key")?;
     let out = required(matches, "out")?;
     vault::ensure_absent(out, lang)?;
@@ -66,7 +66,7 @@ fn sign(
     out: &Path,
     matches: &ArgMatches,
     lang: Language,
-) -> Result<Exit, Unusable> {
+) -> Result<Exit, CommandError> {
     let key = Key::open(key_path, matches, lang)?;
     print_error(backup_warning(lang));
     let signature = key.locked(request)?.sign(request)?;
@@ -97,7 +97,7 @@ fn compare_digits(
     request: &ToDecrypt,
     matches: &ArgMatches,
     lang: Language,
-) -> Result<Option<Exit>, Unusable> {
+) -> Result<Option<Exit>, CommandError> {
     // A single trustee has nobody to compare with.
     if request.trustees.owners().len() <= 1 {
         return Ok(None);
@@ -145,7 +145,7 @@ fn compare_digits(
     )? {
         Confirmation::Right => Ok(None),
         Confirmation::Wrong => Ok(Some(Exit::Invalid)),
-        Confirmation::Nothing => Err(Unusable(
+        Confirmation::Nothing => Err(CommandError(
             lang.pick(
                 "还没有签名：请打电话请另一位保管人念数字，再用 --heard \"数字\" 运行",
                 "nothing is signed yet: ask another trustee to read out the digits over the \

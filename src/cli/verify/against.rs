@@ -3,7 +3,7 @@
 use yepiao_election::archive::{Comparison, is_prefix};
 use yepiao_election::language::Language;
 
-use super::input::{ErrorTracker, Input, Obstacle};
+use super::input::{ErrorTracker, Input, FileError};
 
 /// The result of comparing the file with an older copy.
 pub(super) struct Against {
@@ -13,24 +13,24 @@ pub(super) struct Against {
 }
 
 /// Which of the two files could not be read.
-pub(super) enum Unreadable {
-    Older(Obstacle),
-    Newer(Obstacle),
+pub(super) enum ComparisonError {
+    Older(FileError),
+    Newer(FileError),
 }
 
 impl Against {
-    pub(super) fn compare(older: &mut Input, newer: &mut Input) -> Result<Self, Unreadable> {
+    pub(super) fn compare(older: &mut Input, newer: &mut Input) -> Result<Self, ComparisonError> {
         let same_length = older.length == newer.length;
-        let mut watched_older = ErrorTracker::new(older.read().map_err(Unreadable::Older)?);
-        let mut watched_newer = ErrorTracker::new(newer.read().map_err(Unreadable::Newer)?);
+        let mut watched_older = ErrorTracker::new(older.read().map_err(ComparisonError::Older)?);
+        let mut watched_newer = ErrorTracker::new(newer.read().map_err(ComparisonError::Newer)?);
         match is_prefix(&mut watched_older, &mut watched_newer) {
             Ok(outcome) => Ok(Self { outcome, same_length }),
             // The comparison can only fail with a read error.
             Err(error) => Err(match (watched_older.obstacle(), watched_newer.obstacle()) {
-                (Some(obstacle), _) => Unreadable::Older(obstacle),
-                (None, Some(obstacle)) => Unreadable::Newer(obstacle),
+                (Some(obstacle), _) => ComparisonError::Older(obstacle),
+                (None, Some(obstacle)) => ComparisonError::Newer(obstacle),
                 (None, None) => {
-                    Unreadable::Newer(Obstacle::System(0, std::io::Error::other(error)))
+                    ComparisonError::Newer(FileError::System(0, std::io::Error::other(error)))
                 }
             }),
         }

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 
 use yepiao_election::record::container::{MAX_ENCLOSING_FOLDERS, MAX_ENTRIES, UnpackedFile};
 
-use super::input::Obstacle;
+use super::input::FileError;
 
 /// Leaves room for `__MACOSX` above the enclosing folders, and for `list` or `strong` below them.
 const MAX_DEPTH: usize = MAX_ENCLOSING_FOLDERS + 2;
@@ -24,18 +24,18 @@ pub(super) struct Folder {
 }
 
 impl Folder {
-    pub(super) fn open(path: &Path) -> Result<Self, Obstacle> {
+    pub(super) fn open(path: &Path) -> Result<Self, FileError> {
         let mut folder = Self::default();
         folder.add_entries(path, &[], 0)?;
         Ok(folder)
     }
 
-    fn add_entries(&mut self, folder: &Path, prefix: &[u8], depth: usize) -> Result<(), Obstacle> {
-        let unreadable = |error| Obstacle::System(0, error);
+    fn add_entries(&mut self, folder: &Path, prefix: &[u8], depth: usize) -> Result<(), FileError> {
+        let unreadable = |error| FileError::System(0, error);
         for entry in fs::read_dir(folder).map_err(unreadable)? {
             self.entry_count = self.entry_count.saturating_add(1);
             if self.entry_count > MAX_ENTRIES || depth > MAX_DEPTH {
-                return Err(Obstacle::OtherFolder);
+                return Err(FileError::OtherFolder);
             }
 
             let entry = entry.map_err(unreadable)?;
@@ -52,7 +52,7 @@ impl Folder {
                 self.parts.push((entry.path(), start..self.length));
                 self.listing.push(UnpackedFile { path, size: metadata.len() });
             } else {
-                return Err(Obstacle::OtherFolder);
+                return Err(FileError::OtherFolder);
             }
         }
         Ok(())

@@ -26,7 +26,7 @@ const PICTURE_PREFIXES: [&[u8]; 3] = [b"\x89PNG", b"\xff\xd8\xff", b"RIFF"];
 
 /// Why a file cannot be used.
 #[derive(Debug)]
-pub(in crate::cli) enum Obstacle {
+pub(in crate::cli) enum FileError {
     /// The file does not exist.
     Missing,
     /// A symbolic link whose target does not exist.
@@ -67,7 +67,7 @@ pub(in crate::cli) enum Obstacle {
     System(u64, io::Error),
 }
 
-impl Obstacle {
+impl FileError {
     /// Explains why `bytes` could not be parsed as a receipt or checkpoint.
     pub(super) fn from_note_fault(fault: NoteFault, bytes: &[u8]) -> Self {
         let is_picture = PICTURE_PREFIXES.into_iter().any(|prefix| bytes.starts_with(prefix));
@@ -207,48 +207,48 @@ pub(in crate::cli) struct Input {
 
 impl Input {
     /// Opens a file and looks at its first bytes.
-    pub(in crate::cli) fn open(path: &Path) -> Result<Self, Obstacle> {
+    pub(in crate::cli) fn open(path: &Path) -> Result<Self, FileError> {
         // Check the file type first, because opening a pipe would block.
         let found = fs::metadata(path).map_err(|error| classify_open_error(path, error))?;
         if found.is_dir() {
-            return Err(Obstacle::Folder);
+            return Err(FileError::Folder);
         }
         if !found.is_file() {
-            return Err(Obstacle::Special);
+            return Err(FileError::Special);
         }
         Self::from_file(File::open(path).map_err(|error| classify_open_error(path, error))?)
     }
 
-    pub(super) fn from_file(mut file: File) -> Result<Self, Obstacle> {
-        let found = file.metadata().map_err(|error| Obstacle::System(0, error))?;
-        file.rewind().map_err(|error| Obstacle::System(0, error))?;
+    pub(super) fn from_file(mut file: File) -> Result<Self, FileError> {
+        let found = file.metadata().map_err(|error| FileError::System(0, error))?;
+        file.rewind().map_err(|error| FileError::System(0, error))?;
 
         let mut start = Vec::new();
-        (&mut file).take(9).read_to_end(&mut start).map_err(|error| Obstacle::System(0, error))?;
+        (&mut file).take(9).read_to_end(&mut start).map_err(|error| FileError::System(0, error))?;
         if start.is_empty() {
-            return Err(Obstacle::Foreign(true));
+            return Err(FileError::Foreign(true));
         }
         Ok(Self { file, length: found.len(), is_archive: start == MAGIC })
     }
 
     /// Opens a file that must be an archive.
-    pub(super) fn archive(path: &Path) -> Result<Self, Obstacle> {
+    pub(super) fn archive(path: &Path) -> Result<Self, FileError> {
         Self::open(path).and_then(|input| {
-            if input.is_archive { Ok(input) } else { Err(Obstacle::Foreign(false)) }
+            if input.is_archive { Ok(input) } else { Err(FileError::Foreign(false)) }
         })
     }
 
     /// A second handle on the file. The two share their position, so seek before each use.
-    pub(super) fn share(&self) -> Result<File, Obstacle> {
-        self.file.try_clone().map_err(|error| Obstacle::System(0, error))
+    pub(super) fn share(&self) -> Result<File, FileError> {
+        self.file.try_clone().map_err(|error| FileError::System(0, error))
     }
 
     /// The digest of the whole file.
-    pub(super) fn digest(mut self) -> Result<Digest, Obstacle> {
+    pub(super) fn digest(mut self) -> Result<Digest, FileError> {
         let mut reader = self.read()?;
         let mut hasher = Hasher::default();
         loop {
-            let bytes = reader.fill_buf().map_err(|error| Obstacle::System(0, error))?;
+            let bytes = reader.fill_buf().map_err(|error| FileError::System(0, error))?;
             let count = bytes.len();
             if count == 0 {
                 return Ok(hasher.finish());
@@ -259,32 +259,32 @@ impl Input {
     }
 
     /// Reads up to `max_bytes` plus one byte, so that the caller can detect an oversized file.
-    pub(in crate::cli) fn beginning(mut self, max_bytes: usize) -> Result<Vec<u8>, Obstacle> {
+    pub(in crate::cli) fn beginning(mut self, max_bytes: usize) -> Result<Vec<u8>, FileError> {
         let mut bytes = Vec::new();
         let max_bytes = u64::try_from(max_bytes).unwrap_or(u64::MAX).saturating_add(1);
         self.read()?
             .take(max_bytes)
             .read_to_end(&mut bytes)
-            .map_err(|error| Obstacle::System(0, error))?;
+            .map_err(|error| FileError::System(0, error))?;
         Ok(bytes)
     }
 
     /// Rewinds the file and returns a buffered reader.
-    pub(in crate::cli) fn read(&mut self) -> Result<BufReader<&mut File>, Obstacle> {
-        self.file.rewind().map_err(|error| Obstacle::System(0, error))?;
+    pub(in crate::cli) fn read(&mut self) -> Result<BufReader<&mut File>, FileError> {
+        self.file.rewind().map_err(|error| FileError::System(0, error))?;
         Ok(BufReader::with_capacity(1 << 16, &mut self.file))
     }
 }
 
-fn classify_open_error(path: &Path, error: io::Error) -> Obstacle {
+fn classify_open_error(path: &Path, error: io::Error) -> FileError {
     let is_link = fs::symlink_metadata(path).is_ok_and(|found| found.is_symlink());
     match error.kind() {
-        io::ErrorKind::NotFound if is_link => Obstacle::BrokenLink,
-        io::ErrorKind::NotFound => Obstacle::Missing,
-        io::ErrorKind::PermissionDenied => Obstacle::Forbidden,
+        io::ErrorKind::NotFound if is_link => FileError::BrokenLink,
+        io::ErrorKind::NotFound => FileError::Missing,
+        io::ErrorKind::PermissionDenied => FileError::Forbidden,
         // The standard library has no stable `ErrorKind` for a symlink loop yet.
-        _ if is_link => Obstacle::LinkLoop,
-        _ => Obstacle::System(0, error),
+        _ if is_link => FileError::LinkLoop,
+        _ => FileError::System(0, error),
     }
 }
 
@@ -302,9 +302,9 @@ impl<R> ErrorTracker<R> {
     }
 
     /// Returns the I/O error that interrupted reading, if any.
-    pub(super) fn obstacle(self) -> Option<Obstacle> {
+    pub(super) fn obstacle(self) -> Option<FileError> {
         let read = self.read;
-        self.error.map(|error| Obstacle::System(read, error))
+        self.error.map(|error| FileError::System(read, error))
     }
 }
 

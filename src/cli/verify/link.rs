@@ -4,7 +4,7 @@ use std::fs::File;
 
 use yepiao_election::language::Language;
 
-use super::input::Obstacle;
+use super::input::FileError;
 
 /// The paths that can precede a poll's ID in a URL.
 const POLL_PATHS: [&str; 4] = ["/p/", "/v/", "/verify?poll=", "/api/v1/public/polls/"];
@@ -21,25 +21,25 @@ fn find_record_url(url: &str) -> Option<String> {
     (!poll.is_empty()).then(|| format!("{origin}/api/v1/public/polls/{poll}/record"))
 }
 
-pub(super) fn download_record(url: &str, lang: Language) -> Result<File, Obstacle> {
-    let url = find_record_url(url).ok_or(Obstacle::OtherLink)?;
+pub(super) fn download_record(url: &str, lang: Language) -> Result<File, FileError> {
+    let url = find_record_url(url).ok_or(FileError::OtherLink)?;
     download(url, lang)
 }
 
 #[cfg(feature = "service")]
-fn download(url: String, lang: Language) -> Result<File, Obstacle> {
+fn download(url: String, lang: Language) -> Result<File, FileError> {
     /// The size limit of a zip file without zip64.
     const MAX_RECORD: u64 = 4 << 30;
 
-    let mut file = tempfile::tempfile().map_err(|error| Obstacle::System(0, error))?;
+    let mut file = tempfile::tempfile().map_err(|error| FileError::System(0, error))?;
     match crate::cli::client::Client::new(url.clone(), lang).download(&mut file, MAX_RECORD) {
         Ok(()) => Ok(file),
-        Err(refused) => Err(Obstacle::NotDownloaded { url, reason: refused.text }),
+        Err(refused) => Err(FileError::NotDownloaded { url, reason: refused.text }),
     }
 }
 
 #[cfg(not(feature = "service"))]
-fn download(url: String, lang: Language) -> Result<File, Obstacle> {
+fn download(url: String, lang: Language) -> Result<File, FileError> {
     let reason = lang.pick("这个版本不联网", "this build does not use the network").to_owned();
-    Err(Obstacle::NotDownloaded { url, reason })
+    Err(FileError::NotDownloaded { url, reason })
 }

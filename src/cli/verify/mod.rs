@@ -32,11 +32,11 @@ mod totals;
 use std::io::{self, BufReader, IsTerminal as _};
 use std::path::{Path, PathBuf};
 
-use against::{Against, Unreadable};
+use against::{Against, ComparisonError};
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 pub(super) use human::{BAD, GOOD, check, paint};
 use input::ErrorTracker;
-pub(super) use input::{Input, Obstacle};
+pub(super) use input::{Input, FileError};
 use progress::Line;
 pub(super) use record::{
     OTHER_POLL, ReceiptAudit, address, audit_receipt, audited, describe_exposure, describe_losses,
@@ -49,7 +49,7 @@ use yepiao_election::language::Language;
 use super::files::as_link;
 use super::terminal::{print, shown};
 use super::vault::ensure_absent;
-use super::{Exit, Unusable};
+use super::{Exit, CommandError};
 
 /// The format of the report on standard output.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -171,10 +171,10 @@ pub(super) fn command(lang: Language) -> Command {
         ))
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     // clap already requires this argument.
     let Some(argument) = matches.get_one::<PathBuf>("file") else {
-        return Err(Unusable(String::new()));
+        return Err(CommandError(String::new()));
     };
     let url = as_link(argument);
     let path = url.map_or(argument.as_path(), |url| Path::new(link::without_fragment(url)));
@@ -201,7 +201,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     // Check the output path now, because verification can take minutes.
     sheet.map(|sheet| ensure_absent(sheet, lang)).transpose()?;
 
-    let unusable = |culprit: &Path, obstacle: &Obstacle| {
+    let unusable = |culprit: &Path, obstacle: &FileError| {
         if as_json {
             print(
                 &json::unusable(
@@ -211,7 +211,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
                 lang,
             )?;
         }
-        Err(Unusable(obstacle.line(culprit, lang)))
+        Err(CommandError(obstacle.line(culprit, lang)))
     };
 
     let Subject { contents, zip } = match Subject::open_or_download(path, lang) {
@@ -246,7 +246,7 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
     }
 
     if checkpoint.is_some() || !receipts.is_empty() {
-        return Err(Unusable(
+        return Err(CommandError(
             lang.pick(
                 "--checkpoint、--receipt: 只能与选举档案 record.zip 一起用，.bel 里没有公开记录",
                 "--checkpoint, --receipt: these need a record.zip, because a .bel file has no log",
@@ -286,9 +286,9 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
 
 /// Rejects options that do not apply to this kind of file. Ignoring one would make its check appear
 /// to pass.
-fn refuse_options(matches: &ArgMatches, names: &[&str], lang: Language) -> Result<(), Unusable> {
+fn refuse_options(matches: &ArgMatches, names: &[&str], lang: Language) -> Result<(), CommandError> {
     let Some(name) = names.iter().find(|name| matches.contains_id(name)) else { return Ok(()) };
-    Err(Unusable(lang.select([
+    Err(CommandError(lang.select([
         format!("--{name}：不能用于这种文件；请去掉它，或改为检查选举档案 record.zip"),
         format!("--{name}: not supported for this kind of file; omit it, or check a record.zip"),
     ])))
@@ -306,7 +306,7 @@ impl Checked {
         path: &'p Path,
         older: Option<&'p Path>,
         lang: Language,
-    ) -> Result<Self, (&'p Path, Obstacle)> {
+    ) -> Result<Self, (&'p Path, FileError)> {
         let mut newer = Input::archive(path).map_err(|obstacle| (path, obstacle))?;
         // Compare first, so that an unreadable copy is reported before the slow audit starts.
         let against = match older {
@@ -315,8 +315,8 @@ impl Checked {
                 let mut input = Input::archive(older).map_err(|obstacle| (older, obstacle))?;
                 Some(Against::compare(&mut input, &mut newer).map_err(
                     |unreadable| match unreadable {
-                        Unreadable::Older(obstacle) => (older, obstacle),
-                        Unreadable::Newer(obstacle) => (path, obstacle),
+                        ComparisonError::Older(obstacle) => (older, obstacle),
+                        ComparisonError::Newer(obstacle) => (path, obstacle),
                     },
                 )?)
             }

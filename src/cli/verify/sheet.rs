@@ -16,7 +16,7 @@ use super::human::{BAD, GOOD, HEADING, check, paint};
 use crate::cli::files::NewFile;
 use crate::cli::terminal::{printable, width, wrap_hanging};
 use crate::cli::text::sign;
-use crate::cli::{Unusable, unix_seconds, version};
+use crate::cli::{CommandError, unix_seconds, version};
 
 /// The maximum length of a name or title from the file.
 const MAX_NAME_LEN: usize = 60;
@@ -426,7 +426,7 @@ impl Sheet {
     }
 
     /// Saves the HTML report. Fails if the file already exists.
-    pub(super) fn save(&self, path: &Path) -> Result<(), Unusable> {
+    pub(super) fn save(&self, path: &Path) -> Result<(), CommandError> {
         let now = i64::try_from(unix_seconds(self.lang)?).unwrap_or_default().saturating_mul(1000);
         NewFile::with_content(path, self.to_html(now).as_bytes(), self.lang)?.finish()
     }

@@ -14,7 +14,7 @@ use yepiao_election::record::container::{Container, Limit, NotAContainer};
 use yepiao_election::record::{Record, files};
 
 use super::folder::Folder;
-use super::input::{ErrorTracker, Input, Obstacle};
+use super::input::{ErrorTracker, Input, FileError};
 use super::{link, parse_saved_note};
 use crate::cli::files::as_link;
 
@@ -40,18 +40,18 @@ pub(super) struct Subject {
 
 impl Subject {
     /// Like [`Self::open`], but also downloads the record of a poll's URL.
-    pub(super) fn open_or_download(path: &Path, lang: Language) -> Result<Self, Obstacle> {
+    pub(super) fn open_or_download(path: &Path, lang: Language) -> Result<Self, FileError> {
         match as_link(path) {
             Some(url) => Self::from_file(Input::from_file(link::download_record(url, lang)?)?),
             None => Self::open(path),
         }
     }
 
-    pub(super) fn open(path: &Path) -> Result<Self, Obstacle> {
+    pub(super) fn open(path: &Path) -> Result<Self, FileError> {
         if path.is_dir() { Self::from_folder(path) } else { Self::from_file(Input::open(path)?) }
     }
 
-    fn from_file(input: Input) -> Result<Self, Obstacle> {
+    fn from_file(input: Input) -> Result<Self, FileError> {
         if input.is_archive {
             return Ok(Self { contents: Contents::Archive, zip: None });
         }
@@ -59,29 +59,29 @@ impl Subject {
         let contents = identify(&|limit| {
             let bytes: Box<dyn Bytes> = Box::new(input.share()?);
             Container::open(ErrorTracker::new(bytes), limit).map_err(|error| match error {
-                NotAContainer::Io(error) => Obstacle::System(0, error),
-                NotAContainer::NoDirectory => Obstacle::Foreign(false),
+                NotAContainer::Io(error) => FileError::System(0, error),
+                NotAContainer::NoDirectory => FileError::Foreign(false),
             })
         });
         match contents {
             Ok(Some(contents)) => Ok(Self { contents, zip: Some(input) }),
-            Ok(None) => Err(Obstacle::NoManifest),
-            Err(Obstacle::Foreign(_)) => {
+            Ok(None) => Err(FileError::NoManifest),
+            Err(FileError::Foreign(_)) => {
                 Err(recognise(&input.beginning(Purpose::Certificate.max_bytes())?))
             }
             Err(obstacle) => Err(obstacle),
         }
     }
 
-    fn from_folder(path: &Path) -> Result<Self, Obstacle> {
+    fn from_folder(path: &Path) -> Result<Self, FileError> {
         let contents = identify(&|limit| {
             let folder = Folder::open(path)?;
             let listing = folder.listing.clone();
             let bytes: Box<dyn Bytes> = Box::new(folder);
             Container::open_unpacked(ErrorTracker::new(bytes), &listing, limit)
-                .map_err(|error| Obstacle::System(0, error))
+                .map_err(|error| FileError::System(0, error))
         })?;
-        let contents = contents.ok_or(Obstacle::OtherFolder)?;
+        let contents = contents.ok_or(FileError::OtherFolder)?;
 
         // People save their own files in an unpacked folder, so extra files do not imply tampering.
         let fault = match &contents {
@@ -90,7 +90,7 @@ impl Subject {
             Contents::Archive => None,
         };
         match fault {
-            Some(fault) => Err(Obstacle::StrayFile(fault)),
+            Some(fault) => Err(FileError::StrayFile(fault)),
             None => Ok(Self { contents, zip: None }),
         }
     }
@@ -98,8 +98,8 @@ impl Subject {
 
 /// Returns `None` if the container has neither kind of manifest.
 fn identify(
-    open: &dyn Fn(Limit) -> Result<Container<Source>, Obstacle>,
-) -> Result<Option<Contents>, Obstacle> {
+    open: &dyn Fn(Limit) -> Result<Container<Source>, FileError>,
+) -> Result<Option<Contents>, FileError> {
     let container = open(evidence_file::find_limit)?;
     if container.lists(evidence_file::MANIFEST) {
         return Ok(Some(Contents::Evidence(container)));
@@ -108,13 +108,13 @@ fn identify(
 }
 
 /// Recognises the files that people mistake for a record, in order to say what is needed instead.
-fn recognise(bytes: &[u8]) -> Obstacle {
+fn recognise(bytes: &[u8]) -> FileError {
     if read_jws_type(bytes).as_deref() == Some(Purpose::Certificate.typ()) {
-        Obstacle::Certificate(Digest::of(bytes.trim_ascii_end()))
+        FileError::Certificate(Digest::of(bytes.trim_ascii_end()))
     } else if parse_saved_note(bytes).is_ok() {
-        Obstacle::NoteAlone
+        FileError::NoteAlone
     } else {
-        Obstacle::Foreign(false)
+        FileError::Foreign(false)
     }
 }
 

@@ -7,16 +7,16 @@ use yepiao_election::language::Language;
 use yepiao_election::parameters::Question;
 use zeroize::Zeroizing;
 
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 use crate::cli::terminal::{print_error, printable};
 
 /// The next line of standard input.
-pub(super) fn line(lang: Language) -> Result<Zeroizing<String>, Unusable> {
+pub(super) fn line(lang: Language) -> Result<Zeroizing<String>, CommandError> {
     let mut line = Zeroizing::new(String::with_capacity(256));
     let read = io::stdin().lock().read_line(&mut line);
     match read {
         Ok(1..) => Ok(Zeroizing::new(line.trim().to_owned())),
-        _ => Err(Unusable(
+        _ => Err(CommandError(
             lang.pick(
                 "输入到此为止，还缺一个回答",
                 "the input ended before all questions were answered",
@@ -27,11 +27,11 @@ pub(super) fn line(lang: Language) -> Result<Zeroizing<String>, Unusable> {
 }
 
 /// Asks each question until the voter gives a valid answer.
-pub(super) fn choices(questions: &[Question], lang: Language) -> Result<Vec<Selection>, Unusable> {
+pub(super) fn choices(questions: &[Question], lang: Language) -> Result<Vec<Selection>, CommandError> {
     questions.iter().map(|question| prompt_for_selection(question, lang)).collect()
 }
 
-fn prompt_for_selection(question: &Question, lang: Language) -> Result<Selection, Unusable> {
+fn prompt_for_selection(question: &Question, lang: Language) -> Result<Selection, CommandError> {
     print_error(&format!("\n{}", printable(&question.question, 1000)));
     for (number, answer) in (1_usize..).zip(&question.answers) {
         print_error(&format!("  {number}. {}", printable(answer, 200)));

@@ -11,9 +11,9 @@ use yepiao_election::log::note::Note;
 use yepiao_election::log::receipt::Receipt;
 
 use super::Poll;
-use super::report::Failure;
-use crate::cli::Unusable;
-use crate::cli::client::{Client, Refused};
+use super::report::VoteError;
+use crate::cli::CommandError;
+use crate::cli::client::{Client, RequestError};
 use crate::cli::files::NewFile;
 use crate::cli::receipt::proof;
 use crate::cli::terminal::print_error;
@@ -22,15 +22,15 @@ use crate::cli::terminal::print_error;
 const RETRY_DELAYS: [u64; 7] = [1, 2, 4, 8, 15, 30, 30];
 
 /// Whether a retry may succeed, because the service was unreachable or temporarily unavailable.
-fn is_transient(refused: &Refused) -> bool {
+fn is_transient(error: &RequestError) -> bool {
     matches!(
-        refused.code.as_str(),
+        error.code.as_str(),
         "" | "busy" | "cast_in_flight" | "too_many_requests" | "internal"
     )
 }
 
 /// Fetches the receipt for a tracker. Returns `None` if the ballot is not in the log.
-pub(super) fn find_receipt(client: &Client, tracker: &str) -> Result<Option<Value>, Refused> {
+pub(super) fn find_receipt(client: &Client, tracker: &str) -> Result<Option<Value>, RequestError> {
     let path = format!("receipts/{}", tracker.replace('+', "-").replace('/', "_"));
     match client.request("GET", &path, &[], None) {
         Ok(answer) => client.json(&answer).map(Some),
@@ -46,7 +46,7 @@ pub(super) fn cast(
     body: &Value,
     tracker: &str,
     lang: Language,
-) -> Result<Value, Failure> {
+) -> Result<Value, VoteError> {
     let mut pauses = RETRY_DELAYS.into_iter();
     loop {
         let refused = match client.post("ballots", body, Some(token)) {
@@ -69,7 +69,7 @@ pub(super) fn cast(
                 "could not confirm that the ballot was accepted. Run this again later with the \
                  same link to get your receipt, or to vote if it was not accepted",
             );
-            return Err(Failure::new(what));
+            return Err(VoteError::new(what));
         };
         std::thread::sleep(Duration::from_secs(pause));
     }
@@ -84,13 +84,13 @@ pub(super) fn save_and_verify_receipt(
     tracker: &str,
     path: Option<&Path>,
     lang: Language,
-) -> Result<bool, Unusable> {
+) -> Result<bool, CommandError> {
     if let Some(path) = path {
         NewFile::with_content(path, text.as_bytes(), lang)?.finish()?;
     }
 
     let invalid_receipt = |what: &dyn std::fmt::Display| {
-        Unusable(format!(
+        CommandError(format!(
             "{}: {what}",
             lang.pick(
                 "回执不对，请保留并告诉计票人",
@@ -124,7 +124,7 @@ pub(super) fn save_and_verify_receipt(
 }
 
 /// Tries a request up to three times. Returns `None` if it never succeeds.
-fn with_retries<T>(request: impl Fn() -> Result<T, Refused>) -> Option<T> {
+fn with_retries<T>(request: impl Fn() -> Result<T, RequestError>) -> Option<T> {
     let mut pauses = RETRY_DELAYS.into_iter().take(2);
     loop {
         match request() {

@@ -16,7 +16,7 @@ use std::path::{Path, PathBuf};
 use chacha20::ChaCha20Rng;
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use link::Link;
-use report::{Failure, Outcome, Status};
+use report::{VoteError, Outcome, Status};
 use serde_json::{Value, json};
 use session::Slip;
 use yepiao_crypto::group::{Point, Scalar};
@@ -37,7 +37,7 @@ use super::client::Client;
 use super::files::{self, NewFile};
 use super::terminal::{print, print_error, printable};
 use super::text::Chinese as _;
-use super::{Exit, Unusable, random};
+use super::{Exit, CommandError, random};
 
 pub(super) fn command(lang: Language) -> Command {
     let file = |name: &'static str, zh, en| {
@@ -125,7 +125,7 @@ pub(super) fn command(lang: Language) -> Command {
         )
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let as_json = matches.get_flag("json");
     match vote(matches, lang) {
         Ok(outcome) => {
@@ -137,12 +137,12 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
             if as_json {
                 print(&failure.to_json(), lang)?;
             }
-            Err(Unusable(failure.message))
+            Err(CommandError(failure.message))
         }
     }
 }
 
-fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, Failure> {
+fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, VoteError> {
     let given = matches.get_one::<String>("link").map_or("", String::as_str);
     let text = if given == "-" { ask::line(lang)? } else { Zeroizing::new(given.to_owned()) };
     let link = Link::parse(&text).ok_or_else(|| {
@@ -150,7 +150,7 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, Failure> {
             "不是通知单上的链接：https://网址/v/表决#资格码.编号",
             "not a voting link; expected https://host/v/poll#credential.serial",
         );
-        Unusable(what.to_owned())
+        CommandError(what.to_owned())
     })?;
 
     let server = matches.get_one::<String>("server").map_or(link.origin.as_str(), String::as_str);
@@ -173,7 +173,7 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, Failure> {
             "通知单上的资格码不在本次表决的名单上",
             "the slip's credential is not on this poll's list",
         );
-        return Err(Failure::new(what));
+        return Err(VoteError::new(what));
     }
 
     let path = matches.get_one::<PathBuf>("receipt").map(PathBuf::as_path);
@@ -190,7 +190,7 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, Failure> {
             return fetch_lost_receipt(&client, &poll, tracker, path, lang);
         }
         None if lost => {
-            return Err(Failure::new(
+            return Err(VoteError::new(
                 lang.pick("还没有用这张通知单投过票", "no ballot was cast with this slip"),
             ));
         }
@@ -207,7 +207,7 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, Failure> {
                 "不是每个问题一个 0/1 数组的 JSON",
                 "expected JSON with an array of 0s and 1s for each question",
             );
-            Unusable(format!("{}: {what}", super::terminal::shown(path)))
+            CommandError(format!("{}: {what}", super::terminal::shown(path)))
         })?,
     };
 
@@ -219,7 +219,7 @@ fn vote(matches: &ArgMatches, lang: Language) -> Result<Outcome, Failure> {
     let hints = (!matches.get_flag("compact"))
         .then(|| Hints::of_ballot(&poll.election, &ballot))
         .transpose();
-    let hints = hints.map_err(|fault| Unusable(fault.say(lang)))?.map(|hints| hints.to_text());
+    let hints = hints.map_err(|fault| CommandError(fault.say(lang)))?.map(|hints| hints.to_text());
     let body = json!({ "ballot": String::from_utf8_lossy(&ballot), "hints": hints });
     let tracker = tracker(&ballot);
 
@@ -236,13 +236,13 @@ pub(super) fn make_ballot(
     selections: &[Selection],
     rng: &mut ChaCha20Rng,
     lang: Language,
-) -> Result<Vec<u8>, Unusable> {
+) -> Result<Vec<u8>, CommandError> {
     let credential = Point::generator_times(secret);
     let sealed = Sealer::new(election).seal(&credential, selections, Seed::random(rng));
-    let sealed = sealed.map_err(|fault| Unusable(fault.say(lang)))?;
+    let sealed = sealed.map_err(|fault| CommandError(fault.say(lang)))?;
 
     let ballot = sealed.sign(secret, rng).and_then(|ballot| to_canonical(&ballot));
-    ballot.map_err(|fault| Unusable(fault.say(lang)))
+    ballot.map_err(|fault| CommandError(fault.say(lang)))
 }
 
 fn read_receipt(answer: &Value) -> String {
@@ -256,10 +256,10 @@ fn fetch_lost_receipt(
     tracker: &str,
     path: Option<&Path>,
     lang: Language,
-) -> Result<Outcome, Failure> {
+) -> Result<Outcome, VoteError> {
     let answer = cast::find_receipt(client, tracker)?;
     let answer = answer.ok_or_else(|| {
-        Unusable(lang.pick("公开记录里没有这张选票", "the log has no such ballot").into())
+        CommandError(lang.pick("公开记录里没有这张选票", "the log has no such ballot").into())
     })?;
 
     let receipt = read_receipt(&answer);
@@ -287,9 +287,9 @@ struct Poll {
 }
 
 impl Poll {
-    fn fetch(client: &Client, link: &Link, lang: Language) -> Result<Self, Failure> {
+    fn fetch(client: &Client, link: &Link, lang: Language) -> Result<Self, VoteError> {
         let inconsistent = || {
-            Unusable(
+            CommandError(
                 lang.pick(
                     "服务给出的表决资料前后不符",
                     "the service returned inconsistent data for this poll",

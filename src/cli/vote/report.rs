@@ -6,8 +6,8 @@ use yepiao_assembly::short_code::ShortCode;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::language::Language;
 
-use crate::cli::Unusable;
-use crate::cli::client::Refused;
+use crate::cli::CommandError;
+use crate::cli::client::RequestError;
 use crate::cli::terminal::json_line;
 
 const FORMAT: &str = "yepiao/vote/v1";
@@ -74,13 +74,13 @@ impl Outcome {
 }
 
 /// Why there is no verified receipt.
-pub(super) struct Failure {
+pub(super) struct VoteError {
     /// The API's error code, if the service refused a request.
     code: Option<String>,
     pub(super) message: String,
 }
 
-impl Failure {
+impl VoteError {
     pub(super) fn new(message: &str) -> Self {
         Self { code: None, message: message.to_owned() }
     }
@@ -95,14 +95,14 @@ impl Failure {
     }
 }
 
-impl From<Unusable> for Failure {
-    fn from(Unusable(message): Unusable) -> Self {
+impl From<CommandError> for VoteError {
+    fn from(CommandError(message): CommandError) -> Self {
         Self { code: None, message }
     }
 }
 
-impl From<Refused> for Failure {
-    fn from(refused: Refused) -> Self {
-        Self { code: Some(refused.code).filter(|code| !code.is_empty()), message: refused.text }
+impl From<RequestError> for VoteError {
+    fn from(error: RequestError) -> Self {
+        Self { code: Some(error.code).filter(|code| !code.is_empty()), message: error.text }
     }
 }

@@ -11,9 +11,9 @@ use yepiao_election::possession::Possession;
 use zeroize::Zeroizing;
 
 use super::ask;
-use super::report::Failure;
-use crate::cli::Unusable;
-use crate::cli::client::{Client, Refused};
+use super::report::VoteError;
+use crate::cli::CommandError;
+use crate::cli::client::{Client, RequestError};
 use crate::cli::terminal::print_error;
 
 /// How long to wait before checking again whether the voter's identity has been confirmed.
@@ -55,7 +55,7 @@ fn build_proof(
     election: &Election,
     slip: &Slip<'_>,
     rng: &mut ChaCha20Rng,
-) -> Result<(String, Value), Refused> {
+) -> Result<(String, Value), RequestError> {
     let nonce = string_field(&client.post("challenges", &json!({}), None)?, "nonce");
     let possession = Possession {
         weborigin: slip.origin,
@@ -75,7 +75,7 @@ pub(in crate::cli) fn begin(
     election: &Election,
     slip: &Slip<'_>,
     rng: &mut ChaCha20Rng,
-) -> Result<Session, Refused> {
+) -> Result<Session, RequestError> {
     let (nonce, proof) = build_proof(client, election, slip, rng)?;
     let body = json!({
         "credential": slip.credential.to_string(),
@@ -105,7 +105,7 @@ pub(super) fn verify_identity(
     chosen: Option<&str>,
     rng: &mut ChaCha20Rng,
     lang: Language,
-) -> Result<Zeroizing<String>, Failure> {
+) -> Result<Zeroizing<String>, VoteError> {
     let accepts = |level: &str| session.levels.iter().any(|known| known == level);
     let is_official_only = session.levels.as_slice() == ["official"];
 
@@ -177,7 +177,7 @@ pub(super) fn verify_identity(
             "这里不能确认您的身份，请用纸质选票投票",
             "your identity cannot be verified here; vote on paper",
         );
-        return Err(Failure::new(what));
+        return Err(VoteError::new(what));
     }
 
     let body = json!({
@@ -189,7 +189,7 @@ pub(super) fn verify_identity(
     Ok(Zeroizing::new(string_field(&token, "access_token")))
 }
 
-fn ask_digits(lang: Language) -> Result<Zeroizing<String>, Unusable> {
+fn ask_digits(lang: Language) -> Result<Zeroizing<String>, CommandError> {
     print_error(lang.pick("证件号码的后四位：", "the last four characters of the ID number:"));
     ask::line(lang)
 }
@@ -201,7 +201,7 @@ pub(in crate::cli) fn fetch_token(
     slip: &Slip<'_>,
     session: &Session,
     rng: &mut ChaCha20Rng,
-) -> Result<Zeroizing<String>, Refused> {
+) -> Result<Zeroizing<String>, RequestError> {
     let (nonce, proof) = build_proof(client, election, slip, rng)?;
     let body = json!({
         "session": session.secret.as_str(),
@@ -221,7 +221,7 @@ fn wait_for_confirmation(
     session: &Session,
     rng: &mut ChaCha20Rng,
     lang: Language,
-) -> Result<Zeroizing<String>, Failure> {
+) -> Result<Zeroizing<String>, VoteError> {
     for _ in 0..MAX_CHECKS {
         match fetch_token(client, election, slip, session, rng) {
             Ok(token) => return Ok(token),
@@ -229,5 +229,5 @@ fn wait_for_confirmation(
             Err(refused) => return Err(refused.into()),
         }
     }
-    Err(Failure::new(lang.pick("没有人确认", "nobody confirmed your identity")))
+    Err(VoteError::new(lang.pick("没有人确认", "nobody confirmed your identity")))
 }

@@ -12,7 +12,7 @@ use yepiao::election::paper::Sheet;
 use yepiao::election::record::files::{CERTIFICATE, RULINGS};
 use yepiao::election::tally::ElectionResult;
 use yepiao_election::disclosure::Facts;
-use yepiao_election::ruling::{self, Basis, Remedy, Ruling, RulingFault};
+use yepiao_election::ruling::{self, Basis, Remedy, Ruling, RulingError};
 
 use crate::bundles::cli::Workspace;
 use crate::bundles::disclosed::with_facts;
@@ -48,7 +48,7 @@ impl<'w> Counted<'w> {
         String::from_utf8(self.bundle.files[CERTIFICATE].clone()).unwrap()
     }
 
-    fn try_rule(&self, mut next: Ruling) -> Result<Self, RulingFault> {
+    fn try_rule(&self, mut next: Ruling) -> Result<Self, RulingError> {
         next.superseded = self.certificate();
         next.facts.corrections = self.rulings.len() + 1;
         let rulings = [self.rulings.as_slice(), &[next]].concat();

@@ -156,12 +156,12 @@ impl From<CommunityBody> for communities::CommunityInput {
 fn community_reply(
     status: u16,
     row: community::Community,
-) -> Result<Reply, yepiao_api::http::failure::Failure> {
+) -> Result<Reply, yepiao_api::http::handler_error::HandlerError> {
     let version = row.version;
     Ok(reply::with_version(reply::json(status, &Community::from(row))?, version))
 }
 
-fn created_reply(row: community::Community) -> Result<Reply, yepiao_api::http::failure::Failure> {
+fn created_reply(row: community::Community) -> Result<Reply, yepiao_api::http::handler_error::HandlerError> {
     let location = format!("/api/v1/communities/{}", row.id);
     Ok(reply::with_header(community_reply(201, row)?, "Location", location))
 }

@@ -7,11 +7,11 @@ use yepiao_api::http::{reply, staff_sms};
 use yepiao_api::state::service::Service;
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::staff_codes::StaffCodeSent;
-use yepiao_api::{Answer, Body, Call, PendingAnswer, Result, Router, SmsFault, add_routes};
+use yepiao_api::{Answer, Body, Call, PendingAnswer, Result, Router, SmsError, add_routes};
 use yepiao_assembly::message::set::StaffText;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::{access, authenticator, second_factor, session};
-use yepiao_flows::{Context, FieldFault, Refusal};
+use yepiao_flows::{Context, FieldError, Refusal};
 use zeroize::Zeroizing;
 
 /// The maximum length of `code`. It must match the OpenAPI document.
@@ -127,7 +127,7 @@ fn state_reply(ctx: &mut Context<'_>, service: &Service) -> Result<Reply> {
     let second_factor::Readiness { is_on, accounts_without_phone, programs } =
         second_factor::load_readiness(ctx)?;
     let obstacle =
-        service.sms().check_can_send(StaffText::Code).err().map(|SmsFault(words)| words.into());
+        service.sms().check_can_send(StaffText::Code).err().map(|SmsError(words)| words.into());
     reply::json(200, &SecondFactorState { is_on, obstacle, accounts_without_phone, programs })
 }
 
@@ -166,7 +166,7 @@ fn switch_second_factor(call: Call, body: Body<SecondFactorSwitch>) -> PendingAn
 
         let SecondFactorSwitch { is_on, code } = body.read()?;
         if code.as_ref().is_some_and(|code| code.chars().count() > MAX_CODE_LEN) {
-            return Err(Refusal::Field { field: "code", reason: FieldFault::Long }.into());
+            return Err(Refusal::Field { field: "code", reason: FieldError::Long }.into());
         }
         if is_on && service.sms().check_can_send(StaffText::Code).is_err() {
             return Err(Refusal::StaffCodeNotSent.into());

@@ -8,7 +8,7 @@ use utoipa::openapi::path::{Parameter, ParameterBuilder, ParameterIn};
 use utoipa::openapi::schema::{ObjectBuilder, Type};
 use utoipa::openapi::{KnownFormat, Required, SchemaFormat};
 use yepiao_api::Result;
-use yepiao_api::http::failure::Failure;
+use yepiao_api::http::handler_error::HandlerError;
 use yepiao_api::http::page::PageQuery;
 use yepiao_api::http::problem::Code;
 use yepiao_assembly::search::Search;
@@ -63,12 +63,12 @@ impl<'de, R: ListRow> Deserialize<'de> for ListQuery<R> {
 }
 
 /// Builds the error for an invalid query parameter.
-pub(super) fn invalid_param(name: &str, code: &'static str, message: Text<String>) -> Failure {
+pub(super) fn invalid_param(name: &str, code: &'static str, message: Text<String>) -> HandlerError {
     Error::field(format!("/{name}"), code, message).into()
 }
 
 /// Builds an error that lists the allowed values.
-fn unknown_value_error<'n>(name: &str, allowed: impl Iterator<Item = &'n str>) -> Failure {
+fn unknown_value_error<'n>(name: &str, allowed: impl Iterator<Item = &'n str>) -> HandlerError {
     let allowed: Vec<&str> = allowed.collect();
     invalid_param(
         name,

@@ -8,7 +8,7 @@ use yepiao_api::outside::signature::SignedRequest;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::views::Message;
 use yepiao_api::{
-    Answer, Body, Call, Code, CommunityPath, Failure, NO_BODY, PathParams, PendingAnswer,
+    Answer, Body, Call, Code, CommunityPath, HandlerError, NO_BODY, PathParams, PendingAnswer,
     QueryParams, Router, add_routes,
 };
 use yepiao_assembly::search::Search;
@@ -207,7 +207,7 @@ async fn report_deliveries(call: Call, body: Body<Reports>) -> Answer {
     if reports.is_empty() || reports.len() > MAX_REPORTS {
         let expected =
             [format!("应有 1 到 {MAX_REPORTS} 条"), format!("Expected 1 to {MAX_REPORTS} reports")];
-        return Err(call.problem(Failure::malformed("/reports", expected)));
+        return Err(call.problem(HandlerError::malformed("/reports", expected)));
     }
 
     call.write_anonymous_value(move |ctx| {

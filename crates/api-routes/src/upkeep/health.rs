@@ -8,7 +8,7 @@ use yepiao_api::http::reply;
 use yepiao_api::state::service::Service;
 use yepiao_api::{Answer, Call, Code, Router, add_routes};
 use yepiao_flows::base::clock;
-use yepiao_flows::{Error, Fault, Refusal};
+use yepiao_flows::{Error, InternalError, Refusal};
 use yepiao_store as store;
 
 /// The service's state.
@@ -63,8 +63,8 @@ async fn check_ready(call: Call) -> Answer {
             }
         }
         Ok(_) => Ok(false),
-        Err(store::MigrationFault::Store(error)) => {
-            Err(Error::Internal(Fault::Store(error)).into())
+        Err(store::MigrationError::Store(error)) => {
+            Err(Error::Internal(InternalError::Store(error)).into())
         }
         Err(_) => Ok(false),
     });

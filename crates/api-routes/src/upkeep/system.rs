@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use yepiao_api::background::checks::{self, Finding, Level, Report, Topic};
 use yepiao_api::http::reply;
 use yepiao_api::views::polls::BilingualText;
-use yepiao_api::{Answer, Body, Call, Code, QueryParams, Router, SmsFault, add_routes, to_rfc3339};
+use yepiao_api::{Answer, Body, Call, Code, QueryParams, Router, SmsError, add_routes, to_rfc3339};
 use yepiao_flows::accounts::access;
 use yepiao_flows::base::fields;
 use yepiao_flows::upkeep::system;
@@ -158,7 +158,7 @@ async fn send_test_message(call: Call, body: Body<TestMessageInput>) -> Answer {
     let spent_at = call.service().now();
     let result = match call.wait_for(move || service.send_test_sms(&phone)).await? {
         Ok(code) => TestMessageResult { code: Some(code), failure: None },
-        Err(SmsFault(words)) => {
+        Err(SmsError(words)) => {
             call.write_signed_in_value(move |ctx, _| {
                 Ok(system::refund_test_message(ctx, spent_at)?)
             })

@@ -16,7 +16,7 @@ use utoipa::ToSchema;
 
 use crate::Result;
 use crate::http::body_errors;
-use crate::http::failure::Failure;
+use crate::http::handler_error::HandlerError;
 use crate::http::middleware;
 use crate::http::problem::{Code, Problem};
 use crate::state::service::Service;
@@ -165,10 +165,10 @@ pub fn parse_json<T: DeserializeOwned + ToSchema>(bytes: &[u8]) -> Result<T> {
         let mut components = Vec::new();
         T::schemas(&mut components);
         let pointer = json_pointer(error.path());
-        Failure::Body(body_errors::explain(bytes, &pointer, &T::schema(), components))
+        HandlerError::Body(body_errors::explain(bytes, &pointer, &T::schema(), components))
     })?;
 
-    deserializer.end().map_err(|error| Failure::Body(vec![body_errors::syntax_error(&error)]))?;
+    deserializer.end().map_err(|error| HandlerError::Body(vec![body_errors::syntax_error(&error)]))?;
     Ok(value)
 }
 
@@ -176,7 +176,7 @@ pub fn parse_json<T: DeserializeOwned + ToSchema>(bytes: &[u8]) -> Result<T> {
 fn check_raw_json(bytes: &[u8]) -> Result<()> {
     // All bodies are objects, but serde also reads a struct from an array of its fields' values.
     if !bytes.trim_ascii_start().starts_with(b"{") {
-        return Err(Failure::malformed("", ["应为 JSON 对象", "Expected a JSON object"]));
+        return Err(HandlerError::malformed("", ["应为 JSON 对象", "Expected a JSON object"]));
     }
 
     // No valid text contains a null character, and PostgreSQL does not accept one.
@@ -185,7 +185,7 @@ fn check_raw_json(bytes: &[u8]) -> Result<()> {
             format!("文字里不能有空字符；请删掉字节偏移 {offset} 处的那一个"),
             format!("Text cannot contain null characters. Remove the one at byte offset {offset}"),
         ];
-        return Err(Failure::malformed("", messages));
+        return Err(HandlerError::malformed("", messages));
     }
     Ok(())
 }

@@ -52,7 +52,7 @@ const CASTING_ROUTES: [&str; 7] = [
 /// An entry of the list is not an origin.
 #[derive(Debug, thiserror::Error)]
 #[error("not an origin: {0}")]
-pub struct InvalidOrigin(pub String);
+pub struct OriginError(pub String);
 
 /// The origins that get CORS headers. By default there are none.
 #[derive(Debug, Clone, Default)]
@@ -60,11 +60,11 @@ pub struct AllowedOrigins(Vec<String>);
 
 impl AllowedOrigins {
     /// Parses a comma-separated list, which may be empty.
-    pub fn parse(list: &str) -> Result<Self, InvalidOrigin> {
+    pub fn parse(list: &str) -> Result<Self, OriginError> {
         list.split(',')
             .map(str::trim)
             .filter(|entry| !entry.is_empty())
-            .map(|entry| normalise_origin(entry).ok_or_else(|| InvalidOrigin(entry.to_owned())))
+            .map(|entry| normalise_origin(entry).ok_or_else(|| OriginError(entry.to_owned())))
             .collect::<Result<_, _>>()
             .map(Self)
     }

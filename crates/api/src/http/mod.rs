@@ -6,7 +6,7 @@ pub mod call;
 pub mod cors;
 pub mod document;
 pub mod download;
-pub mod failure;
+pub mod handler_error;
 pub(crate) mod headers;
 mod limits;
 pub(super) mod middleware;

@@ -8,7 +8,7 @@ use actix_web::{HttpRequest, HttpResponse, HttpResponseBuilder, ResponseError};
 use serde::Serialize;
 use utoipa::ToSchema;
 use yepiao_election::language::{Language, Text};
-use yepiao_flows::{Description, Explanation, FieldFault, InvalidField, Refusal, refusals};
+use yepiao_flows::{Description, Explanation, FieldError, InvalidField, Refusal, refusals};
 
 use crate::http::limits::{MAX_IDEMPOTENCY_KEY_LEN, MAX_LIMIT};
 use crate::http::problem_hints::find_hint;
@@ -21,7 +21,7 @@ refusals! {
         /// A flow refused the request.
         Refused(refusal: Refusal) => refusal.describe(),
         /// A flow rejected one or more fields, each with its own message.
-        Unfit => Refusal::Field { field: "", reason: FieldFault::Unknown }.describe(),
+        Unfit => Refusal::Field { field: "", reason: FieldError::Unknown }.describe(),
         NotSignedIn => (401, "not_signed_in", ["请先登录", "Sign in first"]),
         /// An API token does not exist, or can only be exchanged for a session.
         UnknownApiToken => (
@@ -489,7 +489,7 @@ mod tests {
                 add("detail", Description { text: describe_refusal(refusal).1, ..code.describe() });
             }
         }
-        for fault in FieldFault::samples() {
+        for fault in FieldError::samples() {
             add("field", fault.describe());
         }
 

@@ -100,12 +100,12 @@ impl QueryParameter {
 /// the given one, which is untrusted input.
 pub fn query_problem(
     request: &HttpRequest,
-    fault: &QueryPayloadError,
+    error: &QueryPayloadError,
     parameters: &QueryParameters,
 ) -> Problem {
     // serde reports the error only as text.
-    let message = match fault {
-        QueryPayloadError::Deserialize(fault) => fault.to_string(),
+    let message = match error {
+        QueryPayloadError::Deserialize(error) => error.to_string(),
         _ => String::new(),
     };
 

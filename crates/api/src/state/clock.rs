@@ -8,7 +8,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::{SystemTime, UNIX_EPOCH};
 
 use yepiao_election::language::Text;
-use yepiao_flows::{FieldFault, Refusal};
+use yepiao_flows::{FieldError, Refusal};
 
 /// The time source of a service.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -102,7 +102,7 @@ pub fn parse_rfc3339(text: &str) -> Option<i64> {
 
 /// Parses the time in a field of a request body.
 pub fn parse_time_field(field: &'static str, text: &str) -> Result<i64, Refusal> {
-    parse_rfc3339(text).ok_or(Refusal::Field { field, reason: FieldFault::Unknown })
+    parse_rfc3339(text).ok_or(Refusal::Field { field, reason: FieldError::Unknown })
 }
 
 /// Formats a time as RFC 3339, UTC.

@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use yepiao_flows::base::secrets::{Secrets, SecretsFault};
+use yepiao_flows::base::secrets::{Secrets, SecretsError};
 use zeroize::Zeroizing;
 
 /// The source of the keys.
@@ -16,7 +16,7 @@ pub enum Keys {
 
 impl Keys {
     #[doc(hidden)]
-    pub fn parse(&self) -> Result<Secrets, SecretsFault> {
+    pub fn parse(&self) -> Result<Secrets, SecretsError> {
         match self {
             Self::Text(text) => Secrets::read(text),
             Self::Demo => Ok(Secrets::demo()),

@@ -45,7 +45,7 @@ pub struct SkipReport {
 
 /// Why the shortcut stopped, and what it had done by then, in the demo's language.
 #[derive(Debug)]
-pub struct SkipFailure(pub String);
+pub struct SkipError(pub String);
 
 /// Simulates the other participants in an election.
 pub trait Shortcut: Debug + Send + Sync {
@@ -53,5 +53,5 @@ pub trait Shortcut: Debug + Send + Sync {
     fn is_ready(&self) -> bool;
 
     /// Performs the remaining steps up to the target, and blocks until they are done.
-    fn skip(&self, request: &SkipRequest) -> Result<SkipReport, SkipFailure>;
+    fn skip(&self, request: &SkipRequest) -> Result<SkipReport, SkipError>;
 }

@@ -1,9 +1,9 @@
 //! Errors that can occur when starting the service or running a command.
 
 use yepiao_flows::Error;
-use yepiao_flows::base::secrets::SecretsFault;
-use yepiao_flows::base::vault::VaultFault;
-use yepiao_store::{MigrationFault, StoreError};
+use yepiao_flows::base::secrets::SecretsError;
+use yepiao_flows::base::vault::VaultError;
+use yepiao_store::{MigrationError, StoreError};
 
 /// Why a service cannot start, or a command failed.
 #[derive(Debug, thiserror::Error)]
@@ -39,22 +39,22 @@ pub enum StartFault {
     Refused(String),
 }
 
-impl From<SecretsFault> for StartFault {
-    fn from(fault: SecretsFault) -> Self {
-        Self::Secrets(fault.to_string())
+impl From<SecretsError> for StartFault {
+    fn from(error: SecretsError) -> Self {
+        Self::Secrets(error.to_string())
     }
 }
 
-impl From<VaultFault> for StartFault {
-    fn from(fault: VaultFault) -> Self {
-        Self::Secrets(fault.to_string())
+impl From<VaultError> for StartFault {
+    fn from(error: VaultError) -> Self {
+        Self::Secrets(error.to_string())
     }
 }
 
-impl From<MigrationFault> for StartFault {
-    fn from(fault: MigrationFault) -> Self {
+impl From<MigrationError> for StartFault {
+    fn from(fault: MigrationError) -> Self {
         match fault {
-            MigrationFault::Store(error) => error.into(),
+            MigrationError::Store(error) => error.into(),
             fault => Self::Database(fault.to_string()),
         }
     }

@@ -8,7 +8,7 @@ use std::convert::Infallible;
 use chacha20::ChaCha20Rng;
 use rand_core::SeedableRng as _;
 use yepiao_flows::voting::log::continuity;
-use yepiao_flows::{Context, Error, Fault, ResultExt as _};
+use yepiao_flows::{Context, Error, InternalError, ResultExt as _};
 use yepiao_store::base::identity::Identity;
 use yepiao_store::{self as store, Connection, StoreError};
 
@@ -101,7 +101,7 @@ where
 {
     let mut value = None;
     run_with_retries(service, is_write, &mut |ctx| job(ctx).map(|output| value = Some(output)))?;
-    value.ok_or_else(|| Error::from(Fault::Impossible("a transaction without a result")).into())
+    value.ok_or_else(|| Error::from(InternalError::Impossible("a transaction without a result")).into())
 }
 
 /// The retry loop. It takes a `dyn` closure, so that the pool and transaction code is not compiled
@@ -177,6 +177,6 @@ fn pause_logs_if_stale(service: &Service, connection: &mut Connection) -> Result
 /// Creates a random generator seeded by the operating system.
 pub(crate) fn new_rng() -> Result<ChaCha20Rng, Error> {
     let mut seed = zeroize::Zeroizing::new([0; 32]);
-    getrandom::fill(seed.as_mut_slice()).or_fault("the system gives no random numbers")?;
+    getrandom::fill(seed.as_mut_slice()).or_internal("the system gives no random numbers")?;
     Ok(ChaCha20Rng::from_seed(*seed))
 }

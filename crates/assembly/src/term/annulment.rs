@@ -2,7 +2,7 @@
 
 use jiff::civil::Date;
 
-use crate::term::{Member, Office, Term, TermFault};
+use crate::term::{Member, Office, Term, TermError};
 
 fn stood_in(member: &Member, poll: &str) -> bool {
     member.candidacy.as_ref().is_some_and(|candidacy| candidacy.poll == poll)
@@ -66,7 +66,7 @@ impl Term {
     }
 
     /// Like [`Self::withdraw`], for an event that a poll decided.
-    pub fn annul_event(&mut self, id: &str) -> Result<(), TermFault> {
+    pub fn annul_event(&mut self, id: &str) -> Result<(), TermError> {
         let mut changed = self.clone();
         for event in changed.events.iter_mut().filter(|event| event.id == id) {
             event.poll = None;

@@ -191,7 +191,7 @@ pub struct HandOver {
 
 /// Why a change is impossible.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum TermFault {
+pub enum TermError {
     /// The person is not on the committee, or has the wrong status for this change.
     NotSitting,
     NoVacancy,
@@ -397,8 +397,8 @@ impl Term {
     }
 
     /// Applies an event to the membership and records it.
-    pub fn apply(&mut self, event: Event) -> Result<(), TermFault> {
-        let member = self.find_member(&event.member).ok_or(TermFault::NotSitting)?;
+    pub fn apply(&mut self, event: Event) -> Result<(), TermError> {
+        let member = self.find_member(&event.member).ok_or(TermError::NotSitting)?;
         match (event.kind, member.standing()) {
             (EventKind::SteppedIn | EventKind::Elected, Standing::Alternate) => {
                 self.check_vacancy(&event)?;
@@ -408,13 +408,13 @@ impl Term {
                 Standing::Alternate,
             ) => {}
             (kind, Standing::Sitting) if kind.is_departure() => {}
-            _ => return Err(TermFault::NotSitting),
+            _ => return Err(TermError::NotSitting),
         }
         if event.day < member.seated_on.unwrap_or(self.starts_on) || self.has_ended(event.day) {
-            return Err(TermFault::Day);
+            return Err(TermError::Day);
         }
 
-        let member = self.find_member_mut(&event.member).ok_or(TermFault::NotSitting)?;
+        let member = self.find_member_mut(&event.member).ok_or(TermError::NotSitting)?;
         if event.kind.is_departure() {
             member.left_on = Some(event.day);
         } else {
@@ -424,14 +424,14 @@ impl Term {
         Ok(())
     }
 
-    fn check_vacancy(&self, event: &Event) -> Result<(), TermFault> {
+    fn check_vacancy(&self, event: &Event) -> Result<(), TermError> {
         if self.count_vacancies() == 0 {
-            return Err(TermFault::NoVacancy);
+            return Err(TermError::NoVacancy);
         }
         if event.kind == EventKind::SteppedIn
             && self.next_alternate().is_none_or(|next| next.id != event.member)
         {
-            return Err(TermFault::NotNext);
+            return Err(TermError::NotNext);
         }
 
         // The seat must be empty from that day on, or more members than seats would have decided at
@@ -443,28 +443,28 @@ impl Term {
             .filter(|day| *day > event.day)
             .chain([event.day]);
         let most_sitting = days.map(|day| self.sitting_on(day).len()).max().unwrap_or(0);
-        if most_sitting < usize::from(self.seats) { Ok(()) } else { Err(TermFault::Day) }
+        if most_sitting < usize::from(self.seats) { Ok(()) } else { Err(TermError::Day) }
     }
 
     /// Undoes an event that was recorded by mistake, and returns it.
-    pub fn withdraw(&mut self, id: &str) -> Result<Event, TermFault> {
+    pub fn withdraw(&mut self, id: &str) -> Result<Event, TermError> {
         let event = self
             .events
             .iter()
             .find(|event| event.id == id)
             .cloned()
-            .ok_or(TermFault::EventStands)?;
+            .ok_or(TermError::EventStands)?;
         let latest_for_member = self.events.iter().rfind(|other| other.member == event.member);
         if event.poll.is_some() || latest_for_member.is_some_and(|newest| newest.id != id) {
-            return Err(TermFault::EventStands);
+            return Err(TermError::EventStands);
         }
 
         let has_vacancy = self.count_vacancies() > 0;
         let has_director = self.director().is_some();
-        let member = self.find_member_mut(&event.member).ok_or(TermFault::NotSitting)?;
+        let member = self.find_member_mut(&event.member).ok_or(TermError::NotSitting)?;
         if event.kind.is_departure() {
             if member.seated_on.is_some() && !has_vacancy {
-                return Err(TermFault::NoVacancy);
+                return Err(TermError::NoVacancy);
             }
             member.left_on = None;
             if has_director && member.office == Office::Director {
@@ -487,10 +487,10 @@ impl Term {
         &mut self,
         director: Option<&str>,
         deputies: &[String],
-    ) -> Result<(), TermFault> {
+    ) -> Result<(), TermError> {
         let mut named = director.into_iter().chain(deputies.iter().map(String::as_str));
         if !named.all(|id| self.sitting().any(|member| member.id == id)) {
-            return Err(TermFault::NotSitting);
+            return Err(TermError::NotSitting);
         }
 
         for member in
@@ -506,9 +506,9 @@ impl Term {
     }
 
     /// Changes the term's dates, and moves the original members' start dates to match.
-    pub fn set_dates(&mut self, starts_on: Date, ends_on: Date) -> Result<(), TermFault> {
+    pub fn set_dates(&mut self, starts_on: Date, ends_on: Date) -> Result<(), TermError> {
         if self.events.iter().any(|event| !(starts_on..=ends_on).contains(&event.day)) {
-            return Err(TermFault::Day);
+            return Err(TermError::Day);
         }
 
         for member in &mut self.members {

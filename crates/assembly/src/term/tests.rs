@@ -21,7 +21,7 @@ fn term() -> Term {
     term
 }
 
-fn apply(term: &mut Term, kind: EventKind, member: &str, day: Date) -> Result<(), TermFault> {
+fn apply(term: &mut Term, kind: EventKind, member: &str, day: Date) -> Result<(), TermError> {
     term.apply(Event {
         id: format!("{kind:?} {member}"),
         kind,
@@ -71,19 +71,19 @@ fn a_new_election_is_due_when_only_three_of_seven_members_remain() {
 fn alternates_step_in_by_rank_and_only_into_an_empty_seat() {
     let mut term = term();
     let day = date(2028, 1, 10);
-    assert_eq!(apply(&mut term, EventKind::SteppedIn, "m7", day), Err(TermFault::NoVacancy));
-    assert_eq!(apply(&mut term, EventKind::Recalled, "m7", day), Err(TermFault::NotSitting));
-    assert_eq!(apply(&mut term, EventKind::SoldFlat, "m1", date(2027, 5, 30)), Err(TermFault::Day));
+    assert_eq!(apply(&mut term, EventKind::SteppedIn, "m7", day), Err(TermError::NoVacancy));
+    assert_eq!(apply(&mut term, EventKind::Recalled, "m7", day), Err(TermError::NotSitting));
+    assert_eq!(apply(&mut term, EventKind::SoldFlat, "m1", date(2027, 5, 30)), Err(TermError::Day));
 
     apply(&mut term, EventKind::SoldFlat, "m1", day).unwrap();
-    assert_eq!(apply(&mut term, EventKind::Resigned, "m1", day), Err(TermFault::NotSitting));
-    assert_eq!(apply(&mut term, EventKind::SteppedIn, "m8", day), Err(TermFault::NotNext));
-    assert_eq!(apply(&mut term, EventKind::SteppedIn, "m7", date(2028, 1, 9)), Err(TermFault::Day));
+    assert_eq!(apply(&mut term, EventKind::Resigned, "m1", day), Err(TermError::NotSitting));
+    assert_eq!(apply(&mut term, EventKind::SteppedIn, "m8", day), Err(TermError::NotNext));
+    assert_eq!(apply(&mut term, EventKind::SteppedIn, "m7", date(2028, 1, 9)), Err(TermError::Day));
 
     apply(&mut term, EventKind::SteppedIn, "m7", date(2028, 1, 12)).unwrap();
     assert_eq!([9, 10, 12].map(|day| term.sitting_on(date(2028, 1, day)).len()), [7, 6, 7]);
 
-    assert_eq!(term.withdraw("SoldFlat m1").err(), Some(TermFault::NoVacancy));
+    assert_eq!(term.withdraw("SoldFlat m1").err(), Some(TermError::NoVacancy));
     term.withdraw("SteppedIn m7").unwrap();
     assert_eq!(term.next_alternate().unwrap().id, "m7");
     term.withdraw("SoldFlat m1").unwrap();
@@ -174,7 +174,7 @@ fn an_annulled_by_election_vacates_only_its_own_seats_until_it_is_reinstated() {
 #[test]
 fn annulments_never_seat_more_members_than_there_are_seats() {
     let mut term = term_after_by_election();
-    assert_eq!(term.annul_event("Recalled m1"), Err(TermFault::NoVacancy));
+    assert_eq!(term.annul_event("Recalled m1"), Err(TermError::NoVacancy));
     assert!(term.events[0].poll.is_some());
 
     term.unseat_winners("by-election", START);

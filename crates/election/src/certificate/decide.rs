@@ -139,15 +139,15 @@ pub(super) fn decide(
         let answers = |question: usize| {
             totals.answers(question, totals.questions.get(question).filter(matches_item)?)
         };
-        let answers = questions.map(|question| answers(question).ok_or(ItemFault::Shape));
+        let answers = questions.map(|question| answers(question).ok_or(ItemError::Shape));
 
         let struck: Vec<&Strike> = strikes.iter().filter(|strike| strike.item == at).collect();
         let result = answers.collect::<Result<Vec<_>, _>>();
         let result = result.and_then(|answers| decide_item(item, &answers, totals.blank, &struck));
         results.push(result.map_err(|refusal| match refusal {
-            ItemFault::Shape => DecideFault::Shape { item: at },
-            ItemFault::Uneven => DecideFault::Uneven { item: at },
-            ItemFault::Outcome(fault) => DecideFault::Outcome { item: at, fault },
+            ItemError::Shape => DecideFault::Shape { item: at },
+            ItemError::Uneven => DecideFault::Uneven { item: at },
+            ItemError::Outcome(fault) => DecideFault::Outcome { item: at, fault },
         })?);
     }
 
@@ -185,13 +185,13 @@ fn matches_item(item: &CountedItem, asked: &Question) -> bool {
 }
 
 /// A [`DecideFault`] whose item is known to the caller.
-enum ItemFault {
+enum ItemError {
     Shape,
     Uneven,
     Outcome(OutcomeFault),
 }
 
-impl From<OutcomeFault> for ItemFault {
+impl From<OutcomeFault> for ItemError {
     fn from(fault: OutcomeFault) -> Self {
         Self::Outcome(fault)
     }
@@ -239,7 +239,7 @@ fn decide_item(
     answers: &[Answers],
     blank: BlankBallots,
     struck: &[&Strike],
-) -> Result<DecisionItem, ItemFault> {
+) -> Result<DecisionItem, ItemError> {
     match (item, answers) {
         (
             CountedItem::Plain(
@@ -258,7 +258,7 @@ fn decide_item(
         (CountedItem::Choice(choice), [answers]) => {
             Ok(DecisionItem::Choice(decide_choice(choice, answers, blank)?))
         }
-        _ => Err(ItemFault::Shape),
+        _ => Err(ItemError::Shape),
     }
 }
 
@@ -267,8 +267,8 @@ fn votes_in_favour(
     answers: &[Answers],
     candidates: &[String],
     each: bool,
-) -> Result<(TurnoutByChannel, Vec<OptionTotals>), ItemFault> {
-    let first = answers.first().ok_or(ItemFault::Shape)?;
+) -> Result<(TurnoutByChannel, Vec<OptionTotals>), ItemError> {
+    let first = answers.first().ok_or(ItemError::Shape)?;
     let turnout = turnout(first)?;
 
     let votes: Vec<ChannelVotes> = if each {
@@ -276,7 +276,7 @@ fn votes_in_favour(
             .iter()
             .any(|other| (other.paper, other.electronic) != (first.paper, first.electronic))
         {
-            return Err(ItemFault::Uneven);
+            return Err(ItemError::Uneven);
         }
         // As with a proposal, the three answers must add up to the valid ballots.
         answers
@@ -287,7 +287,7 @@ fn votes_in_favour(
         first.options.clone()
     };
     if votes.len() != candidates.len() {
-        return Err(ItemFault::Shape);
+        return Err(ItemError::Shape);
     }
 
     let options = candidates.iter().zip(votes).map(|(name, votes)| option(name, votes));
@@ -295,8 +295,8 @@ fn votes_in_favour(
 }
 
 /// Returns the totals for, against and abstaining, after checking that they add up.
-fn standard_answer_totals(answers: &Answers) -> Result<[ChannelVotes; 3], ItemFault> {
-    let [favour, against, abstain] = answers.options[..] else { return Err(ItemFault::Shape) };
+fn standard_answer_totals(answers: &Answers) -> Result<[ChannelVotes; 3], ItemError> {
+    let [favour, against, abstain] = answers.options[..] else { return Err(ItemError::Shape) };
     check_sums(answers)?;
     Ok([favour, against, abstain])
 }
@@ -309,13 +309,13 @@ fn check_sums(answers: &Answers) -> Result<(), OutcomeFault> {
     if adds_up { Ok(()) } else { Err(OutcomeFault::OptionsDiffer) }
 }
 
-fn turnout(answers: &Answers) -> Result<TurnoutByChannel, ItemFault> {
+fn turnout(answers: &Answers) -> Result<TurnoutByChannel, ItemError> {
     let electronic = answers.electronic;
     let paper = answers.paper;
     Ok(TurnoutByChannel { electronic, paper, both: electronic.with_paper(paper)? })
 }
 
-fn option(name: &str, votes: ChannelVotes) -> Result<OptionTotals, ItemFault> {
+fn option(name: &str, votes: ChannelVotes) -> Result<OptionTotals, ItemError> {
     let ChannelVotes { electronic, paper } = votes;
     let both = electronic.plus(paper).ok_or(OutcomeFault::TooLarge)?;
     Ok(OptionTotals { name: name.to_owned(), electronic, paper, both })
@@ -326,7 +326,7 @@ fn decide_matter(
     subject: Subject,
     answers: &Answers,
     blank: BlankBallots,
-) -> Result<MatterResult, ItemFault> {
+) -> Result<MatterResult, ItemError> {
     let [favour, against, abstain] = standard_answer_totals(answers)?;
     let options =
         [option("favour", favour)?, option("against", against)?, option("abstain", abstain)?];
@@ -359,7 +359,7 @@ fn decide_choice(
     item: &CountedChoice,
     answers: &Answers,
     blank: BlankBallots,
-) -> Result<ChoiceResult, ItemFault> {
+) -> Result<ChoiceResult, ItemError> {
     check_sums(answers)?;
     let options =
         item.answers.iter().zip(&answers.options).map(|(name, votes)| option(name, *votes));
@@ -406,7 +406,7 @@ fn decide_committee(
     turnout: TurnoutByChannel,
     options: Vec<OptionTotals>,
     struck: &[&Strike],
-) -> Result<CommitteeResult, ItemFault> {
+) -> Result<CommitteeResult, ItemError> {
     let votes = CommitteeVotes {
         turnout: turnout.both,
         favour: options.iter().map(|option| option.both).collect(),

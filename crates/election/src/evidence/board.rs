@@ -5,7 +5,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
 
-use super::{WriteFault, parse_base64_digest, parse_number, sign_text, split_lines};
+use super::{WriteError, parse_base64_digest, parse_number, sign_text, split_lines};
 use crate::jcs::to_jcs;
 use crate::json::JsonFault;
 use crate::log::checkpoint::Checkpoint;
@@ -74,8 +74,8 @@ pub struct BoardHead {
 
 impl BoardHead {
     /// Computes the checkpoint for these leaves. `origin` is the name of the community's key.
-    pub fn from_leaves(origin: &str, leaves: &[BoardLeaf]) -> Result<Self, WriteFault> {
-        let last_time = leaves.last().ok_or(WriteFault::EmptyBoard)?.time();
+    pub fn from_leaves(origin: &str, leaves: &[BoardLeaf]) -> Result<Self, WriteError> {
+        let last_time = leaves.last().ok_or(WriteError::EmptyBoard)?.time();
         let hashes = leaves.iter().map(BoardLeaf::hash).collect::<Result<Vec<_>, _>>()?;
         let size = u64::try_from(leaves.len()).unwrap_or(u64::MAX);
         let tree = Checkpoint { origin: origin.to_owned(), size, root: tree::root(&hashes) };
@@ -88,7 +88,7 @@ impl BoardHead {
         Self::from_leaves(origin, leaves.get(..usize::try_from(size).ok()?)?).ok()
     }
 
-    pub fn sign(&self, signer: &NoteSigner) -> Result<Note, WriteFault> {
+    pub fn sign(&self, signer: &NoteSigner) -> Result<Note, WriteError> {
         sign_text(self.to_string(), signer)
     }
 

@@ -8,7 +8,7 @@ use yepiao_crypto::hash::Digest;
 
 use super::board::{BoardHead, BoardLeaf};
 use super::list::{LineHashes, LineLeaf, Opening, Wording};
-use super::{WriteFault, parse_number, sign_text};
+use super::{WriteError, parse_number, sign_text};
 use crate::jcs::to_jcs;
 use crate::json::JsonFault;
 use crate::log::note::NoteSigner;
@@ -142,7 +142,7 @@ fn write_lines<T: Serialize>(items: &[T]) -> Result<Vec<u8>, JsonFault> {
 }
 
 impl BoardFiles {
-    fn add_to(self, files: &mut Files, signer: &NoteSigner) -> Result<(), WriteFault> {
+    fn add_to(self, files: &mut Files, signer: &NoteSigner) -> Result<(), WriteError> {
         let checkpoint = BoardHead::from_leaves(signer.key().name(), &self.leaves)?.sign(signer)?;
         files.insert(CHECKPOINT.to_owned(), checkpoint.to_string().into_bytes());
         files.insert(LEAVES.to_owned(), write_lines(&self.leaves)?);
@@ -194,7 +194,7 @@ pub fn pack(
     Contents { board, list }: Contents,
     signer: &NoteSigner,
     made_at: i64,
-) -> Result<Vec<u8>, WriteFault> {
+) -> Result<Vec<u8>, WriteError> {
     let mut files = Files::from([(README.to_owned(), include_bytes!("readme.txt").to_vec())]);
     let entry = board.as_ref().map(|board| board.number);
     if let Some(board) = board {

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
 
 use super::count::{Totals, Way};
-use super::{WriteFault, parse_base64_digest, parse_json, parse_number, sign_text, split_lines};
+use super::{WriteError, parse_base64_digest, parse_json, parse_number, sign_text, split_lines};
 use crate::jcs::to_jcs;
 use crate::json::JsonFault;
 use crate::log::note::{Note, NoteSigner};
@@ -177,7 +177,7 @@ pub struct LineReceipt {
 }
 
 impl LineReceipt {
-    pub fn sign(&self, signer: &NoteSigner) -> Result<Note, WriteFault> {
+    pub fn sign(&self, signer: &NoteSigner) -> Result<Note, WriteError> {
         sign_text(self.to_string(), signer)
     }
 
@@ -244,7 +244,7 @@ pub struct End {
 }
 
 impl End {
-    pub fn sign(&self, signer: &NoteSigner) -> Result<Note, WriteFault> {
+    pub fn sign(&self, signer: &NoteSigner) -> Result<Note, WriteError> {
         sign_text(format!("{END_FORMAT}\n{}\n", String::from_utf8_lossy(&to_jcs(self)?)), signer)
     }
 

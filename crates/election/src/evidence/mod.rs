@@ -37,7 +37,7 @@ const LINK_PARAMETER: &str = "note=";
 
 /// Why evidence cannot be written.
 #[derive(Debug, thiserror::Error)]
-pub enum WriteFault {
+pub enum WriteError {
     #[error(transparent)]
     Json(#[from] JsonFault),
     #[error(transparent)]
@@ -64,7 +64,7 @@ pub fn digest_note(note: &Note) -> Digest {
     Digest::of(note.text().as_bytes())
 }
 
-fn sign_text(text: String, signer: &NoteSigner) -> Result<Note, WriteFault> {
+fn sign_text(text: String, signer: &NoteSigner) -> Result<Note, WriteError> {
     let mut note = Note::new(text)?;
     note.sign(signer, 0);
     Ok(note)

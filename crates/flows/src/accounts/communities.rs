@@ -11,7 +11,7 @@ use crate::accounts::access::{self, Caller, CommunityAccess, OfficeAccess};
 use crate::accounts::audit::{self, Action};
 use crate::accounts::{community_search, offices, rehearsal};
 use crate::base::fields;
-use crate::{Context, Error, Fault, FieldFault, Refusal, Result, reactions};
+use crate::{Context, Error, InternalError, FieldError, Refusal, Result, reactions};
 
 /// The community details entered by an operator, an office's staff or the community's chair.
 #[derive(Debug)]
@@ -71,7 +71,7 @@ pub fn find_unsupported_place(ctx: &mut Context<'_>, id: &CommunityId) -> Result
 fn rules(community: &Community) -> Result<RuleSet> {
     let rule_set =
         find_place(&community.rules).and_then(|text| RuleSet::parse(text.as_bytes()).ok());
-    Ok(rule_set.ok_or(Fault::Impossible("a community with an unknown rule set"))?)
+    Ok(rule_set.ok_or(InternalError::Impossible("a community with an unknown rule set"))?)
 }
 
 /// The last day on which the preparatory group can hold the first assembly (筹备期限). `None` if
@@ -89,7 +89,7 @@ pub fn group_deadline(community: &Community) -> Result<Option<jiff::civil::Date>
 
 /// Today's date in the community.
 pub fn local_date(community: &Community, now: Millis) -> Result<jiff::civil::Date> {
-    let out_of_range = |error: jiff::Error| Fault::Failed {
+    let out_of_range = |error: jiff::Error| InternalError::Failed {
         context: "a time beyond the calendar",
         cause: error.to_string().into(),
     };
@@ -111,7 +111,7 @@ struct CheckedInput {
 
 impl CommunityInput {
     fn validate(self) -> Result<CheckedInput> {
-        let unknown_value = |field| Refusal::Field { field, reason: FieldFault::Unknown };
+        let unknown_value = |field| Refusal::Field { field, reason: FieldError::Unknown };
         let rules = if find_place(&self.rules).is_some() {
             Ok(self.rules)
         } else {

@@ -12,7 +12,7 @@ use yepiao_store::accounts::invitation::Invitation;
 use yepiao_store::accounts::{audit, membership};
 
 use crate::accounts::roles::Role;
-use crate::{Context, Fault, Result};
+use crate::{Context, InternalError, Result};
 
 /// Marks somebody who joins after the meeting notice with the name of an earlier staff member.
 const NEWCOMER_SUFFIX: &str = "（增补）";
@@ -26,7 +26,7 @@ pub(crate) struct History {
 impl History {
     pub(crate) fn load(ctx: &mut Context<'_>, id: &AccountId) -> Result<Self> {
         let account = account::by_id(ctx.conn, id)?
-            .ok_or(Fault::Impossible("an act of an unknown account"))?;
+            .ok_or(InternalError::Impossible("an act of an unknown account"))?;
         Ok(Self { account, events: event::list(ctx.conn, id)? })
     }
 

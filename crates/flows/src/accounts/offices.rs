@@ -12,7 +12,7 @@ use crate::accounts::access::{self, Caller, OfficeAccess};
 use crate::accounts::audit::{self, Action};
 use crate::accounts::communities;
 use crate::base::fields;
-use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
+use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 /// Maximum length of an office's name, in characters.
 const MAX_NAME_LEN: usize = 60;
@@ -35,7 +35,7 @@ impl OfficeInput {
                 office::by_id(ctx.conn, id)?.is_some_and(|row| row.kind == OfficeKind::District);
             if kind != OfficeKind::Street || !is_district {
                 return Err(
-                    Refusal::Field { field: "district", reason: FieldFault::Unknown }.into()
+                    Refusal::Field { field: "district", reason: FieldError::Unknown }.into()
                 );
             }
         }

@@ -11,7 +11,7 @@ use chacha20::ChaCha20Rng;
 use rand_core::Rng as _;
 use zeroize::Zeroizing;
 
-use crate::{FieldFault, Refusal, Result, ResultExt as _};
+use crate::{FieldError, Refusal, Result, ResultExt as _};
 
 /// A plaintext password as the user typed it. It is never printed.
 pub struct Password(Zeroizing<String>);
@@ -29,10 +29,10 @@ impl Password {
         let refuse = |reason| Err(Refusal::Field { field: "password", reason });
         let count = self.0.chars().count();
         if count < 10 {
-            return refuse(FieldFault::Short);
+            return refuse(FieldError::Short);
         }
         if count > 128 {
-            return refuse(FieldFault::Long);
+            return refuse(FieldError::Long);
         }
 
         let lowercase = Zeroizing::new(self.0.to_lowercase());
@@ -53,7 +53,7 @@ impl Password {
             || lowercase.contains(login)
             || common_passwords.iter().any(|word| lowercase.starts_with(word))
         {
-            return refuse(FieldFault::Easy);
+            return refuse(FieldError::Easy);
         }
         Ok(())
     }
@@ -78,10 +78,10 @@ pub fn hash(rng: &mut ChaCha20Rng, password: &Password, cost: HashCost) -> Resul
     let params = match cost {
         HashCost::Full => Params::default(),
         HashCost::ForTests => Params::new(Params::MIN_M_COST, 1, 1, None)
-            .or_fault("the password could not be hashed")?,
+            .or_internal("the password could not be hashed")?,
     };
     let hash = Argon2::from(params).hash_password_with_salt(password.0.as_bytes(), &salt);
-    Ok(hash.or_fault("the password could not be hashed")?.to_string())
+    Ok(hash.or_internal("the password could not be hashed")?.to_string())
 }
 
 /// Whether a password matches a PHC hash. If there is no hash, the same work is still done, so that
@@ -123,10 +123,10 @@ mod tests {
     #[test]
     fn easy_passwords_are_refused() {
         for (text, reason) in [
-            ("short", FieldFault::Short),
-            ("1234567890", FieldFault::Easy),
-            ("aaaaaaaaaaaa", FieldFault::Easy),
-            ("xx wangming xx", FieldFault::Easy),
+            ("short", FieldError::Short),
+            ("1234567890", FieldError::Easy),
+            ("aaaaaaaaaaaa", FieldError::Easy),
+            ("xx wangming xx", FieldError::Easy),
         ] {
             assert_eq!(
                 password(text).validate("wangming"),

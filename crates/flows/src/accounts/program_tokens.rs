@@ -20,7 +20,7 @@ use crate::accounts::sign_in_log::{self, Origin, SignInEvent};
 use crate::base::fields::{self, MAX_NAME_LEN};
 use crate::base::limits::MAX_PROGRAM_TOKENS;
 use crate::base::token;
-use crate::{Context, Error, FieldFault, Refusal, Result};
+use crate::{Context, Error, FieldError, Refusal, Result};
 
 /// Distinguishes a token from a password, both for the service and for anyone who finds one in a
 /// file.
@@ -60,7 +60,7 @@ pub fn create(
         Err(refusal) => return Ok(Err(refusal)),
     };
     if input.expires_at.is_some_and(|expiry| expiry <= ctx.now) {
-        return Ok(Err(Refusal::Field { field: "expires_at", reason: FieldFault::Past }));
+        return Ok(Err(Refusal::Field { field: "expires_at", reason: FieldError::Past }));
     }
 
     let existing_tokens =

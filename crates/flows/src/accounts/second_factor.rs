@@ -21,7 +21,7 @@ use crate::accounts::sign_in::{self, SignInAttempt};
 use crate::accounts::{authenticator, me, session};
 use crate::base::fields;
 use crate::base::limits::MAX_PROGRAM_TOKENS;
-use crate::{Context, Error, Fault, Refusal, Result, reactions};
+use crate::{Context, Error, InternalError, Refusal, Result, reactions};
 
 /// How far back to look for API clients that signed in with a password, in milliseconds.
 const PROGRAM_LOOKBACK_MS: i64 = 30 * DAY_MS;
@@ -180,7 +180,7 @@ pub(super) fn check_sign_in_code(
     let has_phone = match find_phone(ctx, account) {
         // An old vault key is missing. A code from the operator still works, so that people can
         // sign in, including the operator, who needs to see the warning about the key.
-        Err(Error::Internal(Fault::Vault(_))) => {
+        Err(Error::Internal(InternalError::Vault(_))) => {
             let Some(input) = code else { return Ok(Err(Refusal::CodeRequired)) };
             return reactions::check_staff_codes(
                 ctx,

@@ -17,7 +17,7 @@ use crate::accounts::roles::Role;
 use crate::accounts::{committee, rehearsal};
 use crate::base::{column, fields};
 use crate::{
-    CommunityAccess, Context, Error, FieldFault, Refusal, Result, StorageLocation, reactions,
+    CommunityAccess, Context, Error, FieldError, Refusal, Result, StorageLocation, reactions,
 };
 
 /// A way of taking an account's powers away from its holder.
@@ -163,7 +163,7 @@ pub fn read_phone(
     purpose: &str,
 ) -> Result<Option<Zeroizing<String>>> {
     if fields::parse_enum::<LookupPurpose>("purpose", purpose)? == LookupPurpose::Identity {
-        return Err(Refusal::Field { field: "purpose", reason: FieldFault::Unknown }.into());
+        return Err(Refusal::Field { field: "purpose", reason: FieldError::Unknown }.into());
     }
     if membership::list_in_community(ctx.conn, access.community(), account)?.is_empty() {
         return Err(Error::NotFound);

@@ -5,18 +5,18 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use yepiao_election::jcs;
 
-use crate::{Fault, ResultExt as _};
+use crate::{InternalError, ResultExt as _};
 
-pub(crate) fn from_json<T: DeserializeOwned>(column: &'static str, text: &str) -> Result<T, Fault> {
+pub(crate) fn from_json<T: DeserializeOwned>(column: &'static str, text: &str) -> Result<T, InternalError> {
     serde_json::from_str(text).or_corrupt(column)
 }
 
-pub fn to_json<T: Serialize + ?Sized>(column: &'static str, value: &T) -> Result<String, Fault> {
+pub fn to_json<T: Serialize + ?Sized>(column: &'static str, value: &T) -> Result<String, InternalError> {
     serde_json::to_string(value).or_corrupt(column)
 }
 
 /// Returns the canonical JSON (RFC 8785) of a value. Use it for columns that are hashed or
 /// published.
-pub fn to_jcs<T: Serialize>(column: &'static str, value: &T) -> Result<String, Fault> {
+pub fn to_jcs<T: Serialize>(column: &'static str, value: &T) -> Result<String, InternalError> {
     String::from_utf8(jcs::to_jcs(value).or_corrupt(column)?).or_corrupt(column)
 }

@@ -8,14 +8,14 @@ use yepiao_election::language::Text;
 use yepiao_election::text::{TextFault, check_text, is_hidden};
 use yepiao_store::{Millis, TextEnum};
 
-use crate::{Error, FieldFault, InvalidField, Refusal, Result};
+use crate::{Error, FieldError, InvalidField, Refusal, Result};
 
 /// Maximum length of a person's name, in characters.
 pub(crate) const MAX_NAME_LEN: usize = 40;
 /// Maximum length of a search query, in characters.
 const MAX_QUERY_LEN: usize = 100;
 
-const fn fault(field: &'static str, reason: FieldFault) -> Refusal {
+const fn fault(field: &'static str, reason: FieldError) -> Refusal {
     Refusal::Field { field, reason }
 }
 
@@ -69,17 +69,17 @@ pub fn text(field: &'static str, text: &str, max_len: usize) -> Result<String, R
 
 fn check(field: &'static str, text: String, max_len: usize) -> Result<String, Refusal> {
     match check_text(&text, max_len) {
-        Ok(()) if text.is_empty() => Err(fault(field, FieldFault::Empty)),
+        Ok(()) if text.is_empty() => Err(fault(field, FieldError::Empty)),
         Ok(()) => Ok(text),
-        Err(TextFault::TooLong(_)) => Err(fault(field, FieldFault::Long)),
-        Err(_) => Err(fault(field, FieldFault::Characters)),
+        Err(TextFault::TooLong(_)) => Err(fault(field, FieldError::Long)),
+        Err(_) => Err(fault(field, FieldError::Characters)),
     }
 }
 
 /// Validates a search query.
 pub fn query(field: &'static str, text: Option<&str>) -> Result<Option<String>, Refusal> {
     if text.is_some_and(|text| text.chars().count() > MAX_QUERY_LEN) {
-        return Err(fault(field, FieldFault::Long));
+        return Err(fault(field, FieldError::Long));
     }
     Ok(text.map(str::to_owned))
 }
@@ -110,7 +110,7 @@ pub(crate) fn invalid_field(field: &str, code: &'static str, messages: Text<&str
 /// Validates the witnesses' names. There must be at least two and at most `max_count`.
 pub(crate) fn witnesses(names: &[String], max_count: usize) -> Result<Vec<String>> {
     if names.len() > max_count {
-        return Err(fault("witnesses", FieldFault::Long).into());
+        return Err(fault("witnesses", FieldError::Long).into());
     }
 
     let names: Vec<String> =
@@ -132,7 +132,7 @@ pub fn parse_enum<T: TextEnum>(field: &'static str, text: &str) -> Result<T, Ref
 
 /// Returns the error for a value that is not one of the field's choices.
 pub(crate) const fn refuse_choice(field: &'static str, text: &str) -> Refusal {
-    fault(field, if text.is_empty() { FieldFault::NotChosen } else { FieldFault::Unknown })
+    fault(field, if text.is_empty() { FieldError::NotChosen } else { FieldError::Unknown })
 }
 
 pub(crate) const fn require_future(
@@ -140,7 +140,7 @@ pub(crate) const fn require_future(
     at: Millis,
     now: Millis,
 ) -> Result<(), Refusal> {
-    if at > now { Ok(()) } else { Err(fault(field, FieldFault::Past)) }
+    if at > now { Ok(()) } else { Err(fault(field, FieldError::Past)) }
 }
 
 /// Validates a login and converts it to lower case. It has 3 to 40 characters: letters and digits
@@ -148,29 +148,29 @@ pub(crate) const fn require_future(
 pub fn login(text: &str) -> Result<String, Refusal> {
     // Sign-in compares the login as typed, so hidden characters are refused instead of removed.
     if text.trim().chars().any(is_hidden) {
-        return Err(fault("login", FieldFault::Characters));
+        return Err(fault("login", FieldError::Characters));
     }
 
     let text = line("login", text, 40)?.to_lowercase();
     if text.chars().count() < 3 {
-        return Err(fault("login", FieldFault::Short));
+        return Err(fault("login", FieldError::Short));
     }
     if !text.chars().all(|c| c.is_alphanumeric() || matches!(c, '.' | '_' | '-')) {
-        return Err(fault("login", FieldFault::Characters));
+        return Err(fault("login", FieldError::Characters));
     }
     Ok(text)
 }
 
 /// Validates a mobile number. Accepts the same formats as the roll import.
 pub fn phone(text: &str) -> Result<String, Refusal> {
-    yepiao_assembly::roll_import::typed::mobile(text).ok_or(fault("phone", FieldFault::NoMobile))
+    yepiao_assembly::roll_import::typed::mobile(text).ok_or(fault("phone", FieldError::NoMobile))
 }
 
 /// Validates names of buildings: at most 200, each of at most 40 characters. Removes duplicates and
 /// keeps the order.
 pub fn buildings(names: &[String]) -> Result<Vec<String>, Refusal> {
     if names.len() > 200 {
-        return Err(fault("buildings", FieldFault::Long));
+        return Err(fault("buildings", FieldError::Long));
     }
 
     let mut unique_names: Vec<String> = Vec::with_capacity(names.len());
@@ -194,15 +194,15 @@ mod tests {
         assert_eq!(login(" Wang.Ming ").unwrap(), "wang.ming");
         assert_eq!(login("王书记").unwrap(), "王书记");
         for (text, reason) in [
-            ("", FieldFault::Empty),
-            ("ab", FieldFault::Short),
-            ("a b c", FieldFault::Characters),
-            ("wang\u{202e}gnim", FieldFault::Characters),
-            ("wang\u{200b}ming", FieldFault::Characters),
+            ("", FieldError::Empty),
+            ("ab", FieldError::Short),
+            ("a b c", FieldError::Characters),
+            ("wang\u{202e}gnim", FieldError::Characters),
+            ("wang\u{200b}ming", FieldError::Characters),
         ] {
             assert_eq!(login(text), Err(fault("login", reason)), "{text:?}");
         }
-        assert_eq!(login(&"x".repeat(41)), Err(fault("login", FieldFault::Long)));
+        assert_eq!(login(&"x".repeat(41)), Err(fault("login", FieldError::Long)));
     }
 
     #[test]

@@ -3,9 +3,9 @@
 use yepiao_assembly::duties::{Law, find_law};
 use yepiao_store::accounts::community::Community;
 
-use crate::{Fault, Result};
+use crate::{InternalError, Result};
 
 pub fn of_community(community: &Community) -> Result<&'static Law> {
     Ok(find_law(&community.rules)
-        .ok_or(Fault::Impossible("a place without its table of duties"))?)
+        .ok_or(InternalError::Impossible("a place without its table of duties"))?)
 }

@@ -5,7 +5,7 @@ pub mod cache;
 pub mod clock;
 pub mod column;
 pub mod expiry;
-pub(super) mod fault;
+pub(super) mod internal_error;
 pub mod fields;
 pub mod files;
 pub mod law;

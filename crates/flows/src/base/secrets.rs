@@ -89,7 +89,7 @@ impl fmt::Debug for Secrets {
 
 /// Why the secrets cannot be used. Never contains key material.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum SecretsFault {
+pub enum SecretsError {
     /// The text is not valid TOML or has unexpected fields.
     #[error("the secrets are not the text that `yepiao secrets` writes")]
     Malformed,
@@ -139,25 +139,25 @@ struct RawSecrets {
 }
 
 impl KeyRing {
-    fn parse(ring: &'static str, text: RawRing) -> Result<Self, SecretsFault> {
+    fn parse(ring: &'static str, text: RawRing) -> Result<Self, SecretsError> {
         let mut keys = BTreeMap::new();
         for (id, value) in text.keys {
             let has_valid_len = (1..=32).contains(&id.len());
             if !(has_valid_len
                 && id.bytes().all(|b| b.is_ascii_alphanumeric() || matches!(b, b'-' | b'_')))
             {
-                return Err(SecretsFault::InvalidName { ring });
+                return Err(SecretsError::InvalidName { ring });
             }
 
             let bytes = Zeroizing::new(STANDARD.decode(value.as_bytes()).unwrap_or_default());
             let Ok(key) = <[u8; 32]>::try_from(bytes.as_slice()) else {
-                return Err(SecretsFault::NotAKey { ring, id });
+                return Err(SecretsError::NotAKey { ring, id });
             };
             keys.insert(id, Zeroizing::new(key));
         }
 
         if !keys.contains_key(&text.current) {
-            return Err(SecretsFault::NoCurrent { ring });
+            return Err(SecretsError::NoCurrent { ring });
         }
         Ok(Self { current: text.current, keys })
     }
@@ -180,10 +180,10 @@ fn demo_key(ring: &str) -> Key {
 
 impl Secrets {
     /// Reads the output of `yepiao secrets`.
-    pub fn read(text: &str) -> Result<Self, SecretsFault> {
+    pub fn read(text: &str) -> Result<Self, SecretsError> {
         // Discard the parser's error message, because it would quote the line that contains the
         // key.
-        let text: RawSecrets = toml::from_str(text).map_err(|_| SecretsFault::Malformed)?;
+        let text: RawSecrets = toml::from_str(text).map_err(|_| SecretsError::Malformed)?;
         let secrets = Self {
             is_test: text.test,
             vault: KeyRing::parse("vault", text.vault)?,
@@ -226,14 +226,14 @@ impl Secrets {
             .chain(optional.into_iter().filter_map(|(name, ring)| Some((name, ring?))))
     }
 
-    fn reject_weak_keys(&self) -> Result<(), SecretsFault> {
+    fn reject_weak_keys(&self) -> Result<(), SecretsError> {
         let mut seen: Vec<&Key> = Vec::new();
         for (name, ring) in self.rings() {
             for (id, key) in &ring.keys {
                 let distinct_bytes: std::collections::BTreeSet<u8> = key.iter().copied().collect();
                 let is_demo_key = RING_NAMES.iter().any(|ring_name| demo_key(ring_name) == *key);
                 if is_demo_key || distinct_bytes.len() < 12 || seen.contains(&key) {
-                    return Err(SecretsFault::Weak { ring: name, id: id.clone() });
+                    return Err(SecretsError::Weak { ring: name, id: id.clone() });
                 }
                 seen.push(key);
             }
@@ -289,7 +289,7 @@ mod tests {
         generate(&mut ChaCha20Rng::from_seed([7; 32]), "k1", false).to_string()
     }
 
-    fn fault(text: &str) -> SecretsFault {
+    fn fault(text: &str) -> SecretsError {
         Secrets::read(text).unwrap_err()
     }
 
@@ -312,21 +312,21 @@ mod tests {
         for weak in [demo, zero, vault] {
             assert_eq!(
                 fault(&text.replace(&tokens, &weak)),
-                SecretsFault::Weak { ring: "tokens", id: "k1".into() }
+                SecretsError::Weak { ring: "tokens", id: "k1".into() }
             );
         }
 
         assert_eq!(
             fault(&text.replace(&tokens, "AAAA")),
-            SecretsFault::NotAKey { ring: "tokens", id: "k1".into() }
+            SecretsError::NotAKey { ring: "tokens", id: "k1".into() }
         );
         assert_eq!(
             fault(&text.replace("current = \"k1\"", "current = \"k2\"")),
-            SecretsFault::NoCurrent { ring: "vault" }
+            SecretsError::NoCurrent { ring: "vault" }
         );
         assert_eq!(
             fault(&text.replace("\"k1\" =", "\"k 1\" =")),
-            SecretsFault::InvalidName { ring: "vault" }
+            SecretsError::InvalidName { ring: "vault" }
         );
 
         let message = format!("{:?}", fault(&format!("{text} secret = \"abcdef\"")));

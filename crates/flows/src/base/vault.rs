@@ -21,7 +21,7 @@ use serde::de::DeserializeOwned;
 use zeroize::Zeroizing;
 
 use crate::base::secrets::Secrets;
-use crate::{Fault, ResultExt as _};
+use crate::{InternalError, ResultExt as _};
 
 /// Where a value is stored: `table.column`, then the row's id.
 #[derive(Debug, Clone, Copy)]
@@ -35,7 +35,7 @@ impl StorageLocation<'_> {
 
 /// Why a value cannot be decrypted or encrypted.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-pub enum VaultFault {
+pub enum VaultError {
     /// The secrets contain no key of this name.
     #[error("the vault has no key {0:?}")]
     NoKey(String),
@@ -82,20 +82,20 @@ fn to_fingerprint(key: &[u8]) -> String {
 }
 
 impl Vault {
-    pub fn new(secrets: &Secrets) -> Result<Self, VaultFault> {
+    pub fn new(secrets: &Secrets) -> Result<Self, VaultError> {
         let mut keys = BTreeMap::new();
         let mut fingerprints = BTreeMap::new();
         for (id, key) in &secrets.vault.keys {
             fingerprints.insert(format!("vault.{id}"), to_fingerprint(key.as_slice()));
             let key = UnboundKey::new(&AES_256_GCM, key.as_slice())
-                .map_err(|_| VaultFault::SealFailed)?;
+                .map_err(|_| VaultError::SealFailed)?;
             keys.insert(id.clone(), LessSafeKey::new(key));
         }
 
         let lookup = secrets
             .lookup
             .current_key()
-            .ok_or_else(|| VaultFault::NoKey(secrets.lookup.current.clone()))?;
+            .ok_or_else(|| VaultError::NoKey(secrets.lookup.current.clone()))?;
         fingerprints.insert(
             format!("lookup.{}", secrets.lookup.current),
             to_fingerprint(lookup.as_slice()),
@@ -127,9 +127,9 @@ impl Vault {
         rng: &mut ChaCha20Rng,
         location: StorageLocation<'_>,
         plain: &[u8],
-    ) -> Result<String, VaultFault> {
+    ) -> Result<String, VaultError> {
         let key =
-            self.keys.get(&self.current).ok_or_else(|| VaultFault::NoKey(self.current.clone()))?;
+            self.keys.get(&self.current).ok_or_else(|| VaultError::NoKey(self.current.clone()))?;
         let mut nonce = [0; NONCE_LEN];
         rng.fill_bytes(&mut nonce);
 
@@ -143,7 +143,7 @@ impl Vault {
                 Aad::from(location.associated_data()),
                 &mut text,
             )
-            .map_err(|_| VaultFault::SealFailed)?;
+            .map_err(|_| VaultError::SealFailed)?;
         sealed.extend_from_slice(&text);
         sealed.extend_from_slice(tag.as_ref());
 
@@ -155,16 +155,16 @@ impl Vault {
         &self,
         location: StorageLocation<'_>,
         sealed: &str,
-    ) -> Result<Zeroizing<Vec<u8>>, VaultFault> {
-        let (id, value) = sealed.split_once('.').ok_or(VaultFault::Corrupt("it names no key"))?;
+    ) -> Result<Zeroizing<Vec<u8>>, VaultError> {
+        let (id, value) = sealed.split_once('.').ok_or(VaultError::Corrupt("it names no key"))?;
         let key =
-            self.keys.get(id).ok_or_else(|| VaultFault::NoKey(id.chars().take(32).collect()))?;
+            self.keys.get(id).ok_or_else(|| VaultError::NoKey(id.chars().take(32).collect()))?;
 
         let mut bytes = Zeroizing::new(
-            BASE64.decode(value).map_err(|_| VaultFault::Corrupt("it is no base64"))?,
+            BASE64.decode(value).map_err(|_| VaultError::Corrupt("it is no base64"))?,
         );
         let Some((nonce, sealed)) = bytes.split_first_chunk_mut::<NONCE_LEN>() else {
-            return Err(VaultFault::Corrupt("it is cut off"));
+            return Err(VaultError::Corrupt("it is cut off"));
         };
 
         let plain = key
@@ -173,7 +173,7 @@ impl Vault {
                 Aad::from(location.associated_data()),
                 sealed,
             )
-            .map_err(|_| VaultFault::Corrupt("it was changed, or belongs elsewhere"))?;
+            .map_err(|_| VaultError::Corrupt("it was changed, or belongs elsewhere"))?;
         Ok(Zeroizing::new(plain.to_vec()))
     }
 
@@ -181,9 +181,9 @@ impl Vault {
         &self,
         location: StorageLocation<'_>,
         sealed: &str,
-    ) -> Result<Zeroizing<String>, VaultFault> {
+    ) -> Result<Zeroizing<String>, VaultError> {
         let bytes = self.open(location, sealed)?;
-        let text = std::str::from_utf8(&bytes).map_err(|_| VaultFault::Corrupt("it is no text"))?;
+        let text = std::str::from_utf8(&bytes).map_err(|_| VaultError::Corrupt("it is no text"))?;
         Ok(Zeroizing::new(text.to_owned()))
     }
 
@@ -193,7 +193,7 @@ impl Vault {
         rng: &mut ChaCha20Rng,
         location: StorageLocation<'_>,
         value: &impl Serialize,
-    ) -> Result<String, Fault> {
+    ) -> Result<String, InternalError> {
         let plain = Zeroizing::new(serde_json::to_vec(value).or_corrupt(location.0)?);
         Ok(self.seal(rng, location, &plain)?)
     }
@@ -203,7 +203,7 @@ impl Vault {
         &self,
         location: StorageLocation<'_>,
         sealed: &str,
-    ) -> Result<T, Fault> {
+    ) -> Result<T, InternalError> {
         serde_json::from_slice(&self.open(location, sealed)?).or_corrupt(location.0)
     }
 
@@ -286,7 +286,7 @@ mod tests {
         for other_location in
             [StorageLocation("accounts.phone", "a2"), StorageLocation("owners.phone", "a1")]
         {
-            assert!(matches!(vault.open(other_location, &sealed), Err(VaultFault::Corrupt(_))));
+            assert!(matches!(vault.open(other_location, &sealed), Err(VaultError::Corrupt(_))));
         }
     }
 
@@ -316,9 +316,9 @@ mod tests {
             ("a bit turned", sealed.replace("demo.", "demo.B")),
             ("shortened", sealed.chars().take(sealed.len() - 2).collect()),
         ] {
-            assert!(matches!(vault.open(LOCATION, &text), Err(VaultFault::Corrupt(_))), "{name}");
+            assert!(matches!(vault.open(LOCATION, &text), Err(VaultError::Corrupt(_))), "{name}");
         }
-        assert_eq!(vault.open(LOCATION, "other.AAAA"), Err(VaultFault::NoKey("other".into())));
+        assert_eq!(vault.open(LOCATION, "other.AAAA"), Err(VaultError::NoKey("other".into())));
     }
 
     #[test]
@@ -343,7 +343,7 @@ mod tests {
 
         let resealed = new.seal(&mut rng(), LOCATION, b"x").unwrap();
         assert!(resealed.starts_with("k2.") && !new.uses_old_key(&resealed));
-        assert_eq!(old.open(LOCATION, &resealed), Err(VaultFault::NoKey("k2".into())));
+        assert_eq!(old.open(LOCATION, &resealed), Err(VaultError::NoKey("k2".into())));
     }
 
     #[test]

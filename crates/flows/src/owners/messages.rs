@@ -36,7 +36,7 @@ use crate::accounts::communities;
 use crate::accounts::join::PHONE_COLUMN as ACCOUNT_PHONE;
 use crate::base::fields;
 use crate::owners::sms_budget::{self, Share};
-use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result, StorageLocation};
+use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result, StorageLocation};
 
 pub(crate) const PHONE_COLUMN: &str = "messages.phone";
 /// The column that stores a message's encrypted template values.
@@ -255,7 +255,7 @@ pub(crate) fn earliest_send_time(
 pub fn cancel(ctx: &mut Context<'_>, id: &MessageId) -> Result<bool> {
     message::cancel(ctx.conn, &[id], ctx.now)?;
     let row =
-        message::by_id(ctx.conn, id)?.ok_or(Fault::Impossible("a message that was forgotten"))?;
+        message::by_id(ctx.conn, id)?.ok_or(InternalError::Impossible("a message that was forgotten"))?;
     Ok(match (row.state, row.because) {
         (_, Some(Failure::Refused | Failure::Undeliverable)) => true,
         (MessageStatus::Waiting, _) | (_, Some(Failure::Expired)) => row.failures == 0,
@@ -324,7 +324,7 @@ fn seal_message(
     };
     template.and_then(|template| template.render(&values)).map_err(|_| Failure::Refused)?;
 
-    let log_and_refuse = |error: Fault| {
+    let log_and_refuse = |error: InternalError| {
         tracing::error!(%error, "a message cannot be sealed");
         Failure::Refused
     };
@@ -380,7 +380,7 @@ pub fn send_test_message(
     let id = queue(ctx, access.community(), &new)?;
     audit::record_in_community(ctx, access, Action::MessageTried, &id, &[])?;
     message::by_id(ctx.conn, &id)?
-        .ok_or_else(|| Fault::Impossible("a message that was just queued").into())
+        .ok_or_else(|| InternalError::Impossible("a message that was just queued").into())
 }
 
 /// Returns a page of the community's messages, ordered by id. It shows their states, but no phone

@@ -16,7 +16,7 @@ use yepiao_election::language::Text;
 use yepiao_store::base::identity::{self, IdentityChange};
 use yepiao_store::upkeep::moving::{self, Move, MoveState};
 use yepiao_store::upkeep::transfer::{self, CopiedTable};
-use yepiao_store::{self as store, Connection, MigrationFault, StoreError};
+use yepiao_store::{self as store, Connection, MigrationError, StoreError};
 
 use crate::Error;
 use crate::accounts::audit;
@@ -24,7 +24,7 @@ use crate::voting::log;
 
 /// The reason why a move failed.
 #[derive(Debug, thiserror::Error)]
-pub enum MoveFault {
+pub enum MoveError {
     #[error("another program has the SQLite database open; stop the service first")]
     SourceInUse,
     #[error(
@@ -46,7 +46,7 @@ pub enum MoveFault {
     )]
     LogBroken(String),
     #[error(transparent)]
-    Migration(#[from] MigrationFault),
+    Migration(#[from] MigrationError),
     #[error(transparent)]
     Store(#[from] StoreError),
     #[error(transparent)]
@@ -70,13 +70,13 @@ pub fn move_database(
     source: &mut Connection,
     target: &mut Connection,
     new_id: &str,
-) -> Result<MoveOutcome, MoveFault> {
+) -> Result<MoveOutcome, MoveError> {
     transfer::lock_exclusively(source).map_err(|error| match error {
-        StoreError::Busy => MoveFault::SourceInUse,
+        StoreError::Busy => MoveError::SourceInUse,
         error => error.into(),
     })?;
     if identity::compare(source, None)? == IdentityChange::Copy {
-        return Err(MoveFault::SourceIsBackup);
+        return Err(MoveError::SourceIsBackup);
     }
 
     if moving::find(source)?.is_none() {
@@ -96,7 +96,7 @@ pub fn move_database(
         {
             id
         }
-        (Some(_), _) => return Err(MoveFault::MovedElsewhere),
+        (Some(_), _) => return Err(MoveError::MovedElsewhere),
         (None, _) => {
             store::write(target, |target| claim_target(target, new_id, MoveState::MovingIn))?;
             new_id.to_owned()
@@ -107,7 +107,7 @@ pub fn move_database(
         claim_target(target, &id, MoveState::MovedIn)?;
         let tables = transfer::copy_tables(source, target)?;
         if let Some(table) = tables.iter().find(|table| !table.is_equal) {
-            return Err(MoveFault::TableDiffers(table.name.clone()));
+            return Err(MoveError::TableDiffers(table.name.clone()));
         }
 
         let log_count = verify_logs(target)?;
@@ -118,24 +118,24 @@ pub fn move_database(
 
 /// Saves the move's state in the target, and fails if the target is not empty. Saving first takes a
 /// lock, so a concurrent move to the same target waits and then sees that it has data.
-fn claim_target(target: &mut Connection, id: &str, state: MoveState) -> Result<(), MoveFault> {
+fn claim_target(target: &mut Connection, id: &str, state: MoveState) -> Result<(), MoveError> {
     moving::save(target, id, state)?;
     moving::clear_early_mark(target)?;
-    if moving::has_accounts_or_communities(target)? { Err(MoveFault::TargetInUse) } else { Ok(()) }
+    if moving::has_accounts_or_communities(target)? { Err(MoveError::TargetInUse) } else { Ok(()) }
 }
 
 /// Verifies the audit logs and the polls' public logs against their stored head hashes. Returns the
 /// number of logs.
-fn verify_logs(conn: &mut Connection) -> Result<usize, MoveFault> {
+fn verify_logs(conn: &mut Connection) -> Result<usize, MoveError> {
     let chains = audit::verify_chains(conn)?;
     if let Some(chain) = chains.iter().find(|chain| chain.fault.is_some()) {
-        return Err(MoveFault::LogBroken(chain.id.clone()));
+        return Err(MoveError::LogBroken(chain.id.clone()));
     }
 
     let polls = store::voting::log::poll_ids(conn)?;
     for poll in &polls {
         if !log::leaves_match_head(conn, poll)? {
-            return Err(MoveFault::LogBroken(poll.to_string()));
+            return Err(MoveError::LogBroken(poll.to_string()));
         }
     }
     Ok(chains.len().saturating_add(polls.len()))

@@ -4,7 +4,7 @@ use yepiao_election::language::Text;
 use yepiao_store::upkeep::completeness;
 use yepiao_store::upkeep::contents::{self, Contents};
 use yepiao_store::voting::restoration;
-use yepiao_store::{self as store, Connection, DumpFault, MigrationFault, Millis, StoreError};
+use yepiao_store::{self as store, Connection, DumpError, MigrationError, Millis, StoreError};
 
 use crate::accounts::audit;
 
@@ -13,15 +13,15 @@ const MAX_LISTED_TABLES: usize = 3;
 
 /// Why a backup cannot be restored.
 #[derive(Debug, thiserror::Error)]
-pub enum RestoreFault {
+pub enum RestoreError {
     #[error("these tables are incomplete: {}", .0.join(", "))]
     Incomplete(Vec<String>),
     #[error("the audit log is broken: {chain} {index}: {cause}")]
     AuditLogBroken { chain: String, index: i64, cause: &'static str },
     #[error(transparent)]
-    Dump(#[from] DumpFault),
+    Dump(#[from] DumpError),
     #[error(transparent)]
-    Migration(#[from] MigrationFault),
+    Migration(#[from] MigrationError),
     #[error(transparent)]
     Store(#[from] StoreError),
 }
@@ -96,16 +96,16 @@ fn find_kept_until(conn: &mut Connection) -> Result<Option<Millis>, StoreError> 
 
 /// Verifies, migrates and marks the data from a backup, in the caller's transaction. Returns the
 /// time of its last activity.
-pub fn adopt(conn: &mut Connection, mark: &RestoreMark) -> Result<Option<Millis>, RestoreFault> {
+pub fn adopt(conn: &mut Connection, mark: &RestoreMark) -> Result<Option<Millis>, RestoreError> {
     let tables = completeness::find_incomplete_tables(conn)?;
     if !tables.is_empty() {
-        return Err(RestoreFault::Incomplete(tables));
+        return Err(RestoreError::Incomplete(tables));
     }
 
     for chain in audit::verify_chains(conn)? {
         if let Some(cause) = chain.fault {
             let index = chain.valid_entry_count;
-            return Err(RestoreFault::AuditLogBroken { chain: chain.id, index, cause });
+            return Err(RestoreError::AuditLogBroken { chain: chain.id, index, cause });
         }
     }
 

@@ -17,7 +17,7 @@ use crate::base::{column, fields};
 use crate::voting::objections::{self, Answer};
 use crate::voting::polls::{self, Poll};
 use crate::voting::{paper, rulings};
-use crate::{Context, FieldFault, Refusal, Result};
+use crate::{Context, FieldError, Refusal, Result};
 
 const VOTERS_COLUMN: &str = "objections.named_voters";
 const MAX_NAMED_VOTERS: usize = 1_000;
@@ -131,10 +131,10 @@ fn read_stated(
         miscount: answer.miscount.unwrap_or(false),
     };
     if finding.voters.len() > MAX_NAMED_VOTERS {
-        return Err(Refusal::Field { field: "voters", reason: FieldFault::Large }.into());
+        return Err(Refusal::Field { field: "voters", reason: FieldError::Large }.into());
     }
     if !finding.voters.is_empty() && !is_upheld {
-        return Err(Refusal::Field { field: "voters", reason: FieldFault::Unknown }.into());
+        return Err(Refusal::Field { field: "voters", reason: FieldError::Unknown }.into());
     }
     if finding.miscount && !(is_upheld && paper::has_counted_papers(ctx, poll)?) {
         let messages = [
@@ -179,7 +179,7 @@ fn list_voters_of(ctx: &mut Context<'_>, poll: &Poll, flat: &UnitAddress) -> Res
 }
 
 fn weigh(ctx: &mut Context<'_>, poll: &Poll, voters: &BTreeSet<i64>) -> Result<Weight> {
-    let unknown = Refusal::Field { field: "voters", reason: FieldFault::Unknown };
+    let unknown = Refusal::Field { field: "voters", reason: FieldError::Unknown };
     let mut area = 0_u64;
     for &number in voters {
         let voter = voter::by_number(ctx.conn, &poll.row.id, number)?.ok_or(unknown)?;

@@ -30,7 +30,7 @@ use crate::owners::raisers;
 use crate::voting::casting::cast_details::{self, VoterCasts};
 use crate::voting::polls::{self, Poll};
 use crate::voting::{disclosure, findings};
-use crate::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, StorageLocation};
+use crate::{CommunityAccess, Context, Error, InternalError, FieldError, Refusal, Result, StorageLocation};
 
 /// The column that stores the objector's encrypted name and contact data.
 const PERSON_COLUMN: &str = "objections.person";
@@ -298,7 +298,7 @@ fn save_answer(
         (true, None) if named_weight == Weight::ZERO => (None, None),
         (true, None) => disputed_columns(ctx, poll, named_weight)?,
         (false, Some(_)) => {
-            return Err(Refusal::Field { field: "disputed", reason: FieldFault::Unknown }.into());
+            return Err(Refusal::Field { field: "disputed", reason: FieldError::Unknown }.into());
         }
     };
 
@@ -356,13 +356,13 @@ pub fn answer_many(
     template: &Answer,
 ) -> Result<Vec<i64>> {
     if numbers.is_empty() || i64::try_from(numbers.len()).unwrap_or(i64::MAX) > MAX_UNANSWERED {
-        let reason = if numbers.is_empty() { FieldFault::Empty } else { FieldFault::Large };
+        let reason = if numbers.is_empty() { FieldError::Empty } else { FieldError::Large };
         return Err(Refusal::Field { field: "numbers", reason }.into());
     }
 
     let mut answered = Vec::new();
     for &number in numbers {
-        let unknown_error = Refusal::Field { field: "numbers", reason: FieldFault::Unknown };
+        let unknown_error = Refusal::Field { field: "numbers", reason: FieldError::Unknown };
         let row = objection::by_number(ctx.conn, &poll.row.id, number)?.ok_or(unknown_error)?;
         if row.answered_at.is_none() {
             let adjusted_answer = Answer {
@@ -403,11 +403,11 @@ fn disputed_columns(
     poll: &Poll,
     disputed: Weight,
 ) -> Result<(Option<i64>, Option<i64>)> {
-    let fault = Refusal::Field { field: "disputed", reason: FieldFault::Large };
+    let fault = Refusal::Field { field: "disputed", reason: FieldError::Large };
     let version = poll
         .row
         .roll_version_id.as_ref()
-        .ok_or(Fault::Impossible("an announced poll without a roll"))?;
+        .ok_or(InternalError::Impossible("an announced poll without a roll"))?;
     if !disputed.within(polls::load_voter_list(ctx, poll, version)?.entitled()) {
         return Err(fault.into());
     }

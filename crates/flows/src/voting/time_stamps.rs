@@ -84,7 +84,7 @@ pub fn request(
 /// Returns a digest that is due to be sent to the timestamp authority.
 pub fn find_due(ctx: &mut Context<'_>) -> Result<Option<Digest>> {
     let Some(digest) = time_stamp::find_due(ctx.conn, ctx.now)? else { return Ok(None) };
-    Ok(Some(digest.parse().or_fault("invalid digest of a time stamp")?))
+    Ok(Some(digest.parse().or_internal("invalid digest of a time stamp")?))
 }
 
 /// Claims a due digest for one attempt. Returns false if another instance has already claimed it.
@@ -153,5 +153,5 @@ pub(crate) fn find_board_reply(
 }
 
 fn decode(reply: &str) -> Result<Vec<u8>> {
-    Ok(STANDARD.decode(reply).or_fault("a time stamp that is not base64")?)
+    Ok(STANDARD.decode(reply).or_internal("a time stamp that is not base64")?)
 }

@@ -11,7 +11,7 @@ use crate::base::prelude::*;
 
 /// Why a backup failed or is damaged.
 #[derive(Debug, thiserror::Error)]
-pub enum BackupFault {
+pub enum BackupError {
     /// The database is PostgreSQL, which must be backed up with its own tools.
     #[error("use pg_dump to copy a PostgreSQL database")]
     Postgres,
@@ -25,9 +25,9 @@ pub enum BackupFault {
 
 /// Writes a consistent snapshot of the database to a new file, while others continue to read and
 /// write. The file is not synced to disk yet.
-pub fn copy_to(conn: &mut Connection, file: &Path) -> Result<(), BackupFault> {
+pub fn copy_to(conn: &mut Connection, file: &Path) -> Result<(), BackupError> {
     if !matches!(conn, Connection::Sqlite(_)) {
-        return Err(BackupFault::Postgres);
+        return Err(BackupError::Postgres);
     }
 
     let name =
@@ -51,7 +51,7 @@ struct ForeignKeyViolation {
 }
 
 /// Opens a backup and runs SQLite's checks on every page, index and foreign key.
-pub fn open_and_verify_backup(file: &Path) -> Result<Connection, BackupFault> {
+pub fn open_and_verify_backup(file: &Path) -> Result<Connection, BackupError> {
     let name =
         file.to_str().ok_or(StoreError::NoConnection("the file name is not valid UTF-8".into()))?;
     let mut conn = Connection::open(&format!("sqlite:{name}"))?;
@@ -59,13 +59,13 @@ pub fn open_and_verify_backup(file: &Path) -> Result<Connection, BackupFault> {
     let rows: Vec<IntegrityCheckRow> =
         diesel::sql_query("PRAGMA integrity_check").load(&mut conn).map_err(StoreError::from)?;
     if let Some(failed_check) = rows.iter().find(|row| row.integrity_check != "ok") {
-        return Err(BackupFault::Damaged(failed_check.integrity_check.clone()));
+        return Err(BackupError::Damaged(failed_check.integrity_check.clone()));
     }
 
     let violations: Vec<ForeignKeyViolation> =
         diesel::sql_query("PRAGMA foreign_key_check").load(&mut conn).map_err(StoreError::from)?;
     if let Some(violation) = violations.first() {
-        return Err(BackupFault::Damaged(format!(
+        return Err(BackupError::Damaged(format!(
             "a row in {} refers to a missing row",
             violation.table
         )));

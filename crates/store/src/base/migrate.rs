@@ -32,7 +32,7 @@ diesel::table! {
 
 /// Why migrations cannot be applied.
 #[derive(Debug, thiserror::Error)]
-pub enum MigrationFault {
+pub enum MigrationError {
     /// A newer version of the program migrated the database.
     #[error("the database was made by a newer yepiao (migration {0}); install that one")]
     Newer(i64),
@@ -58,7 +58,7 @@ fn is_digest_of(digest: &str, text: &str) -> bool {
 
 fn pending_migrations(
     conn: &mut Connection,
-) -> Result<Vec<&'static (i64, &'static str, &'static str)>, MigrationFault> {
+) -> Result<Vec<&'static (i64, &'static str, &'static str)>, MigrationError> {
     let applied_rows =
         schema_migrations::table.order(schema_migrations::number).load::<(i64, String)>(conn);
     let applied_rows = applied_rows.map_err(StoreError::from)?;
@@ -67,9 +67,9 @@ fn pending_migrations(
         let known = MIGRATIONS
             .iter()
             .find(|(known, ..)| known == number)
-            .ok_or(MigrationFault::Newer(*number))?;
+            .ok_or(MigrationError::Newer(*number))?;
         if !is_digest_of(digest, known.2) {
-            return Err(MigrationFault::Changed(*number));
+            return Err(MigrationError::Changed(*number));
         }
     }
 
@@ -83,12 +83,12 @@ fn pending_migrations(
 
 /// Applies all pending migrations in one transaction and returns their names. Other instances wait
 /// meanwhile.
-pub fn migrate(conn: &mut Connection) -> Result<Vec<&'static str>, MigrationFault> {
+pub fn migrate(conn: &mut Connection) -> Result<Vec<&'static str>, MigrationError> {
     write(conn, migrate_in_transaction)
 }
 
 /// Like [`migrate`], for a caller that has already begun a transaction.
-pub fn migrate_in_transaction(conn: &mut Connection) -> Result<Vec<&'static str>, MigrationFault> {
+pub fn migrate_in_transaction(conn: &mut Connection) -> Result<Vec<&'static str>, MigrationError> {
     if matches!(conn, Connection::Postgres(_)) {
         let lock = format!("SELECT pg_advisory_xact_lock({LOCK_KEY})");
         conn.batch_execute(&lock).map_err(StoreError::from)?;
@@ -152,7 +152,7 @@ pub fn check_writable(conn: &mut Connection) -> Result<()> {
 
 /// Returns the names of the pending migrations. Fails if the database is newer or has different
 /// migrations.
-pub fn pending_names(conn: &mut Connection) -> Result<Vec<&'static str>, MigrationFault> {
+pub fn pending_names(conn: &mut Connection) -> Result<Vec<&'static str>, MigrationError> {
     Ok(pending_migrations(conn)?.into_iter().map(|(_, name, _)| *name).collect())
 }
 
@@ -260,12 +260,12 @@ mod tests {
         assert!(pending_names(&mut conn).unwrap().is_empty());
 
         conn.batch_execute("UPDATE schema_migrations SET digest = 'x' WHERE number = 1").unwrap();
-        assert!(matches!(migrate(&mut conn), Err(MigrationFault::Changed(1))));
+        assert!(matches!(migrate(&mut conn), Err(MigrationError::Changed(1))));
 
         conn.batch_execute(
             "INSERT INTO schema_migrations VALUES (9999, 'y'); DELETE FROM schema_migrations WHERE number = 1"
         )
             .unwrap();
-        assert!(matches!(pending_names(&mut conn), Err(MigrationFault::Newer(9999))));
+        assert!(matches!(pending_names(&mut conn), Err(MigrationError::Newer(9999))));
     }
 }

@@ -16,7 +16,7 @@ use crate::base::postgres::dump_rows::read_rows;
 use crate::base::prelude::*;
 use crate::upkeep::contents::{self, Contents};
 use crate::upkeep::transfer;
-use crate::{Connection, DumpFault, Result, StoreError};
+use crate::{Connection, DumpError, Result, StoreError};
 
 /// The sessions of a program that has just stopped take a moment to end.
 const LOCK_ATTEMPTS: usize = 30;
@@ -60,7 +60,7 @@ pub struct Dump {
 
 impl Dump {
     /// Reads and summarises a dump. This needs no server.
-    pub fn open(file: &Path) -> Result<Self, DumpFault> {
+    pub fn open(file: &Path) -> Result<Self, DumpError> {
         let mut excerpt = Excerpt::new()?;
         let mut found = BTreeSet::new();
         read_rows(file, &mut |batch| {
@@ -73,23 +73,23 @@ impl Dump {
         })?;
 
         let mut schemas = found.iter().filter(|(_, table)| table == migrate::TABLE);
-        let (schema, _) = schemas.next().ok_or(DumpFault::LacksTable(migrate::TABLE.into()))?;
+        let (schema, _) = schemas.next().ok_or(DumpError::LacksTable(migrate::TABLE.into()))?;
         if schemas.next().is_some() {
-            return Err(DumpFault::SeveralSchemas);
+            return Err(DumpError::SeveralSchemas);
         }
 
         // This rejects the dumps of newer releases.
         migrate::pending_names(&mut excerpt.0)?;
         let migrations = migrate::list_applied(&mut excerpt.0)?;
         if migrations.is_empty() {
-            return Err(DumpFault::LacksTable(migrate::TABLE.into()));
+            return Err(DumpError::LacksTable(migrate::TABLE.into()));
         }
 
         let tables =
             list_tables(&mut migrate::build_model(|number| migrations.contains(&number))?)?;
         for table in &tables {
             if !found.contains(&(schema.clone(), table.clone())) {
-                return Err(DumpFault::LacksTable(table.clone()));
+                return Err(DumpError::LacksTable(table.clone()));
             }
         }
 
@@ -98,7 +98,7 @@ impl Dump {
     }
 
     /// Replaces Yepiao's tables with those in the dump. `conn` must be in a transaction.
-    pub fn load(&self, conn: &mut Connection) -> Result<(), DumpFault> {
+    pub fn load(&self, conn: &mut Connection) -> Result<(), DumpError> {
         drop_tables(conn)?;
         migrate::create_tables(conn, |number| self.migrations.contains(&number))?;
 

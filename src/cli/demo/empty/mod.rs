@@ -22,7 +22,7 @@ use super::{CLOCK, timeline};
 use crate::cli::client::Client;
 use crate::cli::service::{cors, describe_start_fault};
 use crate::cli::terminal::{print, print_error};
-use crate::cli::{Exit, Unusable, files, random, unix_seconds, version};
+use crate::cli::{Exit, CommandError, files, random, unix_seconds, version};
 use crate::pages::PAGES;
 
 /// 2 March 2026, 10:00 in Beijing. Deadlines need the year's holidays, and an early date leaves
@@ -41,7 +41,7 @@ pub(super) fn options(lang: Language) -> [Arg; 2] {
     [empty, cors::option(lang).requires("empty")]
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let allowed_origins = cors::read_origins(matches, lang)?;
     let address = Address::choose(matches, None, lang)?;
     if let Some(warning) = address.warning(lang) {

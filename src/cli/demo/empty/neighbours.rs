@@ -12,11 +12,11 @@ use crate::cli::demo::stage::Stage;
 use crate::cli::demo::voting;
 use crate::cli::vote::link::Link;
 use crate::cli::vote::{make_ballot, session};
-use crate::cli::{Unusable, random};
+use crate::cli::{CommandError, random};
 
 /// Submits paper nominations until the poll has `wanted` nominees or no owners remain. Returns the
 /// number submitted.
-pub(super) fn nominate(stage: &Stage<'_>, wanted: u64) -> Result<u64, Unusable> {
+pub(super) fn nominate(stage: &Stage<'_>, wanted: u64) -> Result<u64, CommandError> {
     let [clerk, witness] = stage.reviewers()?;
     let nominations = stage.path("nominations");
     let units = format!("{}/roll/units", stage.community);
@@ -80,7 +80,7 @@ fn nomination_form() -> Value {
 }
 
 /// Casts a ballot for each remaining voter after a teller's ID check. Returns the number cast.
-pub(super) fn vote(stage: &Stage<'_>, url: &str) -> Result<u64, Unusable> {
+pub(super) fn vote(stage: &Stage<'_>, url: &str) -> Result<u64, CommandError> {
     stage.appoint("teller")?;
     let [teller, _] = stage.tellers()?;
     let election = voting::election(stage)?;

@@ -7,7 +7,7 @@ use std::sync::{Mutex, PoisonError};
 
 use serde_json::{Value, json};
 use yepiao_api::state::clock::parse_rfc3339;
-use yepiao_api::state::shortcut::{Shortcut, SkipFailure, SkipReport, SkipRequest, SkipTarget};
+use yepiao_api::state::shortcut::{Shortcut, SkipError, SkipReport, SkipRequest, SkipTarget};
 use yepiao_assembly::course::Phase;
 use yepiao_election::language::{Language, Text};
 use yepiao_election::time::HOUR_MS;
@@ -18,7 +18,7 @@ use crate::cli::demo::folder::Trustee;
 use crate::cli::demo::people::{Person, STAFF, list, number, text};
 use crate::cli::demo::stage::{Stage, day};
 use crate::cli::demo::{count, timeline, trustees};
-use crate::cli::{Unusable, random};
+use crate::cli::{CommandError, random};
 
 /// Periods end at midnight, and the staff continue in the morning.
 const UNTIL_MORNING_MS: i64 = 10 * HOUR_MS;
@@ -48,11 +48,11 @@ impl Shortcut for DemoShortcut {
         self.is_ready.load(Ordering::Acquire)
     }
 
-    fn skip(&self, request: &SkipRequest) -> Result<SkipReport, SkipFailure> {
+    fn skip(&self, request: &SkipRequest) -> Result<SkipReport, SkipError> {
         let mut trustees = self.trustees.lock().unwrap_or_else(PoisonError::into_inner);
         let client = Client::direct(self.url.clone(), self.lang);
         let stage = find_poll(&client, request.poll.as_deref(), self.lang)
-            .map_err(|Unusable(reason)| SkipFailure(reason))?;
+            .map_err(|CommandError(reason)| SkipError(reason))?;
 
         let mut skip = Skip {
             stage: &stage,
@@ -67,10 +67,10 @@ impl Shortcut for DemoShortcut {
                 state: text(&poll, "state"),
                 version: number(&poll, "version"),
             }),
-            Err(Unusable(reason)) => {
+            Err(CommandError(reason)) => {
                 skip.did
                     .push(format!("{}{reason}", self.lang.pick("无法继续：", "Cannot continue: ")));
-                Err(SkipFailure(skip.did.join(" ")))
+                Err(SkipError(skip.did.join(" ")))
             }
         }
     }
@@ -81,7 +81,7 @@ fn find_poll<'c>(
     client: &'c Client,
     id: Option<&str>,
     lang: Language,
-) -> Result<Stage<'c>, Unusable> {
+) -> Result<Stage<'c>, CommandError> {
     let mut stage = Stage::new(client, lang, false);
     stage.people = STAFF.iter().map(|office| Person::new(client, office)).collect();
 
@@ -93,7 +93,7 @@ fn find_poll<'c>(
     let poll = polls.iter().rfind(|poll| id.is_none_or(|id| text(poll, "id") == id));
     let Some(poll) = poll else {
         let advice = lang.pick("没有找到表决，请先创建", "No poll was found. Create one first");
-        return Err(Unusable(advice.into()));
+        return Err(CommandError(advice.into()));
     };
 
     stage.poll = text(poll, "id");
@@ -111,7 +111,7 @@ struct Skip<'s> {
 
 impl Skip<'_> {
     /// Advances the poll to the target stage and returns it.
-    fn run(&mut self) -> Result<Value, Unusable> {
+    fn run(&mut self) -> Result<Value, CommandError> {
         let target = self.request.to;
         loop {
             let (poll, phase) = self.stage.fetch_poll()?;
@@ -158,12 +158,12 @@ impl Skip<'_> {
         self.did.push(self.stage.lang.select(sentence).to_owned());
     }
 
-    fn fail(&self, advice: Text) -> Unusable {
-        Unusable(self.stage.lang.select(advice).to_owned())
+    fn fail(&self, advice: Text) -> CommandError {
+        CommandError(self.stage.lang.select(advice).to_owned())
     }
 
     /// Whether this sub-resource of the poll exists yet.
-    fn has(&self, part: &str) -> Result<bool, Unusable> {
+    fn has(&self, part: &str) -> Result<bool, CommandError> {
         match self.stage.chair()?.get(&self.stage.path(part)) {
             Ok(_) => Ok(true),
             Err(refused) if refused.code == "not_found" => Ok(false),
@@ -171,13 +171,13 @@ impl Skip<'_> {
         }
     }
 
-    fn report_date(&mut self) -> Result<(), Unusable> {
+    fn report_date(&mut self) -> Result<(), CommandError> {
         let date = day(self.stage.now()?);
         self.report([&format!("把时钟拨到了 {date}。"), &format!("Moved the clock to {date}.")]);
         Ok(())
     }
 
-    fn publish_roll(&mut self) -> Result<(), Unusable> {
+    fn publish_roll(&mut self) -> Result<(), CommandError> {
         let stage = self.stage;
         let versions = stage.chair()?.all(&format!("{}/roll/versions", stage.community))?;
         let Some(newest) = versions.iter().max_by_key(|version| number(version, "number")) else {
@@ -189,7 +189,7 @@ impl Skip<'_> {
         Ok(())
     }
 
-    fn post_notice(&mut self, kind: &str, [zh, en]: Text) -> Result<(), Unusable> {
+    fn post_notice(&mut self, kind: &str, [zh, en]: Text) -> Result<(), CommandError> {
         let stage = self.stage;
         let notices = stage.chair()?.all(&stage.path("notices"))?;
         let is_frozen = |notice: &Value| notice.get("frozen_at").is_some();
@@ -208,7 +208,7 @@ impl Skip<'_> {
     }
 
     /// Posts a notice, and waits until the period of the same name has ended.
-    fn display(&mut self, kind: &str, name: Text) -> Result<(), Unusable> {
+    fn display(&mut self, kind: &str, name: Text) -> Result<(), CommandError> {
         self.post_notice(kind, name)?;
 
         let (poll, _) = self.stage.fetch_poll()?;
@@ -221,14 +221,14 @@ impl Skip<'_> {
         self.report_date()
     }
 
-    fn open_nominations(&mut self) -> Result<(), Unusable> {
+    fn open_nominations(&mut self) -> Result<(), CommandError> {
         self.display("roll", ["名册", "the roll"])?;
         self.stage.step("open-nomination", &json!({}))?;
         self.report(["开始审查报名。", "Started the review of nominations."]);
         Ok(())
     }
 
-    fn review_nominations(&mut self, seats: u64) -> Result<(), Unusable> {
+    fn review_nominations(&mut self, seats: u64) -> Result<(), CommandError> {
         let stage = self.stage;
         if self.request.neighbours {
             let count = neighbours::nominate(stage, seats.saturating_add(1))?;
@@ -261,7 +261,7 @@ impl Skip<'_> {
         Ok(())
     }
 
-    fn announce(&mut self) -> Result<(), Unusable> {
+    fn announce(&mut self) -> Result<(), CommandError> {
         let (timeline, _) = self.stage.chair()?.get(&self.stage.path("road"))?;
         let dates = timeline.get("proposed_voting").unwrap_or(&Value::Null);
         let body = json!({ "opens": dates.get("opens"), "closes": dates.get("closes") });
@@ -271,7 +271,7 @@ impl Skip<'_> {
         Ok(())
     }
 
-    fn open_voting(&mut self, poll: &Value) -> Result<(), Unusable> {
+    fn open_voting(&mut self, poll: &Value) -> Result<(), CommandError> {
         let stage = self.stage;
         let chair = stage.chair()?;
         self.post_notice("meeting", ["会议公告", "the announcement"])?;
@@ -302,7 +302,7 @@ impl Skip<'_> {
         stage.wait_for_phase(Phase::Open)
     }
 
-    fn close_voting(&mut self) -> Result<(), Unusable> {
+    fn close_voting(&mut self) -> Result<(), CommandError> {
         if self.request.neighbours {
             let count = neighbours::vote(self.stage, self.url)?;
             self.report([
@@ -315,7 +315,7 @@ impl Skip<'_> {
         self.report_date()
     }
 
-    fn decrypt(&mut self) -> Result<(), Unusable> {
+    fn decrypt(&mut self) -> Result<(), CommandError> {
         let (opening, _) = self.stage.chair()?.get(&self.stage.path("opening"))?;
         if opening.get("service_key") == Some(&Value::Bool(true)) {
             return self.stage.wait_for_phase(Phase::Counted);

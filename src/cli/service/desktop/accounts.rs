@@ -9,11 +9,11 @@ use yepiao_store::accounts::community::Community;
 use super::data_folder::DataFolder;
 use super::dialogue::OnEnter;
 use super::{Desktop, Explain as _};
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 use crate::cli::terminal::printable;
 
 /// After a restore, the browser may still suggest an account of the replaced data.
-pub(super) fn show_first_login(desktop: &Desktop, data: &DataFolder) -> Result<(), Unusable> {
+pub(super) fn show_first_login(desktop: &Desktop, data: &DataFolder) -> Result<(), CommandError> {
     let operators = account::operators(&mut data.connect(desktop.lang)?).explain(desktop.lang)?;
 
     if let Some(account) = operators.first() {
@@ -27,7 +27,7 @@ pub(super) fn show_first_login(desktop: &Desktop, data: &DataFolder) -> Result<(
 }
 
 /// Lets an operator back in. Everybody else gets a reset link from the staff console.
-pub(super) fn reset_password(desktop: &Desktop, service: &Service) -> Result<(), Unusable> {
+pub(super) fn reset_password(desktop: &Desktop, service: &Service) -> Result<(), CommandError> {
     let Desktop { home, dialogue, lang, .. } = desktop;
     let mut connection = home.current()?.connect(*lang)?;
     let operators = account::operators(&mut connection).explain(*lang)?;
@@ -57,7 +57,7 @@ pub(super) fn reset_password(desktop: &Desktop, service: &Service) -> Result<(),
     Ok(())
 }
 
-pub(super) fn remove_authenticator(desktop: &Desktop, service: &Service) -> Result<(), Unusable> {
+pub(super) fn remove_authenticator(desktop: &Desktop, service: &Service) -> Result<(), CommandError> {
     let Desktop { home, dialogue, lang, .. } = desktop;
     let mut connection = home.current()?.connect(*lang)?;
     let mut accounts: Vec<Account> = Vec::new();
@@ -89,7 +89,7 @@ pub(super) fn remove_authenticator(desktop: &Desktop, service: &Service) -> Resu
 }
 
 /// Provides a second person when all of a community's accounts are linked to each other.
-pub(super) fn invite_supervisor(desktop: &Desktop, service: &Service) -> Result<(), Unusable> {
+pub(super) fn invite_supervisor(desktop: &Desktop, service: &Service) -> Result<(), CommandError> {
     let Desktop { home, dialogue, lang, .. } = desktop;
     let communities = home.current()?.communities(*lang)?;
     if communities.is_empty() {

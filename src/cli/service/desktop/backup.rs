@@ -20,7 +20,7 @@ use super::dialogue::OnEnter;
 use super::drives::{self, STICK_FOLDER};
 use super::home::Home;
 use super::{Desktop, restore};
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 use crate::cli::service::backup::hash_file;
 use crate::cli::service::rotate;
 
@@ -36,7 +36,7 @@ const STICK_NOTE: &str = "\u{feff}这是业票的备份，里面有业主的个�
     The backup does not include that program.\r\n";
 
 /// Makes a verified backup in the data folder, and returns its path.
-pub(super) fn back_up_locally(data: &DataFolder, lang: Language) -> Result<PathBuf, Unusable> {
+pub(super) fn back_up_locally(data: &DataFolder, lang: Language) -> Result<PathBuf, CommandError> {
     // The menu and the timer could otherwise choose the same file name.
     static ONE_AT_A_TIME: Mutex<()> = Mutex::new(());
     let _guard = ONE_AT_A_TIME.lock().unwrap_or_else(PoisonError::into_inner);
@@ -52,14 +52,14 @@ pub(super) fn start_timer(home: Home, lang: Language) {
             std::thread::sleep(AUTOMATIC_INTERVAL);
 
             let result = home.current().and_then(|data| back_up_locally(&data, lang));
-            if let Err(Unusable(cause)) = result {
+            if let Err(CommandError(cause)) = result {
                 tracing::error!(%cause, "the automatic backup failed");
             }
         }
     });
 }
 
-pub(super) fn run(desktop: &Desktop, service: &Service) -> Result<(), Unusable> {
+pub(super) fn run(desktop: &Desktop, service: &Service) -> Result<(), CommandError> {
     let Desktop { home, dialogue, lang, .. } = desktop;
     let data = home.current()?;
     if data.communities(*lang)?.is_empty() {
@@ -94,7 +94,7 @@ pub(super) fn run(desktop: &Desktop, service: &Service) -> Result<(), Unusable> 
     restore::warn_of_better_backup(desktop, &drive)
 }
 
-fn choose_drive(desktop: &Desktop) -> Result<Option<Drive>, Unusable> {
+fn choose_drive(desktop: &Desktop) -> Result<Option<Drive>, CommandError> {
     let Desktop { dialogue, lang, .. } = desktop;
     let no_stick = [
         "没有找到 U 盘。请插好 U 盘，等几秒钟，再选一次“备份到 U 盘”。",
@@ -103,7 +103,7 @@ fn choose_drive(desktop: &Desktop) -> Result<Option<Drive>, Unusable> {
 
     let drives = desktop.drives.list();
     let on_enter = match drives.first() {
-        None => return Err(Unusable(lang.select(no_stick).into())),
+        None => return Err(CommandError(lang.select(no_stick).into())),
         Some(drive) if drive.is_removable => OnEnter::ChooseFirst,
         Some(_) => {
             dialogue.say(no_stick);
@@ -210,7 +210,7 @@ fn copy_verified(from: &Path, to: &Path) -> io::Result<()> {
     Ok(())
 }
 
-fn explain_failure(error: &io::Error, lang: Language) -> Unusable {
+fn explain_failure(error: &io::Error, lang: Language) -> CommandError {
     let advice = match error.kind() {
         ErrorKind::StorageFull => lang.pick(
             "U 盘满了。请删掉里面别的文件，或者换一个 U 盘，再备份一次。",
@@ -231,5 +231,5 @@ fn explain_failure(error: &io::Error, lang: Language) -> Unusable {
     );
 
     tracing::error!(%error, "the backup could not be copied to the stick");
-    Unusable(format!("{advice}\n{outcome}"))
+    CommandError(format!("{advice}\n{outcome}"))
 }

@@ -15,7 +15,7 @@ use yepiao_store::accounts::account;
 use yepiao_store::accounts::community::{self, Community, Filter};
 
 use super::Explain as _;
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 use crate::cli::terminal::shown;
 
 #[derive(Clone)]
@@ -68,21 +68,21 @@ impl DataFolder {
     }
 
     /// Opens the database. A lost one is reported, because SQLite would silently start afresh.
-    pub(super) fn connect(&self, lang: Language) -> Result<Connection, Unusable> {
+    pub(super) fn connect(&self, lang: Language) -> Result<Connection, CommandError> {
         if fs::metadata(self.database()).is_ok_and(|file| file.len() > 0) {
             return Connection::open(&self.database_url()).explain(lang);
         }
 
         let what = lang.pick("数据文件不见了，或者是空的", "the database is missing or empty");
-        Err(Unusable(format!("{}: {what}", shown(&self.database()))))
+        Err(CommandError(format!("{}: {what}", shown(&self.database()))))
     }
 
-    pub(super) fn has_operator(&self, lang: Language) -> Result<bool, Unusable> {
+    pub(super) fn has_operator(&self, lang: Language) -> Result<bool, CommandError> {
         Ok(!account::operators(&mut self.connect(lang)?).explain(lang)?.is_empty())
     }
 
     /// Lists the communities, without their rehearsals.
-    pub(super) fn communities(&self, lang: Language) -> Result<Vec<Community>, Unusable> {
+    pub(super) fn communities(&self, lang: Language) -> Result<Vec<Community>, CommandError> {
         let filter = Filter { without_rehearsals: true, ..Filter::default() };
 
         community::page(&mut self.connect(lang)?, &filter, "", i64::MAX).explain(lang)

@@ -5,7 +5,7 @@ use std::io::{self, BufRead as _};
 use yepiao_election::language::{Language, Text};
 use yepiao_platform as platform;
 
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 use crate::cli::terminal::{print, wrap_hanging, wrap_prose};
 
 /// What pressing Enter without a number does.
@@ -32,7 +32,7 @@ impl Dialogue {
         self.write(&format!("\n{}", wrap_prose(self.lang.select(text).as_ref())));
     }
 
-    pub(super) fn report(self, Unusable(message): &Unusable) {
+    pub(super) fn report(self, CommandError(message): &CommandError) {
         self.say([format!("【没有办成】{message}"), format!("FAILED: {message}")]);
     }
 

@@ -14,7 +14,7 @@ use yepiao_store::{Connection, StoreError};
 
 use super::Explain as _;
 use super::data_folder::DataFolder;
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 
 /// What has happened in a database. Rehearsals are left out, because they get deleted.
 pub(super) struct History {
@@ -35,7 +35,7 @@ pub(super) struct Progress {
 }
 
 impl History {
-    pub(super) fn read(data: &DataFolder, lang: Language) -> Result<Self, Unusable> {
+    pub(super) fn read(data: &DataFolder, lang: Language) -> Result<Self, CommandError> {
         Self::query(&mut data.connect(lang)?, &data.communities(lang)?).explain(lang)
     }
 

@@ -20,7 +20,7 @@ use super::data_folder::DataFolder;
 use crate::cli::files::fault;
 use crate::cli::service::secrets;
 use crate::cli::terminal::json_line;
-use crate::cli::{Unusable, random};
+use crate::cli::{CommandError, random};
 
 /// Separate from the lock, because Windows does not let other processes read a locked file.
 const INSTANCE_FILE: &str = "running.json";
@@ -52,7 +52,7 @@ pub(super) struct Home {
 }
 
 impl Home {
-    pub(super) fn open(path: &Path, lang: Language) -> Result<Self, Unusable> {
+    pub(super) fn open(path: &Path, lang: Language) -> Result<Self, CommandError> {
         let path = std::path::absolute(path).unwrap_or_else(|_| path.to_owned());
         let home = Self { path, lang };
 
@@ -65,7 +65,7 @@ impl Home {
     }
 
     /// Explains a failure to read or write this folder.
-    pub(super) fn check<T>(&self, result: io::Result<T>) -> Result<T, Unusable> {
+    pub(super) fn check<T>(&self, result: io::Result<T>) -> Result<T, CommandError> {
         let what = self.lang.pick("存数据的文件夹不能用", "the data folder cannot be used");
 
         result.map_err(|error| fault(&self.path, what, &error, self.lang))
@@ -73,7 +73,7 @@ impl Home {
 
     /// Takes the lock and removes what the last run left behind. Returns `None` if another window
     /// has the lock. The system releases it however the program ends.
-    pub(super) fn try_lock(&self) -> Result<Option<File>, Unusable> {
+    pub(super) fn try_lock(&self) -> Result<Option<File>, CommandError> {
         let path = self.path.join("running.lock");
         let lock =
             self.check(File::options().create(true).truncate(false).write(true).open(path))?;
@@ -102,7 +102,7 @@ impl Home {
         }
     }
 
-    pub(super) fn save_instance(&self, instance: &Instance) -> Result<(), Unusable> {
+    pub(super) fn save_instance(&self, instance: &Instance) -> Result<(), CommandError> {
         self.forget_instance();
         self.check(secrets::write_private(&self.path.join(INSTANCE_FILE), &json_line(instance)))
     }
@@ -116,12 +116,12 @@ impl Home {
     }
 
     /// Lists the data folders. The last is in use, and the others were replaced by restores.
-    pub(super) fn data_folders(&self) -> Result<Vec<DataFolder>, Unusable> {
+    pub(super) fn data_folders(&self) -> Result<Vec<DataFolder>, CommandError> {
         self.check(DataFolder::list(&self.path))
     }
 
     /// Returns the data folder in use, creating it on the first start.
-    pub(super) fn current(&self) -> Result<DataFolder, Unusable> {
+    pub(super) fn current(&self) -> Result<DataFolder, CommandError> {
         if let Some(data) = self.data_folders()?.pop() {
             return Ok(data);
         }
@@ -136,7 +136,7 @@ impl Home {
         self.adopt(draft)
     }
 
-    pub(super) fn create_draft(&self, secrets_text: &str) -> Result<Draft, Unusable> {
+    pub(super) fn create_draft(&self, secrets_text: &str) -> Result<Draft, CommandError> {
         let drafts = self.path.join(DRAFTS_FOLDER);
         self.check(private::create_folder(&drafts))?;
 
@@ -150,7 +150,7 @@ impl Home {
 
     /// Puts a draft into use. This is a single rename, so closing the window at any moment leaves
     /// a database together with its own secrets.
-    pub(super) fn adopt(&self, draft: Draft) -> Result<DataFolder, Unusable> {
+    pub(super) fn adopt(&self, draft: Draft) -> Result<DataFolder, CommandError> {
         let last_number = self.data_folders()?.last().and_then(DataFolder::number).unwrap_or(0);
         let random_id = random(self.lang)?.next_u32();
         let data = DataFolder::numbered(&self.path, last_number.saturating_add(1), random_id);

@@ -11,12 +11,12 @@ use yepiao_election::log::note::Note;
 use yepiao_flows::voting::log::RestoreVerdict;
 use yepiao_flows::voting::log::continuity::Replication;
 use yepiao_store::voting::poll;
-use yepiao_store::{self as store, MigrationFault};
+use yepiao_store::{self as store, MigrationError};
 
 use super::data_folder::DataFolder;
 use super::{Desktop, Explain as _, backup};
 use crate::cli::terminal::printable;
-use crate::cli::{Unusable, files, version};
+use crate::cli::{CommandError, files, version};
 use crate::pages::PAGES;
 
 /// Windows reserves ports in blocks of 100, so the next port is often unavailable too.
@@ -25,28 +25,28 @@ const FIXED_PORT_COUNT: usize = 10;
 
 /// Fails if a newer version has used the data. That must not be mistaken for damage, because
 /// restoring a backup would then lose work.
-pub(super) fn check_version(desktop: &Desktop) -> Result<(), Unusable> {
+pub(super) fn check_version(desktop: &Desktop) -> Result<(), CommandError> {
     if let Ok(mut connection) = desktop.home.current()?.connect(desktop.lang)
-        && let Err(MigrationFault::Newer(_)) = store::pending_names(&mut connection)
+        && let Err(MigrationError::Newer(_)) = store::pending_names(&mut connection)
     {
         let message = desktop.lang.pick(
             "您打开的是旧版的业票。数据都在，请改为双击新版的 yepiao.exe，旧的可以删掉。",
             "This is an older version of Yepiao. Your data is safe. Start the newer one instead.",
         );
-        return Err(Unusable(message.into()));
+        return Err(CommandError(message.into()));
     }
 
     Ok(())
 }
 
-pub(super) fn start(desktop: &Desktop) -> Result<Running, Unusable> {
+pub(super) fn start(desktop: &Desktop) -> Result<Running, CommandError> {
     let lang = desktop.lang;
     let data = desktop.home.current()?;
     drop(data.connect(lang)?);
     let secrets = files::read_text(&data.secrets(), lang)?;
 
     // This comes first, so that there is a backup from before an upgrade's migrations.
-    if let Err(Unusable(cause)) = backup::back_up_locally(&data, lang) {
+    if let Err(CommandError(cause)) = backup::back_up_locally(&data, lang) {
         desktop.dialogue.say([
             format!("【注意】自动备份没有做成。数据损坏的话，请选 3 恢复。原因：{cause}"),
             format!(
@@ -95,7 +95,7 @@ fn bind(preferred_port: u16) -> io::Result<TcpListener> {
 
 /// Resumes the polls that a restore has paused, and publishes any loss that a saved checkpoint
 /// proves. It runs on every start, in case the window was closed just after a restore.
-fn resume_polls(desktop: &Desktop, data: &DataFolder, service: &Service) -> Result<(), Unusable> {
+fn resume_polls(desktop: &Desktop, data: &DataFolder, service: &Service) -> Result<(), CommandError> {
     let lang = desktop.lang;
 
     for id in service.list_waiting_polls().explain(lang)? {
@@ -125,7 +125,7 @@ fn resume_polls(desktop: &Desktop, data: &DataFolder, service: &Service) -> Resu
 }
 
 /// Collects a poll's readable checkpoints from this computer and from every stick.
-pub(super) fn find_checkpoints(desktop: &Desktop, poll: &PollId) -> Result<Vec<Note>, Unusable> {
+pub(super) fn find_checkpoints(desktop: &Desktop, poll: &PollId) -> Result<Vec<Note>, CommandError> {
     let folders = desktop.all_data_folders()?;
     let files =
         folders.iter().filter_map(|data| fs::read(data.backups().checkpoint_path(poll)).ok());

@@ -6,7 +6,7 @@ use yepiao_election::language::Text;
 use super::home::Instance;
 use super::{Desktop, Explain as _, accounts, backup, launch, restore};
 use crate::cli::terminal::{COLUMNS, shown};
-use crate::cli::{Unusable, version};
+use crate::cli::{CommandError, version};
 
 #[derive(Clone, Copy)]
 enum Action {
@@ -34,7 +34,7 @@ struct Menu<'d> {
 }
 
 /// Runs until the window is closed or the input ends.
-pub(super) fn run(desktop: &Desktop) -> Result<(), Unusable> {
+pub(super) fn run(desktop: &Desktop) -> Result<(), CommandError> {
     launch::check_version(desktop)?;
     backup::start_timer(desktop.home.clone(), desktop.lang);
 
@@ -57,7 +57,7 @@ pub(super) fn run(desktop: &Desktop) -> Result<(), Unusable> {
 
 impl Menu<'_> {
     /// On a new computer, offers the backup on a stick before the browser covers the window.
-    fn welcome(&mut self) -> Result<(), Unusable> {
+    fn welcome(&mut self) -> Result<(), CommandError> {
         let desktop = self.desktop;
         let is_new = !self.service()?.has_operator().explain(desktop.lang)?;
 
@@ -103,7 +103,7 @@ impl Menu<'_> {
         }
     }
 
-    fn perform(&mut self, action: Action) -> Result<(), Unusable> {
+    fn perform(&mut self, action: Action) -> Result<(), CommandError> {
         let desktop = self.desktop;
 
         match action {
@@ -117,7 +117,7 @@ impl Menu<'_> {
     }
 
     /// Returns the service, starting it if necessary.
-    fn service(&mut self) -> Result<&Service, Unusable> {
+    fn service(&mut self) -> Result<&Service, CommandError> {
         let running = match self.running.take() {
             Some(running) if !running.has_stopped() => running,
             _ => launch::start(self.desktop)?,
@@ -126,13 +126,13 @@ impl Menu<'_> {
         Ok(self.running.insert(running).service())
     }
 
-    fn stop(&mut self) -> Result<(), Unusable> {
+    fn stop(&mut self) -> Result<(), CommandError> {
         self.desktop.home.forget_instance();
         self.running.take().map_or(Ok(()), Running::stop).explain(self.desktop.lang)
     }
 
     /// Opens the staff console, or a fresh invitation if there is no account yet.
-    fn open_browser(&mut self) -> Result<(), Unusable> {
+    fn open_browser(&mut self) -> Result<(), CommandError> {
         let Desktop { home, dialogue, lang, .. } = self.desktop;
         let service = self.service()?;
         let instance = Instance {
@@ -158,7 +158,7 @@ impl Menu<'_> {
         saved
     }
 
-    fn restore(&mut self) -> Result<(), Unusable> {
+    fn restore(&mut self) -> Result<(), CommandError> {
         let desktop = self.desktop;
         if restore::recover_secrets(desktop)? {
             desktop.dialogue.say([

@@ -28,7 +28,7 @@ use self::dialogue::Dialogue;
 use self::drives::Drives;
 use self::home::{Home, Instance};
 use crate::cli::service::describe_start_fault;
-use crate::cli::{Exit, Unusable, version};
+use crate::cli::{Exit, CommandError, version};
 
 pub(super) fn command(lang: Language) -> Command {
     let folder = |name: &'static str| {
@@ -75,23 +75,23 @@ struct Desktop {
 
 impl Desktop {
     /// Lists the data folders on this computer and on every stick.
-    fn all_data_folders(&self) -> Result<Vec<DataFolder>, Unusable> {
+    fn all_data_folders(&self) -> Result<Vec<DataFolder>, CommandError> {
         Ok([self.home.data_folders()?, self.drives.data_folders()].concat())
     }
 }
 
 /// Turns an error of the service or its database into a message for the user.
 trait Explain<T> {
-    fn explain(self, lang: Language) -> Result<T, Unusable>;
+    fn explain(self, lang: Language) -> Result<T, CommandError>;
 }
 
 impl<T, E: Into<StartFault>> Explain<T> for Result<T, E> {
-    fn explain(self, lang: Language) -> Result<T, Unusable> {
+    fn explain(self, lang: Language) -> Result<T, CommandError> {
         self.map_err(|error| describe_start_fault(&error.into(), lang))
     }
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let dialogue = Dialogue { lang, opens_browser: !matches.get_flag("no-browser") };
 
     match catch_unwind(AssertUnwindSafe(|| open_window(matches, dialogue, lang))) {
@@ -107,14 +107,14 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable
         "If you need help, send a photo of this window to whoever set up Yepiao for you.",
     ]);
     dialogue.wait_before_closing();
-    Err(Unusable(lang.pick("业票已经退出", "Yepiao has stopped").into()))
+    Err(CommandError(lang.pick("业票已经退出", "Yepiao has stopped").into()))
 }
 
-fn open_window(matches: &ArgMatches, dialogue: Dialogue, lang: Language) -> Result<(), Unusable> {
+fn open_window(matches: &ArgMatches, dialogue: Dialogue, lang: Language) -> Result<(), CommandError> {
     let folder = matches.get_one::<PathBuf>("folder").cloned();
     let Some(folder) = folder.or_else(platform::desktop::data_folder) else {
         let message = lang.pick("找不到当前用户的文件夹", "your home folder cannot be found");
-        return Err(Unusable(message.into()));
+        return Err(CommandError(message.into()));
     };
 
     let desktop = Desktop {
@@ -135,7 +135,7 @@ fn open_window(matches: &ArgMatches, dialogue: Dialogue, lang: Language) -> Resu
     menu::run(&desktop)
 }
 
-fn show_running_instance(desktop: &Desktop) -> Result<(), Unusable> {
+fn show_running_instance(desktop: &Desktop) -> Result<(), CommandError> {
     let Desktop { home, dialogue, lang, .. } = desktop;
 
     dialogue.say([

@@ -26,7 +26,7 @@ use super::{Desktop, Explain as _, backup, drives, launch};
 use crate::cli::service::restore::{Request, restore};
 use crate::cli::service::secrets;
 use crate::cli::terminal::printable;
-use crate::cli::{Unusable, files, unix_seconds};
+use crate::cli::{CommandError, files, unix_seconds};
 
 /// A backup that has been restored into a draft and checked, so its stick is no longer needed.
 struct Candidate {
@@ -69,7 +69,7 @@ fn summarise(contents: &Contents) -> Text<String> {
 }
 
 /// Says what the computer holds, so that the user can tell whether an interrupted restore finished.
-pub(super) fn show_current_data(desktop: &Desktop) -> Result<(), Unusable> {
+pub(super) fn show_current_data(desktop: &Desktop) -> Result<(), CommandError> {
     let Desktop { home, dialogue, lang, .. } = desktop;
     let mut connection = home.current()?.connect(*lang)?;
 
@@ -93,7 +93,7 @@ pub(super) fn show_current_data(desktop: &Desktop) -> Result<(), Unusable> {
 pub(super) fn choose(
     desktop: &Desktop,
     service: Option<&Service>,
-) -> Result<Option<Draft>, Unusable> {
+) -> Result<Option<Draft>, CommandError> {
     let Desktop { home, dialogue, lang, .. } = desktop;
     dialogue.say(["正在查找、检查备份，请稍等……", "Finding and checking backups…"]);
 
@@ -125,7 +125,7 @@ pub(super) fn choose(
             "No usable backup was found. Plug in your backup stick and try again. The folder \
              “业票备份” must be at its top level.",
         );
-        return Err(Unusable(message.into()));
+        return Err(CommandError(message.into()));
     }
 
     explain_consequences(desktop, is_in_use)?;
@@ -166,7 +166,7 @@ pub(super) fn choose(
 }
 
 /// Warns someone who has started afresh, or gone back to an old laptop, instead of restoring.
-pub(super) fn warn_of_better_backup(desktop: &Desktop, drive: &Drive) -> Result<(), Unusable> {
+pub(super) fn warn_of_better_backup(desktop: &Desktop, drive: &Drive) -> Result<(), CommandError> {
     let data = desktop.home.current()?;
     let current = History::read(&data, desktop.lang)?;
     let place = drives::describe(drive, desktop.lang);
@@ -191,7 +191,7 @@ pub(super) fn warn_of_better_backup(desktop: &Desktop, drive: &Drive) -> Result<
     Ok(())
 }
 
-fn explain_consequences(desktop: &Desktop, is_in_use: bool) -> Result<(), Unusable> {
+fn explain_consequences(desktop: &Desktop, is_in_use: bool) -> Result<(), CommandError> {
     // A restored database trusts the clock, and would close its polls if the date were too late.
     let now = Millis::try_from(unix_seconds(desktop.lang)?).unwrap_or(0).saturating_mul(1000);
     let [zh_now, en_now] = describe_time(now);
@@ -219,7 +219,7 @@ fn explain_consequences(desktop: &Desktop, is_in_use: bool) -> Result<(), Unusab
 }
 
 /// Returns the backups that no other backup supersedes, starting with the one with the most work.
-fn find_candidates(desktop: &Desktop) -> Result<Vec<Candidate>, Unusable> {
+fn find_candidates(desktop: &Desktop) -> Result<Vec<Candidate>, CommandError> {
     let mut sources: Vec<(DataFolder, String)> = Vec::new();
     for data in desktop.home.data_folders()?.into_iter().rev() {
         let place = desktop.lang.pick("这台电脑的自动备份", "automatic backup on this computer");
@@ -251,7 +251,7 @@ fn prepare_newest(desktop: &Desktop, source: &DataFolder, place: &str) -> Option
     for backup in source.backups().list_backups().ok()?.iter().rev() {
         match prepare(desktop, source, &backup.path, place) {
             Ok(candidate) => return Some(candidate),
-            Err(Unusable(cause)) => {
+            Err(CommandError(cause)) => {
                 let [zh_time, en_time] = describe_time(backup.made_at);
                 desktop.dialogue.say([
                     format!("【注意】{zh_time} 的备份用不了，已经跳过。原因：{cause}"),
@@ -269,7 +269,7 @@ fn prepare(
     source: &DataFolder,
     file: &Path,
     place: &str,
-) -> Result<Candidate, Unusable> {
+) -> Result<Candidate, CommandError> {
     let lang = desktop.lang;
     let secrets_text = files::read_text(&source.secrets(), lang)?;
     let draft = desktop.home.create_draft(&secrets_text)?;
@@ -286,7 +286,7 @@ fn prepare(
 }
 
 /// This is only for a warning. The signatures are verified before a loss is published.
-fn count_missing_entries(desktop: &Desktop, data: &DataFolder) -> Result<i64, Unusable> {
+fn count_missing_entries(desktop: &Desktop, data: &DataFolder) -> Result<i64, CommandError> {
     let mut saved_polls = BTreeSet::new();
     for folder in desktop.all_data_folders()? {
         saved_polls.extend(folder.backups().list_saved_polls().unwrap_or_default());
@@ -313,7 +313,7 @@ fn count_missing_entries(desktop: &Desktop, data: &DataFolder) -> Result<i64, Un
     Ok(count)
 }
 
-fn check_secrets(data: &DataFolder, secrets_text: &str, lang: Language) -> Result<(), Unusable> {
+fn check_secrets(data: &DataFolder, secrets_text: &str, lang: Language) -> Result<(), CommandError> {
     let vault = Secrets::read(secrets_text).ok().and_then(|secrets| Vault::new(&secrets).ok());
     if let Some(vault) = vault {
         let verdict = keys::check_at_start(&mut data.connect(lang)?, &vault).explain(lang)?;
@@ -326,12 +326,12 @@ fn check_secrets(data: &DataFolder, secrets_text: &str, lang: Language) -> Resul
         "密钥文件损坏了，或者不是这份数据的",
         "the secrets file is damaged, or belongs to other data",
     );
-    Err(Unusable(message.into()))
+    Err(CommandError(message.into()))
 }
 
 /// If only the secrets are lost or damaged, copies them back from a stick, so that no work is lost.
 /// Returns whether it did.
-pub(super) fn recover_secrets(desktop: &Desktop) -> Result<bool, Unusable> {
+pub(super) fn recover_secrets(desktop: &Desktop) -> Result<bool, CommandError> {
     let Desktop { home, drives, lang, .. } = desktop;
     let data = home.current()?;
     let read_matching_secrets = |source: &DataFolder| {

@@ -29,7 +29,7 @@ use super::backup::{describe_store_error, read_clock};
 use super::{describe_start_fault, options, rotate};
 use crate::cli::files::folder_of;
 use crate::cli::terminal::{print, shown};
-use crate::cli::{Exit, Unusable, random};
+use crate::cli::{Exit, CommandError, random};
 
 pub(super) fn command(lang: Language) -> Command {
     let flag =
@@ -92,17 +92,17 @@ pub(in crate::cli) struct Restored {
 /// The steps of a restore that differ between SQLite and PostgreSQL.
 trait Engine {
     /// Examines the database that would be replaced. Fails if a service is using it.
-    fn examine(&mut self, source: &Source) -> Result<Existing, Unusable>;
+    fn examine(&mut self, source: &Source) -> Result<Existing, CommandError>;
 
     /// Saves that database in a new file.
-    fn save_copy(&mut self, path: &Path) -> Result<(), Unusable>;
+    fn save_copy(&mut self, path: &Path) -> Result<(), CommandError>;
 
     /// Verifies the backup and puts it in place in one step. Returns the time of its last activity.
-    fn replace(&mut self, source: &Source, mark: &RestoreMark) -> Result<Option<Millis>, Unusable>;
+    fn replace(&mut self, source: &Source, mark: &RestoreMark) -> Result<Option<Millis>, CommandError>;
 }
 
 /// Restores a backup without printing anything.
-pub(in crate::cli) fn restore(request: &Request<'_>, lang: Language) -> Result<Restored, Unusable> {
+pub(in crate::cli) fn restore(request: &Request<'_>, lang: Language) -> Result<Restored, CommandError> {
     let source = Source::open(request.file, &request.work_folder(), lang)?;
 
     restore_from(&source, request, lang)
@@ -112,8 +112,8 @@ fn restore_from(
     source: &Source,
     request: &Request<'_>,
     lang: Language,
-) -> Result<Restored, Unusable> {
-    let refuse = |message| Unusable(format!("{}: {}", shown(&source.name), lang.select(message)));
+) -> Result<Restored, CommandError> {
+    let refuse = |message| CommandError(format!("{}: {}", shown(&source.name), lang.select(message)));
     let sqlite_path = store::sqlite_path(request.url).map(Path::new);
     let mut engine: Box<dyn Engine + '_> = match (&source.data, sqlite_path) {
         (Data::Sqlite(copy), Some(path)) => Box::new(sqlite::Sqlite::new(path, copy, lang)),
@@ -147,9 +147,9 @@ fn restore_from(
     };
 
     // The copy stays even after an error, because a lost connection may hide a successful commit.
-    let since = engine.replace(source, &mark).map_err(|Unusable(message)| {
+    let since = engine.replace(source, &mark).map_err(|CommandError(message)| {
         let copy = replaced.as_deref().map(|path| words::describe_copy(path, lang));
-        Unusable(format!("{message}\n{}", copy.unwrap_or_default()).trim_end().to_owned())
+        CommandError(format!("{message}\n{}", copy.unwrap_or_default()).trim_end().to_owned())
     })?;
 
     // The folder may still name the database that was replaced. If this fails, `doctor` and the
@@ -171,7 +171,7 @@ fn restore_from(
     Ok(Restored { replaced, newer_contents, since, is_repeat: false })
 }
 
-fn create_mark(source: &str, lang: Language) -> Result<RestoreMark, Unusable> {
+fn create_mark(source: &str, lang: Language) -> Result<RestoreMark, CommandError> {
     let at = read_clock(lang)?;
     let mut bytes = [0; 10];
     random(lang)?.fill_bytes(&mut bytes);
@@ -181,19 +181,19 @@ fn create_mark(source: &str, lang: Language) -> Result<RestoreMark, Unusable> {
 }
 
 /// Fails if only a part of a backup was loaded into the database.
-pub(super) fn check_complete(connection: &mut Connection, lang: Language) -> Result<(), Unusable> {
+pub(super) fn check_complete(connection: &mut Connection, lang: Language) -> Result<(), CommandError> {
     match restoring::find_partial_restore(connection) {
         Ok(None) => Ok(()),
-        Ok(Some(message)) => Err(Unusable(lang.select(message))),
+        Ok(Some(message)) => Err(CommandError(lang.select(message))),
         Err(error) => Err(describe_store_error(error, lang)),
     }
 }
 
 /// Marks a PostgreSQL database that the operator has recovered with other tools.
-fn mark_recovered(matches: &ArgMatches, lang: Language) -> Result<Restored, Unusable> {
+fn mark_recovered(matches: &ArgMatches, lang: Language) -> Result<Restored, CommandError> {
     if store::sqlite_path(options::database(matches)).is_some() {
         let message = lang.pick("少了备份文件", "specify the backup file to restore");
-        return Err(Unusable(message.into()));
+        return Err(CommandError(message.into()));
     }
 
     let mut connection = options::connect(matches, lang)?;
@@ -207,7 +207,7 @@ fn mark_recovered(matches: &ArgMatches, lang: Language) -> Result<Restored, Unus
     Ok(Restored { replaced: None, newer_contents: None, since, is_repeat: false })
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let url = options::database(matches);
     let Some(path) = matches.get_one::<PathBuf>("file") else {
         print(&words::describe_outcome(url, &mark_recovered(matches, lang)?, lang), lang)?;

@@ -3,13 +3,13 @@
 use std::path::Path;
 
 use yepiao_election::language::Language;
-use yepiao_flows::upkeep::restoring::{self, Existing, RestoreFault, RestoreMark};
+use yepiao_flows::upkeep::restoring::{self, Existing, RestoreError, RestoreMark};
 use yepiao_store::upkeep::dump::{self, Dump};
 use yepiao_store::{self as store, Connection, Millis};
 
 use super::source::Source;
 use super::{Engine, words};
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 use crate::cli::service::backup::{check_free_space, create_temp_file_beside, sync_and_rename};
 
 pub(super) struct Postgres<'p> {
@@ -20,7 +20,7 @@ pub(super) struct Postgres<'p> {
 }
 
 impl<'p> Postgres<'p> {
-    pub(super) fn connect(url: &'p str, dump: &'p Dump, lang: Language) -> Result<Self, Unusable> {
+    pub(super) fn connect(url: &'p str, dump: &'p Dump, lang: Language) -> Result<Self, CommandError> {
         let connection =
             Connection::open(url).map_err(|error| words::describe_target_error(error, lang))?;
 
@@ -29,7 +29,7 @@ impl<'p> Postgres<'p> {
 }
 
 impl Engine for Postgres<'_> {
-    fn examine(&mut self, source: &Source) -> Result<Existing, Unusable> {
+    fn examine(&mut self, source: &Source) -> Result<Existing, CommandError> {
         dump::lock_out_instances(&mut self.connection)
             .and_then(|()| {
                 Existing::examine(&mut self.connection, &source.contents, &source.digest)
@@ -37,7 +37,7 @@ impl Engine for Postgres<'_> {
             .map_err(|error| words::describe_target_error(error, self.lang))
     }
 
-    fn save_copy(&mut self, path: &Path) -> Result<(), Unusable> {
+    fn save_copy(&mut self, path: &Path) -> Result<(), CommandError> {
         check_free_space(&mut self.connection, self.url, path, self.lang)?;
 
         let file = create_temp_file_beside(path, self.lang)?;
@@ -47,8 +47,8 @@ impl Engine for Postgres<'_> {
         sync_and_rename(file, path, self.lang)
     }
 
-    fn replace(&mut self, source: &Source, mark: &RestoreMark) -> Result<Option<Millis>, Unusable> {
-        let result: Result<_, RestoreFault> = store::write(&mut self.connection, |connection| {
+    fn replace(&mut self, source: &Source, mark: &RestoreMark) -> Result<Option<Millis>, CommandError> {
+        let result: Result<_, RestoreError> = store::write(&mut self.connection, |connection| {
             self.dump.load(connection)?;
             restoring::adopt(connection, mark)
         });

@@ -15,7 +15,7 @@ use yepiao_store::upkeep::dump::Dump;
 
 use super::sqlite::{copy_journals, write_private};
 use super::words;
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 use crate::cli::service::backup::{
     UNFINISHED_PREFIX, cannot_read, cannot_write, hash_file, read_clock, remove_abandoned_files,
 };
@@ -43,7 +43,7 @@ pub(super) struct Source {
 
 impl Source {
     /// Opens a backup, or standard input if `name` is `-`. Temporary files go into `work_folder`.
-    pub(super) fn open(name: &Path, work_folder: &Path, lang: Language) -> Result<Self, Unusable> {
+    pub(super) fn open(name: &Path, work_folder: &Path, lang: Language) -> Result<Self, CommandError> {
         let read_error = |error: io::Error| cannot_read(name, &error, lang);
         let write_error = |error: io::Error| cannot_write(work_folder, &error, lang);
 
@@ -81,13 +81,13 @@ impl Source {
     }
 }
 
-fn summarise_sqlite(path: &Path, name: &Path, lang: Language) -> Result<Contents, Unusable> {
+fn summarise_sqlite(path: &Path, name: &Path, lang: Language) -> Result<Contents, CommandError> {
     let mut copy = store::open_and_verify_backup(path)
         .map_err(|fault| words::describe_damage(name, &fault, lang))?;
 
     // This rejects empty files, other programs' databases, and the backups of newer releases.
     store::pending_names(&mut copy).map_err(|fault| match fault {
-        store::MigrationFault::Store(_) => {
+        store::MigrationError::Store(_) => {
             let cause = lang.pick("里面没有业票的表", "it lacks Yepiao's tables");
             words::describe_damage(name, &cause, lang)
         }
@@ -98,7 +98,7 @@ fn summarise_sqlite(path: &Path, name: &Path, lang: Language) -> Result<Contents
 }
 
 /// Reads a backup to its end, and returns what it contains.
-pub(in crate::cli) fn inspect(file: &Path, lang: Language) -> Result<Contents, Unusable> {
+pub(in crate::cli) fn inspect(file: &Path, lang: Language) -> Result<Contents, CommandError> {
     Ok(Source::open(file, &std::env::temp_dir(), lang)?.contents)
 }
 
@@ -108,7 +108,7 @@ pub(in crate::cli) fn inspect(file: &Path, lang: Language) -> Result<Contents, U
 pub(in crate::cli) fn find_newest(
     folder: &Path,
     lang: Language,
-) -> Result<(PathBuf, Contents), Unusable> {
+) -> Result<(PathBuf, Contents), CommandError> {
     let mut backups = BackupFolder::new(folder)
         .list_backups()
         .map_err(|error| cannot_read(folder, &error, lang))?;
@@ -116,7 +116,7 @@ pub(in crate::cli) fn find_newest(
     // A backup from the future was made while the clock was wrong, unless the clock is wrong now.
     let limit = read_clock(lang)?.saturating_add(HOUR_MS);
     if let Some(backup) = backups.last().filter(|backup| backup.made_at > limit) {
-        return Err(Unusable(format!(
+        return Err(CommandError(format!(
             "{}: {}",
             shown(&backup.path),
             lang.select(words::FUTURE_BACKUP)
@@ -135,5 +135,5 @@ pub(in crate::cli) fn find_newest(
     }
 
     without_communities
-        .ok_or_else(|| Unusable(format!("{}: {}", shown(folder), lang.select(words::NO_BACKUP))))
+        .ok_or_else(|| CommandError(format!("{}: {}", shown(folder), lang.select(words::NO_BACKUP))))
 }

@@ -12,7 +12,7 @@ use yepiao_store::{self as store, Connection, Millis, StoreError};
 
 use super::source::Source;
 use super::{Engine, words};
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 use crate::cli::files::folder_of;
 use crate::cli::service::backup::cannot_write;
 
@@ -33,7 +33,7 @@ impl<'s> Sqlite<'s> {
 
     /// Locks the existing database. Returns `None` if it is missing or damaged. Closing the
     /// connection merges the journal into the file.
-    fn lock(&self) -> Result<Option<Connection>, Unusable> {
+    fn lock(&self) -> Result<Option<Connection>, CommandError> {
         // SQLite would discard the journal of an empty file.
         if !has_data(&self.target) {
             return Ok(None);
@@ -69,7 +69,7 @@ impl<'s> Sqlite<'s> {
 }
 
 impl Engine for Sqlite<'_> {
-    fn examine(&mut self, source: &Source) -> Result<Existing, Unusable> {
+    fn examine(&mut self, source: &Source) -> Result<Existing, CommandError> {
         let Some(mut connection) = self.lock()? else {
             let has_remains = has_data(&self.target)
                 || JOURNAL_SUFFIXES
@@ -82,7 +82,7 @@ impl Engine for Sqlite<'_> {
             .map_err(|error| words::describe_target_error(error, self.lang))
     }
 
-    fn save_copy(&mut self, path: &Path) -> Result<(), Unusable> {
+    fn save_copy(&mut self, path: &Path) -> Result<(), CommandError> {
         // Copying bytes works even if SQLite cannot read them.
         copy_journals(&self.target, path)
             .and_then(|()| copy_if_present(&self.target, path))
@@ -92,7 +92,7 @@ impl Engine for Sqlite<'_> {
         Ok(())
     }
 
-    fn replace(&mut self, source: &Source, mark: &RestoreMark) -> Result<Option<Millis>, Unusable> {
+    fn replace(&mut self, source: &Source, mark: &RestoreMark) -> Result<Option<Millis>, CommandError> {
         let url = format!("sqlite:{}", self.copy.display());
         let mut copy = Connection::open(&url)
             .map_err(|error| words::describe_target_error(error, self.lang))?;

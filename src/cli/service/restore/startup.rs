@@ -7,15 +7,15 @@ use yepiao_store::accounts::audit;
 use yepiao_store::voting::restoration;
 use yepiao_store::{self as store, Connection, StoreError};
 
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 
 /// Checks the database after an attempt to open it. Any earlier, another instance could still be
 /// creating the tables.
 pub(in crate::cli) fn check_startup(
-    opened: Result<Service, Unusable>,
+    opened: Result<Service, CommandError>,
     url: &str,
     lang: Language,
-) -> Result<Service, Unusable> {
+) -> Result<Service, CommandError> {
     if store::sqlite_path(url).is_some() {
         return opened;
     }
@@ -24,9 +24,9 @@ pub(in crate::cli) fn check_startup(
     let Ok(Some(advice)) = restoring::find_partial_restore(&mut connection) else { return opened };
     let advice = lang.select(advice);
 
-    let service = opened.map_err(|Unusable(cause)| Unusable(format!("{cause}\n{advice}")))?;
+    let service = opened.map_err(|CommandError(cause)| CommandError(format!("{cause}\n{advice}")))?;
     if looks_restored(&mut connection).unwrap_or(true) {
-        return Err(Unusable(advice));
+        return Err(CommandError(advice));
     }
 
     // A working service must survive an upgrade, even if somebody once dropped a foreign key.

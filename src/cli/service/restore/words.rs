@@ -5,12 +5,12 @@ use std::path::Path;
 
 use yepiao_api::describe_time;
 use yepiao_election::language::{Language, Text};
-use yepiao_flows::upkeep::restoring::{Existing, RestoreFault};
+use yepiao_flows::upkeep::restoring::{Existing, RestoreError};
 use yepiao_store::upkeep::contents::Contents;
-use yepiao_store::{self as store, DumpFault, MigrationFault, StoreError};
+use yepiao_store::{self as store, DumpError, MigrationError, StoreError};
 
 use super::Restored;
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 use crate::cli::service::backup::{INSTALL_POSTGRES_TOOLS, describe_store_error};
 use crate::cli::terminal::{printable, shown};
 
@@ -77,7 +77,7 @@ fn list_communities(names: &[String], lang: Language) -> String {
     }
 }
 
-pub(super) fn ask_to_replace(existing: &Existing, lang: Language) -> Unusable {
+pub(super) fn ask_to_replace(existing: &Existing, lang: Language) -> CommandError {
     let heading = lang.pick(
         "没有恢复，因为已经有一个数据库：",
         "nothing was restored, because a database already exists:",
@@ -96,7 +96,7 @@ pub(super) fn ask_to_replace(existing: &Existing, lang: Language) -> Unusable {
         "To replace it with the backup, add --replace. A copy of it will be saved.",
     );
 
-    Unusable(format!("{heading}\n{state}{advice}"))
+    CommandError(format!("{heading}\n{state}{advice}"))
 }
 
 pub(super) fn describe_copy(path: &Path, lang: Language) -> String {
@@ -139,12 +139,12 @@ pub(super) fn describe_outcome(url: &str, restored: &Restored, lang: Language) -
     )
 }
 
-fn with_cause(message: &str, cause: &dyn Display) -> Unusable {
-    Unusable(format!("{message} ({})", printable(&cause.to_string(), 600)))
+fn with_cause(message: &str, cause: &dyn Display) -> CommandError {
+    CommandError(format!("{message} ({})", printable(&cause.to_string(), 600)))
 }
 
 /// Describes an error of the database that is being replaced.
-pub(super) fn describe_target_error(error: StoreError, lang: Language) -> Unusable {
+pub(super) fn describe_target_error(error: StoreError, lang: Language) -> CommandError {
     if !matches!(error, StoreError::Busy) {
         return describe_store_error(error, lang);
     }
@@ -154,20 +154,20 @@ pub(super) fn describe_target_error(error: StoreError, lang: Language) -> Unusab
         "nothing was restored, because the database already exists and is in use. Stop every \
          instance of the service, and any other program that is connected to it",
     );
-    Unusable(message.into())
+    CommandError(message.into())
 }
 
-pub(super) fn describe_failed_copy(fault: &DumpFault, lang: Language) -> Unusable {
+pub(super) fn describe_failed_copy(error: &DumpError, lang: Language) -> CommandError {
     let message = lang.pick(
         "没有恢复，因为 pg_dump 没能另存现在的数据库。它已经损坏的话，请新建一个空数据库，恢复到那里",
         "nothing was restored, because pg_dump could not save the existing database. If that \
          database is damaged, create an empty one and restore into it",
     );
 
-    with_cause(message, fault)
+    with_cause(message, error)
 }
 
-pub(super) fn describe_damage(file: &Path, cause: &dyn Display, lang: Language) -> Unusable {
+pub(super) fn describe_damage(file: &Path, cause: &dyn Display, lang: Language) -> CommandError {
     let message = lang.pick(
         "这份备份已经损坏，或者不是业票的备份。数据库没有改动，请另选一份",
         "this backup is damaged, or is not a Yepiao backup. The database was not changed. Choose \
@@ -177,25 +177,25 @@ pub(super) fn describe_damage(file: &Path, cause: &dyn Display, lang: Language) 
     with_cause(&format!("{}: {message}", shown(file)), cause)
 }
 
-pub(super) fn describe_fault(file: &Path, fault: RestoreFault, lang: Language) -> Unusable {
+pub(super) fn describe_fault(file: &Path, fault: RestoreError, lang: Language) -> CommandError {
     let message = match fault {
-        RestoreFault::Store(error)
-        | RestoreFault::Dump(DumpFault::Store(error))
-        | RestoreFault::Migration(MigrationFault::Store(error)) => {
-            let Unusable(cause) = describe_target_error(error, lang);
+        RestoreError::Store(error)
+        | RestoreError::Dump(DumpError::Store(error))
+        | RestoreError::Migration(MigrationError::Store(error)) => {
+            let CommandError(cause) = describe_target_error(error, lang);
             let heading = lang.pick("恢复没有完成", "the restore failed");
-            return Unusable(format!("{}: {heading}: {cause}", shown(file)));
+            return CommandError(format!("{}: {heading}: {cause}", shown(file)));
         }
-        RestoreFault::Migration(_) | RestoreFault::Dump(DumpFault::Migration(_)) => [
+        RestoreError::Migration(_) | RestoreError::Dump(DumpError::Migration(_)) => [
             "这份备份是别的版本做的，请用那个版本或更新的版本恢复",
             "restore this backup with the version of Yepiao that made it, or a newer one",
         ],
-        RestoreFault::Dump(DumpFault::CannotRun { .. }) => INSTALL_POSTGRES_TOOLS,
-        RestoreFault::Dump(DumpFault::Failed(_)) => [
+        RestoreError::Dump(DumpError::CannotRun { .. }) => INSTALL_POSTGRES_TOOLS,
+        RestoreError::Dump(DumpError::Failed(_)) => [
             "这份备份已经损坏，或者 pg_restore 的版本太旧。数据库没有改动",
             "this backup is damaged, or pg_restore is too old to read it. The database was not changed",
         ],
-        RestoreFault::Dump(DumpFault::SeveralSchemas) => [
+        RestoreError::Dump(DumpError::SeveralSchemas) => [
             "请用 pg_restore --single-transaction 把它导入空数据库，再运行 yepiao restore，不带文件",
             "load it into an empty database with pg_restore --single-transaction, then run yepiao \
              restore without a file",

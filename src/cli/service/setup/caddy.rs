@@ -6,7 +6,7 @@ use std::io::Write as _;
 
 use zeroize::Zeroizing;
 
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 use crate::cli::service::setup::dialogue::Dialogue;
 use crate::cli::service::setup::install::SetupPlan;
 use crate::cli::service::setup::machine::{self, FileOwner, Machine};
@@ -64,7 +64,7 @@ fn find_conflict(
     machine: &Machine,
     caddyfile: &str,
     site: &str,
-) -> Result<Option<String>, Unusable> {
+) -> Result<Option<String>, CommandError> {
     let others: Vec<&str> = caddyfile.lines().filter(|line| line.trim() != IMPORT).collect();
     let folder = machine.path(CADDY_FOLDER);
     // Create the temporary file in Caddy's folder, because relative imports are resolved from
@@ -87,7 +87,7 @@ pub(super) fn configure(
     dialogue: &Dialogue<'_>,
     machine: &Machine,
     plan: &SetupPlan,
-) -> Result<bool, Unusable> {
+) -> Result<bool, CommandError> {
     if matches!(plan.https, HttpsMode::OwnProxy) {
         let upstream = plan.local_address();
         dialogue.warn([

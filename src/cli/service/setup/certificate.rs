@@ -15,7 +15,7 @@ use zeroize::Zeroizing;
 
 use crate::cli::service::setup::typed::{Domain, unquote};
 use crate::cli::terminal::printable;
-use crate::cli::{Unusable, files};
+use crate::cli::{CommandError, files};
 
 /// A currently valid certificate for the domain, with its intermediate certificates.
 pub(super) struct CertificateChain {
@@ -25,7 +25,7 @@ pub(super) struct CertificateChain {
     certificates: Vec<CertificateDer<'static>>,
 }
 
-fn read_pem(typed_path: &str, lang: Language) -> Result<Zeroizing<String>, Unusable> {
+fn read_pem(typed_path: &str, lang: Language) -> Result<Zeroizing<String>, CommandError> {
     let path =
         if Path::new(typed_path).exists() { typed_path.to_owned() } else { unquote(typed_path) };
     if path.is_empty() {
@@ -33,7 +33,7 @@ fn read_pem(typed_path: &str, lang: Language) -> Result<Zeroizing<String>, Unusa
             "请先把文件传到服务器上，再填它的完整路径",
             "copy the file to the server, then enter its full path",
         );
-        return Err(Unusable(fault.into()));
+        return Err(CommandError(fault.into()));
     }
     files::read_text(Path::new(&path), lang)
 }
@@ -42,8 +42,8 @@ pub(super) fn read_chain(
     typed_path: &str,
     domain: &Domain,
     lang: Language,
-) -> Result<CertificateChain, Unusable> {
-    let fault = |zh, en| Unusable(format!("{}: {}", printable(typed_path, 200), lang.pick(zh, en)));
+) -> Result<CertificateChain, CommandError> {
+    let fault = |zh, en| CommandError(format!("{}: {}", printable(typed_path, 200), lang.pick(zh, en)));
     let pem = read_pem(typed_path, lang)?;
     let certificates: Vec<_> = CertificateDer::pem_slice_iter(pem.as_bytes())
         .collect::<Result<_, _>>()
@@ -105,12 +105,12 @@ pub(super) fn read_key(
     typed_path: &str,
     chain: &CertificateChain,
     lang: Language,
-) -> Result<Zeroizing<String>, Unusable> {
+) -> Result<Zeroizing<String>, CommandError> {
     let pem = read_pem(typed_path, lang)?;
     match find_key_fault(&pem, chain) {
         None => Ok(pem),
         Some(text) => {
-            Err(Unusable(format!("{}: {}", printable(typed_path, 200), lang.select(text))))
+            Err(CommandError(format!("{}: {}", printable(typed_path, 200), lang.select(text))))
         }
     }
 }

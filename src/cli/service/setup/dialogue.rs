@@ -9,7 +9,7 @@ use yepiao_election::language::{Language, Text};
 use zeroize::Zeroizing;
 
 use crate::cli::terminal::{print, printable, wrap_hanging, wrap_prose};
-use crate::cli::{Unusable, files};
+use crate::cli::{CommandError, files};
 
 /// The longest line that is read, in bytes.
 const MAX_LINE_BYTES: u64 = 4096;
@@ -41,34 +41,34 @@ impl Dialogue<'_> {
         self.lang.select(text)
     }
 
-    pub(super) fn say(&self, words: Text<&str>) -> Result<(), Unusable> {
+    pub(super) fn say(&self, words: Text<&str>) -> Result<(), CommandError> {
         print(&wrap_prose(self.pick(words)), self.lang)
     }
 
     /// Prints an explanation, but only in interactive mode.
-    pub(super) fn explain(&self, words: Text<&str>) -> Result<(), Unusable> {
+    pub(super) fn explain(&self, words: Text<&str>) -> Result<(), CommandError> {
         if self.is_interactive { self.say(words) } else { Ok(()) }
     }
 
-    pub(super) fn warn(&self, words: Text<&str>) -> Result<(), Unusable> {
+    pub(super) fn warn(&self, words: Text<&str>) -> Result<(), CommandError> {
         print(
             &wrap_hanging(self.lang.pick("注意  ", "NOTE  "), &printable(self.pick(words), 1000)),
             self.lang,
         )
     }
 
-    pub(super) fn cancellation_error(&self) -> Unusable {
-        Unusable(
+    pub(super) fn cancellation_error(&self) -> CommandError {
+        CommandError(
             self.lang.pick("\n已退出，什么都没有改。", "\nStopped; nothing was changed.").into(),
         )
     }
 
     /// Reads a line. `None` at the end of the input.
-    pub(super) fn read_line(&self, prompt: &str) -> Result<Option<String>, Unusable> {
+    pub(super) fn read_line(&self, prompt: &str) -> Result<Option<String>, CommandError> {
         print(prompt, self.lang)?;
         let mut line = Vec::new();
         let length = io::stdin().lock().take(MAX_LINE_BYTES).read_until(b'\n', &mut line);
-        let length = length.map_err(|error| Unusable(error.to_string()))?;
+        let length = length.map_err(|error| CommandError(error.to_string()))?;
         Ok((length > 0).then(|| String::from_utf8_lossy(&line).trim().to_owned()))
     }
 
@@ -79,13 +79,13 @@ impl Dialogue<'_> {
         flag: &str,
         label: Text<&str>,
         previous_answer: &str,
-        parse: impl Fn(&str) -> Result<T, Unusable>,
-    ) -> Result<T, Unusable> {
+        parse: impl Fn(&str) -> Result<T, CommandError>,
+    ) -> Result<T, CommandError> {
         if let Some(given_answer) =
             self.flag(flag).or((!self.is_interactive).then_some(previous_answer))
         {
             return parse(given_answer)
-                .map_err(|Unusable(why)| Unusable(format!("--{flag}: {why}")));
+                .map_err(|CommandError(why)| CommandError(format!("--{flag}: {why}")));
         }
 
         let offer = if previous_answer.is_empty() {
@@ -100,7 +100,7 @@ impl Dialogue<'_> {
             let answer = match half_width(&line).as_str() {
                 // Invalid UTF-8 comes from a terminal with another encoding, or from a backspace
                 // that deleted only part of a character.
-                _ if line.contains(char::REPLACEMENT_CHARACTER) => Err(Unusable(
+                _ if line.contains(char::REPLACEMENT_CHARACTER) => Err(CommandError(
                     self.lang
                         .pick(
                             "有认不出的字。请重新输入或粘贴，不要用退格键；终端的编码要设为 UTF-8",
@@ -115,7 +115,7 @@ impl Dialogue<'_> {
 
             match answer {
                 Ok(answer) => return Ok(answer),
-                Err(Unusable(why)) => {
+                Err(CommandError(why)) => {
                     print(&wrap_hanging(self.lang.pick("不对  ", "WRONG "), &why), self.lang)?;
                 }
             }
@@ -129,7 +129,7 @@ impl Dialogue<'_> {
         flag: &str,
         choices: &[(&'static str, Text<&str>)],
         previous_answer: &str,
-    ) -> Result<&'static str, Unusable> {
+    ) -> Result<&'static str, CommandError> {
         let numbered_choices = || (1..=u8::MAX).map(|number| number.to_string()).zip(choices);
         let is_asked = self.is_interactive && self.flag(flag).is_none();
         for (number, (_, description)) in numbered_choices().filter(|_| is_asked) {
@@ -149,7 +149,7 @@ impl Dialogue<'_> {
                 let allowed_answers: Vec<String> = numbered_choices()
                     .map(|(number, (word, _))| if is_asked { number } else { (*word).into() })
                     .collect();
-                Unusable(format!(
+                CommandError(format!(
                     "{}{}",
                     self.lang.pick("请选其中一个：", "choose one of: "),
                     allowed_answers.join(", ")
@@ -159,16 +159,16 @@ impl Dialogue<'_> {
     }
 
     /// Asks a yes/no question. In non-interactive mode, returns `default`.
-    pub(super) fn confirm(&self, question: Text<&str>, default: bool) -> Result<bool, Unusable> {
+    pub(super) fn confirm(&self, question: Text<&str>, default: bool) -> Result<bool, CommandError> {
         self.ask("", question, if default { "y" } else { "n" }, |typed_answer| {
             parse_yes_or_no(typed_answer).ok_or_else(|| {
-                Unusable(self.lang.pick("请输入 y（是）或 n（否）", "type y or n").into())
+                CommandError(self.lang.pick("请输入 y（是）或 n（否）", "type y or n").into())
             })
         })
     }
 
     /// Reads a line without echoing it to the terminal.
-    pub(super) fn read_hidden(&self, label: &str) -> Result<Zeroizing<String>, Unusable> {
+    pub(super) fn read_hidden(&self, label: &str) -> Result<Zeroizing<String>, CommandError> {
         let prompt = format!(
             "{label}{}",
             self.lang

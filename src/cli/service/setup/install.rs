@@ -12,7 +12,7 @@ use crate::cli::service::setup::dialogue::Dialogue;
 use crate::cli::service::setup::machine::{self, HOME, Machine, PROGRAM, USER};
 use crate::cli::service::setup::settings_file::SettingsFile;
 use crate::cli::service::setup::typed::Domain;
-use crate::cli::{Unusable, files};
+use crate::cli::{CommandError, files};
 
 const SETTINGS: &str = "/etc/yepiao/yepiao.env";
 const DEFAULT_SETTINGS: &str = include_str!("../../../../debian/yepiao.env");
@@ -51,7 +51,7 @@ pub(super) struct SetupPlan {
 }
 
 impl SetupPlan {
-    pub(super) fn read(machine: &Machine, lang: Language) -> Result<Self, Unusable> {
+    pub(super) fn read(machine: &Machine, lang: Language) -> Result<Self, CommandError> {
         let text = machine.read(SETTINGS)?;
         let settings =
             SettingsFile::parse(text.as_ref().map_or(DEFAULT_SETTINGS, |text| text.as_str()));
@@ -68,7 +68,7 @@ impl SetupPlan {
                     "密钥文件不在，而新的密钥打不开已有的数据库。请把保存的密钥文件放回这里，再运行一次",
                     "the secrets file is missing, and new keys would not open the existing database. Put your copy back here and run this again",
                 );
-                return Err(Unusable(format!("{path}: {fault}")));
+                return Err(CommandError(format!("{path}: {fault}")));
             }
         };
 
@@ -77,7 +77,7 @@ impl SetupPlan {
                 "密钥文件坏了，请换回保存的那一份",
                 "the secrets file is damaged; put your copy back",
             );
-            Unusable(format!("{path}: {what} ({fault})"))
+            CommandError(format!("{path}: {what} ({fault})"))
         })?;
         Ok(Self { settings, secrets, domain: Domain::default(), https: HttpsMode::Automatic })
     }
@@ -95,8 +95,8 @@ impl SetupPlan {
     }
 }
 
-fn install_program(machine: &Machine, lang: Language) -> Result<(), Unusable> {
-    let running_program = std::env::current_exe().map_err(|error| Unusable(error.to_string()))?;
+fn install_program(machine: &Machine, lang: Language) -> Result<(), CommandError> {
+    let running_program = std::env::current_exe().map_err(|error| CommandError(error.to_string()))?;
     if machine.path(PROGRAM).canonicalize().ok().as_ref() != Some(&running_program) {
         machine.write(PROGRAM, &files::read(&running_program, lang)?, 0o755, None)?;
     }
@@ -105,7 +105,7 @@ fn install_program(machine: &Machine, lang: Language) -> Result<(), Unusable> {
         .try_for_each(|(path, content, mode)| machine.write(path, content.as_bytes(), mode, None))
 }
 
-fn add_user(lang: Language) -> Result<(), Unusable> {
+fn add_user(lang: Language) -> Result<(), CommandError> {
     let options = [
         "--system",
         "--user-group",
@@ -121,7 +121,7 @@ fn add_user(lang: Language) -> Result<(), Unusable> {
     if useradd_outcome.is_success {
         Ok(())
     } else {
-        Err(Unusable(format!("{fault}: {}", useradd_outcome.last_error_line())))
+        Err(CommandError(format!("{fault}: {}", useradd_outcome.last_error_line())))
     }
 }
 
@@ -131,7 +131,7 @@ pub(super) fn write_files(
     dialogue: &Dialogue<'_>,
     machine: &Machine,
     plan: &SetupPlan,
-) -> Result<bool, Unusable> {
+) -> Result<bool, CommandError> {
     if machine.is_real() && machine.find_user(USER).is_none() {
         add_user(dialogue.lang)?;
     }

@@ -11,7 +11,7 @@ use crate::cli::service::setup::machine::{self, Machine, ProgramOutput};
 use crate::cli::service::setup::questions::ALERT_VARIABLE;
 use crate::cli::service::setup::sms;
 use crate::cli::terminal::print;
-use crate::cli::{Unusable, client, qr};
+use crate::cli::{CommandError, client, qr};
 
 /// How long to wait for the service to respond, or for Caddy to get a certificate.
 const START_TIMEOUT: Duration = Duration::from_secs(45);
@@ -23,7 +23,7 @@ pub(super) fn start_all(
     machine: &Machine,
     plan: &SetupPlan,
     has_caddy_changed: bool,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     let yepiao = |arguments: &[&str]| machine.run_yepiao(&plan.settings, arguments, "");
     if machine.has_systemd() {
         start_service(dialogue, plan)?;
@@ -115,16 +115,16 @@ fn require_success(
     dialogue: &Dialogue<'_>,
     outcome: ProgramOutput,
     fault: Text<&str>,
-) -> Result<String, Unusable> {
+) -> Result<String, CommandError> {
     if outcome.is_success {
         Ok(outcome.output)
     } else {
-        Err(Unusable(format!("{}: {}", dialogue.pick(fault), outcome.last_error_line())))
+        Err(CommandError(format!("{}: {}", dialogue.pick(fault), outcome.last_error_line())))
     }
 }
 
 /// Prints a command's output, or a warning if it failed.
-fn report(dialogue: &Dialogue<'_>, outcome: &ProgramOutput) -> Result<(), Unusable> {
+fn report(dialogue: &Dialogue<'_>, outcome: &ProgramOutput) -> Result<(), CommandError> {
     if outcome.is_success {
         dialogue.say([outcome.output.trim_end(); 2])
     } else {
@@ -134,7 +134,7 @@ fn report(dialogue: &Dialogue<'_>, outcome: &ProgramOutput) -> Result<(), Unusab
 
 /// Asks whether the test message arrived. It requires an explicit yes, because enabling sign-in
 /// codes without working SMS would lock the operator out.
-fn confirm_arrival(dialogue: &Dialogue<'_>) -> Result<bool, Unusable> {
+fn confirm_arrival(dialogue: &Dialogue<'_>) -> Result<bool, CommandError> {
     dialogue.say([
         "手机收到以后，业票就开启登录验证码：工作人员在新的电脑或手机上登录，除了密码，还要输入短信里的验证码。",
         "If the test message arrives, Yepiao turns sign-in codes on: on a new computer or phone, \
@@ -162,7 +162,7 @@ fn wait_until_reachable(url: &str) -> bool {
     false
 }
 
-fn start_service(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<(), Unusable> {
+fn start_service(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<(), CommandError> {
     dialogue.say(["正在启动……", "Starting…"])?;
     let fault = ["systemd 不接受服务", "systemd rejected the service"];
     require_success(dialogue, systemctl(&["daemon-reload"]), fault)?;
@@ -190,10 +190,10 @@ fn start_service(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<(), Unusab
         "Yepiao did not start; see the log above. Fix the problem and run sudo yepiao setup \
          again. Your answers have been saved",
     );
-    Err(Unusable(format!("{}{fault}", log.output)))
+    Err(CommandError(format!("{}{fault}", log.output)))
 }
 
-fn start_caddy(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<(), Unusable> {
+fn start_caddy(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<(), CommandError> {
     if matches!(plan.https, HttpsMode::OwnProxy) {
         systemctl(&["try-restart", "caddy.service"]);
         return Ok(());
@@ -235,7 +235,7 @@ fn make_first_backup(
     dialogue: &Dialogue<'_>,
     machine: &Machine,
     plan: &SetupPlan,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     let folder = plan.settings.get("YEPIAO_BACKUP_DIR");
     let backups = yepiao_api::BackupFolder::new(machine.path(folder));
     if [backups.list_backups(), backups.list_unused()].iter().flatten().any(|list| !list.is_empty())
@@ -270,7 +270,7 @@ fn offer_test_message(
     dialogue: &Dialogue<'_>,
     machine: &Machine,
     plan: &SetupPlan,
-) -> Result<bool, Unusable> {
+) -> Result<bool, CommandError> {
     let prompt = dialogue.lang.pick(
         "\n发一条测试短信。您的手机号（不发就按回车）：",
         "\nYour mobile number for a test message (Enter to skip): ",

@@ -13,7 +13,7 @@ use zeroize::Zeroizing;
 
 use crate::cli::service::setup::settings_file::SettingsFile;
 use crate::cli::terminal::printable;
-use crate::cli::{Unusable, files};
+use crate::cli::{CommandError, files};
 
 pub(super) const PROGRAM: &str = "/usr/bin/yepiao";
 pub(super) const HOME: &str = "/var/lib/yepiao";
@@ -121,19 +121,19 @@ fn replace_file(
 }
 
 impl Machine {
-    pub(super) fn new(root: Option<&Path>, lang: Language) -> Result<Self, Unusable> {
+    pub(super) fn new(root: Option<&Path>, lang: Language) -> Result<Self, CommandError> {
         if root.is_none() && !rustix::process::geteuid().is_root() {
             let fault = lang.pick(
                 "需要管理员权限。请在命令前面加上 sudo 再运行",
                 "this command requires root. Run it again with sudo",
             );
-            return Err(Unusable(fault.into()));
+            return Err(CommandError(fault.into()));
         }
 
         let root = root
             .map(std::path::absolute)
             .transpose()
-            .map_err(|error| Unusable(format!("--root: {error}")))?;
+            .map_err(|error| CommandError(format!("--root: {error}")))?;
         Ok(Self { root, lang })
     }
 
@@ -156,7 +156,7 @@ impl Machine {
     }
 
     /// The text of a file, or `None` if there is no such file.
-    pub(super) fn read(&self, path: &str) -> Result<Option<Zeroizing<String>>, Unusable> {
+    pub(super) fn read(&self, path: &str) -> Result<Option<Zeroizing<String>>, CommandError> {
         let path = self.path(path);
         match fs::read_to_string(&path) {
             Ok(text) => Ok(Some(Zeroizing::new(text))),
@@ -170,7 +170,7 @@ impl Machine {
         }
     }
 
-    pub(super) fn describe_write_error(&self, path: &Path, error: &io::Error) -> Unusable {
+    pub(super) fn describe_write_error(&self, path: &Path, error: &io::Error) -> CommandError {
         files::fault(path, self.lang.pick("不能写入", "cannot be written"), error, self.lang)
     }
 
@@ -181,7 +181,7 @@ impl Machine {
         content: &[u8],
         mode: u32,
         owner: Option<FileOwner>,
-    ) -> Result<(), Unusable> {
+    ) -> Result<(), CommandError> {
         let path = self.path(path);
         replace_file(&path, content, mode, owner)
             .map_err(|error| self.describe_write_error(&path, &error))
@@ -193,7 +193,7 @@ impl Machine {
         &self,
         path: &str,
         owner: Option<FileOwner>,
-    ) -> Result<(), Unusable> {
+    ) -> Result<(), CommandError> {
         let path = self.path(path);
         if path.is_symlink()
             || fs::read_dir(&path).is_ok_and(|mut entries| entries.next().is_some())

@@ -23,7 +23,7 @@ use dialogue::Dialogue;
 use machine::Machine;
 use yepiao_election::language::Language;
 
-use crate::cli::{Exit, Unusable};
+use crate::cli::{Exit, CommandError};
 
 pub(super) fn command(lang: Language) -> Command {
     let answer = |name: &'static str, value: &'static str, zh, en| {
@@ -126,11 +126,11 @@ pub(super) fn command(lang: Language) -> Command {
         ])
 }
 
-pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, Unusable> {
+pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
     let machine = Machine::new(matches.get_one::<PathBuf>("root").map(PathBuf::as_path), lang)?;
     let dialogue = Dialogue { matches, is_interactive: !matches.get_flag("yes"), lang };
     if dialogue.is_interactive && !std::io::stdin().is_terminal() {
-        return Err(Unusable(
+        return Err(CommandError(
             lang.pick(
                 "这里不能回答问题。请在终端里运行；脚本请加 --yes，见 yepiao setup --help",
                 "cannot prompt for answers. Run this in a terminal, or add --yes in scripts (see \

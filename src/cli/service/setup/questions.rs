@@ -8,7 +8,7 @@ use yepiao_api::{AlertWebhook, Site};
 use yepiao_election::language::{Language, Text};
 use zeroize::Zeroizing;
 
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 use crate::cli::service::setup::caddy::{self, HttpsMode};
 use crate::cli::service::setup::dialogue::Dialogue;
 use crate::cli::service::setup::install::SetupPlan;
@@ -48,7 +48,7 @@ pub(super) fn ask_all(
     dialogue: &Dialogue<'_>,
     machine: &Machine,
     plan: &mut SetupPlan,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     dialogue.explain([
         "设置业票，一共六个问题。直接按回车，就用 [ ] 里的答案；输入 - 是清空。\n\
          最后保存以前不会改动任何东西，随时可以按 Ctrl-C 退出。\n(English: yepiao setup --lang en)",
@@ -90,7 +90,7 @@ fn ask_domain(
     dialogue: &Dialogue<'_>,
     machine: &Machine,
     plan: &mut SetupPlan,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     dialogue.explain([
         "\n1/6 域名\n业主用它打开网站，例如 vote.example.cn。它会印在通知单上，以后不要换。",
         "\n1/6 Domain\n\
@@ -144,7 +144,7 @@ fn ask_https(
     machine: &Machine,
     plan: &mut SetupPlan,
     was_behind_proxy: bool,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     dialogue.explain([
         "\n2/6 HTTPS 证书\n一般选 1，并在云服务器的安全组里放开 80 和 443 端口。7.1.1 以前的安卓手机不认自动申请的证书：这些业主可以换一部手机，\
          或者用纸质选票。要照顾他们，请买一张卖方写明支持旧安卓的证书，选 2。",
@@ -177,7 +177,7 @@ fn ask_certificate(
     dialogue: &Dialogue<'_>,
     machine: &Machine,
     domain: &Domain,
-) -> Result<Zeroizing<String>, Unusable> {
+) -> Result<Zeroizing<String>, CommandError> {
     dialogue.explain([
         "请下载 Nginx 格式的证书，把两个文件传到服务器上。证书到期以前，用新的文件再运行一次 sudo yepiao setup。",
         "Download the TLS certificate for Nginx and copy both files to the server. Before it \
@@ -213,7 +213,7 @@ fn ask_certificate(
     Ok(Zeroizing::new(format!("{}\n{}\n", chain.pem.trim_end(), key.trim_end())))
 }
 
-fn ask_operator(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Unusable> {
+fn ask_operator(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), CommandError> {
     dialogue.explain([
         "\n3/6 运营单位\n法律要求公开是谁在处理业主的个人信息。例如“湖光社区居民委员会”，和它的电话或地址。",
         "\n3/6 Who runs the service\n\
@@ -227,7 +227,7 @@ fn ask_operator(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Unu
         let answer = dialogue.ask(flag, label, plan.settings.get(variable), |answer| {
             let text = typed::parse_text(answer, dialogue.lang)?;
             let missing_answer_error = || {
-                Unusable(
+                CommandError(
                     dialogue
                         .lang
                         .pick("这一项要填，业主会看到", "this is required; owners will see it")
@@ -241,7 +241,7 @@ fn ask_operator(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Unu
     Ok(())
 }
 
-fn ask_filing_numbers(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Unusable> {
+fn ask_filing_numbers(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), CommandError> {
     dialogue.explain([
         "\n4/6 备案号\n显示在每一页的最下面，例如 吉ICP备2026000001号-1。还没有的直接按回车，以后再填。",
         "\n4/6 Filing numbers\n\
@@ -279,7 +279,7 @@ fn parse_backup_folder(
     answer: &str,
     machine: &Machine,
     lang: Language,
-) -> Result<String, Unusable> {
+) -> Result<String, CommandError> {
     let text = typed::unquote(answer);
     let path: PathBuf = Path::new(&text).components().collect();
     let has_only_safe_chars =
@@ -293,7 +293,7 @@ fn parse_backup_folder(
             "enter a full path that begins with /, without spaces or special characters, such as \
              /var/backups/yepiao",
         );
-        return Err(Unusable(fault.into()));
+        return Err(CommandError(fault.into()));
     }
 
     let on_disk = machine.path(&text);
@@ -309,7 +309,7 @@ fn parse_backup_folder(
             "backups cannot be stored in a home folder, in a temporary folder or next to the \
              secrets. Choose another, such as /var/backups/yepiao",
         );
-        return Err(Unusable(fault.into()));
+        return Err(CommandError(fault.into()));
     }
     tempfile::tempfile_in(nearest)
         .map_err(|error| machine.describe_write_error(nearest, &error))?;
@@ -324,7 +324,7 @@ fn parse_backup_folder(
 }
 
 /// Asks for the chat webhook. A saved URL is never shown, because it lets anyone post to the group.
-fn ask_alert_url(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Unusable> {
+fn ask_alert_url(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), CommandError> {
     dialogue.explain([
         "出了问题通知到哪个群？短信欠费时，提醒短信也发不出去，所以最好再填一个。\
          在企业微信的群里添加“消息推送”，或者在钉钉、飞书的群里添加机器人（安全设置选自定义关键词，填：业票），\
@@ -342,7 +342,7 @@ fn ask_alert_url(dialogue: &Dialogue<'_>, plan: &mut SetupPlan) -> Result<(), Un
         url => {
             // The settings file cannot hold a quotation mark.
             let url = url.replace('\'', "%27");
-            AlertWebhook::new(&url).map_err(|words| Unusable(dialogue.pick(words)))?;
+            AlertWebhook::new(&url).map_err(|words| CommandError(dialogue.pick(words)))?;
             Ok(url)
         }
     };
@@ -362,7 +362,7 @@ fn print_summary(
     dialogue: &Dialogue<'_>,
     plan: &SetupPlan,
     provider: Text<&str>,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     let setting =
         |variable| plan.settings.get_or(variable, dialogue.lang.pick("（没有）", "(none)"));
     let https = HTTPS_CHOICES.into_iter().find(|(word, _)| *word == setting(HTTPS_VARIABLE));

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use yepiao_api::{Keys, Provider, ProviderSettings, Sms, SmsFault, SmsLevel, SmsSender};
+use yepiao_api::{Keys, Provider, ProviderSettings, Sms, SmsError, SmsLevel, SmsSender};
 use yepiao_assembly::message::set::{TemplateSet, template_title};
 use yepiao_assembly::message::signature;
 use yepiao_election::language::Text;
@@ -16,7 +16,7 @@ use crate::cli::service::setup::machine::Machine;
 use crate::cli::service::setup::settings_file::SettingsFile;
 use crate::cli::service::setup::typed;
 use crate::cli::terminal::{print, printable};
-use crate::cli::{Unusable, files, unix_seconds};
+use crate::cli::{CommandError, files, unix_seconds};
 
 const LATER_LABEL: Text = ["以后再说", "later"];
 const PROVIDER_CHOICES: [(&str, Text); 5] = [
@@ -45,7 +45,7 @@ pub(super) fn ask(
     dialogue: &Dialogue<'_>,
     machine: &Machine,
     plan: &mut SetupPlan,
-) -> Result<Text, Unusable> {
+) -> Result<Text, CommandError> {
     dialogue.explain([
         "\n5/6 短信\n业主投票时要收短信验证码。还没有短信账户，就选 5。",
         "\n5/6 SMS\nOwners get a code by SMS when they vote. Choose 5 if you have no account yet.",
@@ -73,7 +73,7 @@ pub(super) fn ask(
         ask_provider_settings(dialogue, machine, plan, provider, previous_provider)?;
         let is_good = match open_sender(dialogue, plan) {
             Ok(sender) => !machine.is_real() || check_account(dialogue, &sender)?,
-            Err(Unusable(why))
+            Err(CommandError(why))
                 if dialogue.is_interactive && dialogue.flag("sms-provider").is_none() =>
             {
                 dialogue.warn([why.as_str(); 2])?;
@@ -99,7 +99,7 @@ fn ask_provider_settings(
     plan: &mut SetupPlan,
     provider: Provider,
     previous_provider: Option<Provider>,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     let lang = dialogue.lang;
     if previous_provider != Some(provider) {
         // A new provider needs newly registered templates, so use the newest set. Carriers often
@@ -179,9 +179,9 @@ fn ask_provider_settings(
     Ok(())
 }
 
-fn parse_required(dialogue: &Dialogue<'_>, answer: &str) -> Result<String, Unusable> {
+fn parse_required(dialogue: &Dialogue<'_>, answer: &str) -> Result<String, CommandError> {
     let missing_answer_error =
-        || Unusable(dialogue.lang.pick("这一项要填", "this is required").into());
+        || CommandError(dialogue.lang.pick("这一项要填", "this is required").into());
     Some(typed::parse_token(answer, dialogue.lang)?)
         .filter(|token| !token.is_empty())
         .ok_or_else(missing_answer_error)
@@ -192,7 +192,7 @@ fn ask_keys(
     plan: &mut SetupPlan,
     provider: Provider,
     may_keep_saved_keys: bool,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     let lang = dialogue.lang;
     let may_keep_saved_keys = may_keep_saved_keys
         && Secrets::read(&plan.secrets).is_ok_and(|secrets| secrets.sms.is_some());
@@ -206,7 +206,7 @@ fn ask_keys(
             "要有两行：第一行 ID，第二行 Secret",
             "the file needs two lines: the key ID, then the secret",
         );
-        keys.ok_or_else(|| Unusable(format!("--sms-keys-file: {fault}")))?
+        keys.ok_or_else(|| CommandError(format!("--sms-keys-file: {fault}")))?
     } else if may_keep_saved_keys
         && dialogue.confirm(
             ["继续用已经保存的短信密钥？y 是，n 换一对", "Keep the provider's saved keys? y or n"],
@@ -222,7 +222,7 @@ fn ask_keys(
         };
         [read_key(dialogue, id)?, read_key(dialogue, secret)?]
     } else {
-        return Err(Unusable(format!(
+        return Err(CommandError(format!(
             "--sms-keys-file: {}",
             lang.pick("少了短信公司的密钥", "the provider's keys are missing")
         )));
@@ -238,7 +238,7 @@ fn ask_keys_until_accepted(
     dialogue: &Dialogue<'_>,
     plan: &mut SetupPlan,
     provider: Provider,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     let question = ["重新填写密钥？y 是，n 先这样", "Enter the keys again? y or n"];
     let now = current_time(dialogue)?;
     // Other errors in the settings are reported later, when all answers are in.
@@ -256,11 +256,11 @@ fn ask_keys_until_accepted(
     Ok(())
 }
 
-fn current_time(dialogue: &Dialogue<'_>) -> Result<i64, Unusable> {
+fn current_time(dialogue: &Dialogue<'_>) -> Result<i64, CommandError> {
     Ok(i64::try_from(unix_seconds(dialogue.lang)?).unwrap_or(0).saturating_mul(1000))
 }
 
-fn read_key(dialogue: &Dialogue<'_>, label: &str) -> Result<Zeroizing<String>, Unusable> {
+fn read_key(dialogue: &Dialogue<'_>, label: &str) -> Result<Zeroizing<String>, CommandError> {
     loop {
         match parse_required(dialogue, &dialogue.read_hidden(label)?).map(Zeroizing::new) {
             Ok(key) => {
@@ -273,7 +273,7 @@ fn read_key(dialogue: &Dialogue<'_>, label: &str) -> Result<Zeroizing<String>, U
                 ])?;
                 return Ok(key);
             }
-            Err(Unusable(why)) => dialogue.warn([why.as_str(); 2])?,
+            Err(CommandError(why)) => dialogue.warn([why.as_str(); 2])?,
         }
     }
 }
@@ -309,7 +309,7 @@ fn ask_signature(
     dialogue: &Dialogue<'_>,
     plan: &mut SetupPlan,
     provider: Provider,
-) -> Result<(), Unusable> {
+) -> Result<(), CommandError> {
     dialogue.explain(if provider.is_codes_only() {
         [
             "签名请从阿里云“短信认证”控制台现在列出的赠送签名里选一个。网上教程里的可能已经停用。",
@@ -335,7 +335,7 @@ fn ask_signature(
             if (2..=12).contains(&name.chars().count()) {
                 return Ok(name);
             }
-            Err(Unusable(dialogue.pick(signature::SignatureFault::Length.advice()).into()))
+            Err(CommandError(dialogue.pick(signature::SignatureFault::Length.advice()).into()))
         })?;
 
     // This is only a warning, because a signature that was approved under older rules still works.
@@ -349,9 +349,9 @@ fn ask_signature(
 fn find_template_set(
     dialogue: &Dialogue<'_>,
     settings: &SettingsFile,
-) -> Result<TemplateSet, Unusable> {
+) -> Result<TemplateSet, CommandError> {
     TemplateSet::parse(settings.get_or("YEPIAO_SMS_TEMPLATES", "1")).ok_or_else(|| {
-        Unusable(format!(
+        CommandError(format!(
             "--sms-templates: {}{}",
             dialogue.lang.pick("请选其中一个：", "choose one of: "),
             TemplateSet::WORDS.join(", ")
@@ -365,7 +365,7 @@ fn ask_template_ids(
     dialogue: &Dialogue<'_>,
     plan: &SetupPlan,
     provider: Provider,
-) -> Result<String, Unusable> {
+) -> Result<String, CommandError> {
     let lang = dialogue.lang;
     let previous_answer = typed::remove_spaces(plan.settings.get("YEPIAO_SMS_TEMPLATE_IDS"));
     let ask_id = |name: &str| {
@@ -388,14 +388,14 @@ fn ask_template_ids(
                 match digits.bytes().all(|byte| byte.is_ascii_digit()) {
                     true if digits.is_empty() => Ok(String::new()),
                     true => Ok(format!("{prefix}{digits}")),
-                    false => Err(Unusable(format!(
+                    false => Err(CommandError(format!(
                         "{}{example}",
                         lang.pick("模板编号应当像 ", "the ID should look like ")
                     ))),
                 }
             },
         )?;
-        Ok::<_, Unusable>((!id.is_empty()).then(|| format!("{name}={id}")))
+        Ok::<_, CommandError>((!id.is_empty()).then(|| format!("{name}={id}")))
     };
 
     if provider.is_codes_only() {
@@ -437,7 +437,7 @@ fn ask_template_ids(
 
 /// Builds an SMS sender, which validates the settings in the same way as the service does at
 /// startup.
-fn open_sender(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<SmsSender, Unusable> {
+fn open_sender(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<SmsSender, CommandError> {
     let value = |variable| plan.settings.get(variable).to_owned();
     let sms = Sms {
         url: Some(value("YEPIAO_SMS_URL")).filter(|url| !url.is_empty()),
@@ -462,13 +462,13 @@ fn open_sender(dialogue: &Dialogue<'_>, plan: &SetupPlan) -> Result<SmsSender, U
     };
     sender
         .set_provider(&settings)
-        .map_err(|SmsFault(words)| Unusable(printable(&dialogue.pick(words), 600)))?;
+        .map_err(|SmsError(words)| CommandError(printable(&dialogue.pick(words), 600)))?;
     Ok(sender)
 }
 
 /// Checks the keys, signature and templates with the provider, and prints the findings. Returns
 /// false if any check failed.
-fn check_account(dialogue: &Dialogue<'_>, sender: &SmsSender) -> Result<bool, Unusable> {
+fn check_account(dialogue: &Dialogue<'_>, sender: &SmsSender) -> Result<bool, CommandError> {
     let findings = sender.check_account(current_time(dialogue)?);
     for finding in &findings {
         let words = finding.words.each_ref().map(String::as_str);

@@ -6,7 +6,7 @@ use yepiao_assembly::pasted::clean_line;
 use yepiao_assembly::roll_import::typed::half_width;
 use yepiao_election::language::Language;
 
-use crate::cli::Unusable;
+use crate::cli::CommandError;
 use crate::cli::terminal::needs_escaping;
 
 /// The longest name or contact, in characters.
@@ -30,7 +30,7 @@ impl fmt::Display for Domain {
 
 impl Domain {
     /// Parses a domain name, or extracts it from a full URL.
-    pub(super) fn parse(typed_text: &str, lang: Language) -> Result<Self, Unusable> {
+    pub(super) fn parse(typed_text: &str, lang: Language) -> Result<Self, CommandError> {
         let text = remove_spaces(typed_text).to_lowercase();
         let host = text
             .split_once("//")
@@ -71,7 +71,7 @@ impl Domain {
                 "enter a single domain, such as vote.example.cn",
             ),
         };
-        Err(Unusable(fault.into()))
+        Err(CommandError(fault.into()))
     }
 
     pub(super) fn is_local(&self) -> bool {
@@ -91,10 +91,10 @@ pub(super) fn remove_spaces(typed_text: &str) -> String {
 
 /// Parses one line of display text. Replaces `'` and `\` with similar-looking characters, because
 /// the shell and systemd parse them differently.
-pub(super) fn parse_text(typed_text: &str, lang: Language) -> Result<String, Unusable> {
+pub(super) fn parse_text(typed_text: &str, lang: Language) -> Result<String, CommandError> {
     let text = clean_line(typed_text).replace('\'', "’").replace('\\', "＼");
     if text.chars().count() > MAX_TEXT_LEN || text.chars().any(needs_escaping) {
-        return Err(Unusable(
+        return Err(CommandError(
             lang.pick(
                 "请写成一行普通的文字，最多 200 个字",
                 "enter one line of plain text, up to 200 characters",
@@ -106,7 +106,7 @@ pub(super) fn parse_text(typed_text: &str, lang: Language) -> Result<String, Unu
 }
 
 /// Parses a filing number, and removes any label before a colon, as copied from a website.
-pub(super) fn parse_filing_number(typed_text: &str, lang: Language) -> Result<String, Unusable> {
+pub(super) fn parse_filing_number(typed_text: &str, lang: Language) -> Result<String, CommandError> {
     parse_text(
         &remove_spaces(typed_text).rsplit(':').next().unwrap_or_default().to_uppercase(),
         lang,
@@ -114,14 +114,14 @@ pub(super) fn parse_filing_number(typed_text: &str, lang: Language) -> Result<St
 }
 
 /// Parses an id or a URL. Allows only visible ASCII characters, except quotes and backslashes.
-pub(super) fn parse_token(typed_text: &str, lang: Language) -> Result<String, Unusable> {
+pub(super) fn parse_token(typed_text: &str, lang: Language) -> Result<String, CommandError> {
     let token = unquote(typed_text);
     if !token.bytes().all(|byte| byte.is_ascii_graphic() && !b"'\"\\".contains(&byte)) {
         let fault = lang.pick(
             "里面不能有汉字、空格或引号。请重新复制",
             "this must not contain spaces, quotes or Chinese characters. Copy it again",
         );
-        return Err(Unusable(fault.into()));
+        return Err(CommandError(fault.into()));
     }
     Ok(token)
 }

@@ -23,7 +23,7 @@ use zeroize::Zeroizing;
 use super::log::Log;
 use super::poll::Poll;
 use super::{Outputs, Plan, Selection, Source, choose, on_paper};
-use crate::cli::simulate::failure::Failure;
+use crate::cli::simulate::error::SimulationError;
 
 /// The decrypted totals, with the trustees' signatures and proofs.
 pub(super) struct Decrypted {
@@ -36,7 +36,7 @@ pub(super) struct Decrypted {
 }
 
 /// Counts the paper ballots and returns the signed tally sheet, `paper.json`.
-pub(super) fn sheet(plan: &Plan, source: &Source, poll: &Poll) -> Result<Vec<u8>, Failure> {
+pub(super) fn sheet(plan: &Plan, source: &Source, poll: &Poll) -> Result<Vec<u8>, SimulationError> {
     let questions = &poll.election.parameters().questions;
     let phi = poll.election.phi();
     let mut sheet = Sheet::empty(phi, questions.iter().map(|question| question.answers.len()));
@@ -45,7 +45,7 @@ pub(super) fn sheet(plan: &Plan, source: &Source, poll: &Poll) -> Result<Vec<u8>
         let mut rng = source.of("paper", voter);
         for (question, counted) in questions.iter().zip(&mut sheet.questions) {
             add_selection(counted, &choose(question, &mut rng), weight)
-                .ok_or_else(|| Failure::own("the paper is too heavy"))?;
+                .ok_or_else(|| SimulationError::own("the paper is too heavy"))?;
         }
     }
 
@@ -98,12 +98,12 @@ pub(super) fn decrypt<W: io::Write>(
     poll: &Poll,
     history: &History,
     pair: &mut Pair<W>,
-) -> Result<Decrypted, Failure> {
+) -> Result<Decrypted, SimulationError> {
     let phi = poll.election.phi();
     let tallies = pair.close()?.map(<[_]>::to_vec);
     let [people, area] = &tallies;
-    let events = pair.tally_events().ok_or_else(|| Failure::own("no tally"))?;
-    let sheet = history.sheet.as_ref().ok_or_else(|| Failure::own("no sheet"))?;
+    let events = pair.tally_events().ok_or_else(|| SimulationError::own("no tally"))?;
+    let sheet = history.sheet.as_ref().ok_or_else(|| SimulationError::own("no sheet"))?;
     let statement = Statement::new(phi, sheet, events);
 
     let sign = |(owner, x): &(u32, Zeroizing<Scalar>)| {
@@ -121,7 +121,7 @@ pub(super) fn decrypt<W: io::Write>(
         let mut rng = source.of("share", *number);
         let first = make_share(phi, x, people, &mut rng);
         let second = make_share(phi, x, area, &mut rng);
-        let owner = usize::try_from(*number).map_err(Failure::own)?;
+        let owner = usize::try_from(*number).map_err(SimulationError::own)?;
         let [people_event, area_event] = events;
         let decryption = Decryption {
             phi,
@@ -132,7 +132,7 @@ pub(super) fn decrypt<W: io::Write>(
         };
         strong.push((
             *number,
-            json::to_canonical(&decryption.prove(x, &mut rng).map_err(Failure::own)?)?,
+            json::to_canonical(&decryption.prove(x, &mut rng).map_err(SimulationError::own)?)?,
         ));
         pair.share(owner, &first, &second)?;
     }
@@ -153,11 +153,11 @@ pub(super) fn pack(
     sheet: &[u8],
     decrypted: Option<&Decrypted>,
     outputs: Outputs<'_>,
-) -> Result<(), Failure> {
+) -> Result<(), SimulationError> {
     let Outputs { people, area, cast, record } = outputs;
     let (credentials, _) = CredentialList::parse(&poll.area_list);
     let participation =
-        Participation::of(history, &log.lines, &credentials).map_err(Failure::own)?;
+        Participation::of(history, &log.lines, &credentials).map_err(SimulationError::own)?;
 
     let mut writer = RecordWriter::new(BufWriter::new(record));
     let [zh, en] = revised_readmes();
@@ -165,14 +165,14 @@ pub(super) fn pack(
     writer.file(files::README_EN, en.as_bytes())?;
     writer.file(files::OPENING, &poll.opening.to_bytes()?)?;
     writer.file(files::RULES, poll.rules_text.as_bytes())?;
-    writer.file(files::PACKAGE, &poll.package.to_bytes().map_err(Failure::own)?)?;
+    writer.file(files::PACKAGE, &poll.package.to_bytes().map_err(SimulationError::own)?)?;
     writer.file(files::ROLL, &jcs::to_jcs(&poll.roll)?)?;
     writer.file(files::LOG, &log.leaves)?;
     for (name, file) in [(files::CAST, cast), (files::PEOPLE, people), (files::AREA, area)] {
         file.rewind()?;
-        writer.stream(name, |out| Ok::<_, Failure>(io::copy(file, out).map(drop)?))?;
+        writer.stream(name, |out| Ok::<_, SimulationError>(io::copy(file, out).map(drop)?))?;
     }
-    writer.file(files::CHANNELS, &channels::line::to_bytes(&log.lines).map_err(Failure::own)?)?;
+    writer.file(files::CHANNELS, &channels::line::to_bytes(&log.lines).map_err(SimulationError::own)?)?;
     writer.file(files::PAPER, sheet)?;
     writer.file(files::TURNOUT, &participation.to_bytes()?)?;
     writer.file(files::CHECKPOINT, &checkpoint(poll, history)?)?;
@@ -183,10 +183,10 @@ pub(super) fn pack(
     };
     writer.file(files::CLOSING, &decrypted.closing)?;
     for (owner, proof) in &decrypted.strong {
-        writer.file(&files::strong(usize::try_from(*owner).map_err(Failure::own)?), proof)?;
+        writer.file(&files::strong(usize::try_from(*owner).map_err(SimulationError::own)?), proof)?;
     }
 
-    let sheet = Sheet::open(sheet, &poll.opening.keys.paper).map_err(Failure::own)?;
+    let sheet = Sheet::open(sheet, &poll.opening.keys.paper).map_err(SimulationError::own)?;
     let [people, area] = &decrypted.results;
     let certificate = certificate::expected(Parts {
         opening: &poll.opening,
@@ -201,21 +201,21 @@ pub(super) fn pack(
         history,
         files: writer.certified(),
     });
-    let certificate = certificate.map_err(Failure::own)?.sign(&poll.certificate_key)?;
+    let certificate = certificate.map_err(SimulationError::own)?.sign(&poll.certificate_key)?;
     writer.file(files::CERTIFICATE, &certificate)?;
     writer.finish()?.flush()?;
     Ok(())
 }
 
 /// The checkpoint of the whole log, with the witness's cosignature.
-fn checkpoint(poll: &Poll, history: &History) -> Result<Vec<u8>, Failure> {
-    let size = u64::try_from(history.leaf_hashes.len()).map_err(Failure::own)?;
+fn checkpoint(poll: &Poll, history: &History) -> Result<Vec<u8>, SimulationError> {
+    let size = u64::try_from(history.leaf_hashes.len()).map_err(SimulationError::own)?;
     let head = Checkpoint {
         origin: poll.opening.origin.clone(),
         size,
         root: tree::root(&history.leaf_hashes),
     };
-    let mut note = head.sign(&poll.log_signer).map_err(Failure::own)?;
+    let mut note = head.sign(&poll.log_signer).map_err(SimulationError::own)?;
     note.sign(&poll.witness, poll.end.div_euclid(1000).saturating_add(4 * 3600));
     Ok(note.to_string().into_bytes())
 }

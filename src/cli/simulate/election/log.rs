@@ -9,7 +9,7 @@ use yepiao_election::rules::Identification;
 
 use super::poll::Poll;
 use super::{Source, VoteEvent};
-use crate::cli::simulate::failure::Failure;
+use crate::cli::simulate::error::SimulationError;
 
 /// One hour in milliseconds.
 const HOUR: u64 = 3_600_000;
@@ -26,7 +26,7 @@ pub(super) struct Log {
 
 impl Log {
     /// Starts the log with its opening entry.
-    pub(super) fn open(poll: &Poll, source: &Source) -> Result<Self, Failure> {
+    pub(super) fn open(poll: &Poll, source: &Source) -> Result<Self, SimulationError> {
         let replay = Some(Replay::new(Rules::of(poll.rules.rules(), poll.opening.closing)));
         let mut log = Self {
             replay,
@@ -40,12 +40,12 @@ impl Log {
         Ok(log)
     }
 
-    fn append(&mut self, time: u64, entry: Entry) -> Result<u64, Failure> {
-        let replay = self.replay.as_mut().ok_or_else(|| Failure::own("the log was closed"))?;
+    fn append(&mut self, time: u64, entry: Entry) -> Result<u64, SimulationError> {
+        let replay = self.replay.as_mut().ok_or_else(|| SimulationError::own("the log was closed"))?;
         let index = replay.tree().size();
-        let number = u32::try_from(index).map_err(Failure::own)?;
+        let number = u32::try_from(index).map_err(SimulationError::own)?;
         let nonce = Nonce::random(&mut Source(self.source).of("nonce", number));
-        let leaf = replay.append(Leaf { index, nonce, time, entry }).map_err(Failure::own)?;
+        let leaf = replay.append(Leaf { index, nonce, time, entry }).map_err(SimulationError::own)?;
         self.leaves.extend_from_slice(&leaf);
         self.leaves.push(b'\n');
         Ok(index)
@@ -59,7 +59,7 @@ impl Log {
         number: usize,
         count: usize,
         ballot: Option<&[u8]>,
-    ) -> Result<(), Failure> {
+    ) -> Result<(), SimulationError> {
         let part = |number: usize| u64::try_from(number).unwrap_or(u64::MAX).saturating_add(1);
         let span = poll.end.saturating_sub(poll.begin);
         let step = span.saturating_mul(part(number)).checked_div(part(count)).unwrap_or_default();
@@ -71,7 +71,7 @@ impl Log {
             VoteEvent::Paper { voter } => (voter, Channel::Paper),
             VoteEvent::Void { voter } => {
                 let voided =
-                    *self.first.get(&voter).ok_or_else(|| Failure::own("no ballot to take out"))?;
+                    *self.first.get(&voter).ok_or_else(|| SimulationError::own("no ballot to take out"))?;
                 let reason = "本人说没有投过".to_owned();
                 let authority = "筹备组组长".to_owned();
                 return self.append(time, Entry::Void { voided, reason, authority }).map(drop);
@@ -109,7 +109,7 @@ impl Log {
         poll: &Poll,
         sheet: &[u8],
         counted: bool,
-    ) -> Result<History, Failure> {
+    ) -> Result<History, SimulationError> {
         let after = |hours: u64| poll.end.saturating_add(hours.saturating_mul(HOUR));
         self.append(poll.end, Entry::Close)?;
         self.append(poll.end, Entry::State { state: State::Closed, reason: None })?;
@@ -118,7 +118,7 @@ impl Log {
             self.append(after(3), Entry::State { state: State::Counted, reason: None })?;
         }
 
-        let replay = self.replay.take().ok_or_else(|| Failure::own("the log was closed"))?;
+        let replay = self.replay.take().ok_or_else(|| SimulationError::own("the log was closed"))?;
         Ok(replay.finish())
     }
 }

@@ -18,7 +18,7 @@ use yepiao_election::{jcs, roll};
 use zeroize::Zeroizing;
 
 use super::{NAME, Plan, Source, community, json};
-use crate::cli::simulate::failure::Failure;
+use crate::cli::simulate::error::SimulationError;
 use crate::cli::simulate::trustees::{self, TrusteeKeys};
 
 /// The length of the voting period in milliseconds.
@@ -60,17 +60,17 @@ pub(super) struct Poll {
 }
 
 impl Poll {
-    pub(super) fn prepare(plan: &Plan, source: &Source, close: Timestamp) -> Result<Self, Failure> {
+    pub(super) fn prepare(plan: &Plan, source: &Source, close: Timestamp) -> Result<Self, SimulationError> {
         let mut rng = source.of("uuid", 0);
         let uuid: String = (0..22).map(|_| char::from(base58_character(&mut rng))).collect();
         let origin = format!("vote.example.cn/{uuid}");
 
         let rules_text = community::rules(plan);
         let rules = RuleSet::parse(rules_text.as_bytes())
-            .map_err(|faults| Failure::own(format!("{faults:?}")))?;
+            .map_err(|faults| SimulationError::own(format!("{faults:?}")))?;
         let counting = Counting { parking_as_area: rules.rules().parking_as_area.value };
         let full = community::roll(plan.voters, source, counting)
-            .map_err(|faults| Failure::own(format!("{faults:?}")))?;
+            .map_err(|faults| SimulationError::own(format!("{faults:?}")))?;
         let roll = full.masked();
         let salted = full.digest(&source.bytes("salt"))?;
         let package = community::package(plan, &rules, salted);
@@ -86,7 +86,7 @@ impl Poll {
         let people_list = list(|_| 1)?;
         let area_list = list(|voter| voter.area)?;
 
-        let key = |role| SigningKey::from_seed(&source.bytes(role)).map_err(Failure::own);
+        let key = |role| SigningKey::from_seed(&source.bytes(role)).map_err(SimulationError::own);
         let log = key("log key")?;
         let receipt = key("receipt key")?;
         let certificate = key("certificate key")?;
@@ -104,7 +104,7 @@ impl Poll {
             },
             trustees: Digest::of(&trustees_json),
             rules: rules.digest(),
-            package: Digest::of(&package.to_bytes().map_err(Failure::own)?),
+            package: Digest::of(&package.to_bytes().map_err(SimulationError::own)?),
             masked_roll: Digest::of(&jcs::to_jcs(&roll)?),
             roll: salted,
             keys: Keys {
@@ -132,9 +132,9 @@ impl Poll {
 
         Ok(Self {
             election: Election::parse(&election_json)?,
-            log_signer: NoteSigner::new(&origin, KeyKind::Note, log).map_err(Failure::own)?,
+            log_signer: NoteSigner::new(&origin, KeyKind::Note, log).map_err(SimulationError::own)?,
             witness: NoteSigner::new(WITNESS, KeyKind::Cosignature, witness)
-                .map_err(Failure::own)?,
+                .map_err(SimulationError::own)?,
             certificate_key: certificate,
             paper_key: paper,
             begin: end.saturating_sub(WINDOW),
@@ -153,9 +153,9 @@ impl Poll {
         })
     }
 
-    pub(super) fn voter(&self, voter: u32) -> Result<&Voter, Failure> {
+    pub(super) fn voter(&self, voter: u32) -> Result<&Voter, SimulationError> {
         let found = usize::try_from(voter).ok().and_then(|voter| self.voters.get(voter));
-        found.ok_or_else(|| Failure::own(format!("there is no voter {voter}")))
+        found.ok_or_else(|| SimulationError::own(format!("there is no voter {voter}")))
     }
 }
 

@@ -9,7 +9,7 @@ use std::path::Path;
 
 pub(super) use json::DESCRIPTION;
 use yepiao_crypto::hash::Digest;
-use yepiao_election::evidence::audit::{Evidence, EvidenceFault, audit};
+use yepiao_election::evidence::audit::{Evidence, EvidenceError, audit};
 use yepiao_election::evidence::count::Status;
 use yepiao_election::evidence::kept::{Claim, Kept, Outcome, Verdict};
 use yepiao_election::evidence::list::LineLeaf;
@@ -18,17 +18,17 @@ use yepiao_election::log::note::MAX_NOTE;
 use yepiao_election::record::container::Container;
 
 use super::Style;
-use super::input::{Input, Obstacle};
+use super::input::{Input, FileError};
 use super::subject::Source;
 use crate::cli::files::{as_link, as_utf8};
 use crate::cli::terminal::print;
-use crate::cli::{Exit, Unusable};
+use crate::cli::{Exit, CommandError};
 
 /// The results of all checks.
 pub(super) struct Checked {
     /// The digest of the zip, or `None` for a folder.
     digest: Option<Digest>,
-    audited: Result<Evidence, EvidenceFault>,
+    audited: Result<Evidence, EvidenceError>,
     /// The outcome for each saved receipt or checkpoint. Empty if verification failed.
     kept: Vec<(Kept, Outcome)>,
 }
@@ -40,7 +40,7 @@ impl Checked {
         container: Container<Source>,
         digest: Option<Digest>,
         kept_paths: &[&'p Path],
-    ) -> Result<Self, (&'p Path, Obstacle)> {
+    ) -> Result<Self, (&'p Path, FileError)> {
         let mut notes = Vec::new();
         for &kept_path in kept_paths {
             notes.push(read_saved_proof(kept_path).map_err(|obstacle| (kept_path, obstacle))?);
@@ -90,7 +90,7 @@ impl Checked {
         sheet_path: Option<&Path>,
         style: Style,
         lang: Language,
-    ) -> Result<Exit, Unusable> {
+    ) -> Result<Exit, CommandError> {
         let sheet = report::build_sheet(self, lang);
         sheet_path.map(|path| sheet.save(path)).transpose()?;
 
@@ -110,11 +110,11 @@ impl Checked {
 }
 
 /// Reads a saved note from a file, or from a QR code link passed instead of a file name.
-fn read_saved_proof(path: &Path) -> Result<Kept, Obstacle> {
+fn read_saved_proof(path: &Path) -> Result<Kept, FileError> {
     let bytes = match as_link(path) {
         Some(link) => link.as_bytes().to_vec(),
         None => Input::open(path)?.beginning(MAX_NOTE)?,
     };
     Kept::parse(&String::from_utf8_lossy(&as_utf8(bytes.clone())))
-        .map_err(|fault| Obstacle::from_note_fault(fault, &bytes))
+        .map_err(|fault| FileError::from_note_fault(fault, &bytes))
 }

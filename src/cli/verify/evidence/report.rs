@@ -1,7 +1,7 @@
 //! The human-readable report on an evidence file.
 
 use yepiao_election::audit::Status;
-use yepiao_election::evidence::audit::{CheckedBoard, CheckedList, Evidence, EvidenceFault};
+use yepiao_election::evidence::audit::{CheckedBoard, CheckedList, Evidence, EvidenceError};
 use yepiao_election::evidence::count::{Status as LineStatus, Totals};
 use yepiao_election::evidence::file::Form;
 use yepiao_election::evidence::fingerprint;
@@ -61,10 +61,10 @@ fn add_finding(sheet: &mut Sheet, status: Status, name: Text, text: Text<String>
     });
 }
 
-fn add_fault(sheet: &mut Sheet, fault: &EvidenceFault) {
+fn add_fault(sheet: &mut Sheet, error: &EvidenceError) {
     let lang = sheet.lang;
-    sheet.headline = lang.select(words::describe_fault(fault));
-    let file = fault.file.as_deref().map_or_else(|| sheet.file_name.to_owned(), shorten);
+    sheet.headline = lang.select(words::describe_fault(error));
+    let file = error.file.as_deref().map_or_else(|| sheet.file_name.to_owned(), shorten);
     let text = [format!("{file}：{}", sheet.headline), format!("{file}: {}", sheet.headline)];
     add_finding(sheet, Status::Failed, ["证据文件", "Evidence file"], text);
 

@@ -1,6 +1,6 @@
 //! Messages for faults, outcomes and limitations. Each limitation has a title and an explanation.
 
-use yepiao_election::evidence::audit::{Check, EvidenceFault};
+use yepiao_election::evidence::audit::{Check, EvidenceError};
 use yepiao_election::evidence::count::Status;
 use yepiao_election::evidence::kept::{Claim, Kept, Outcome};
 use yepiao_election::language::Text;
@@ -78,13 +78,13 @@ pub(super) const MAYBE_REPLACED: Text = [
      withdrew it, check your latest receipt instead.",
 ];
 
-pub(super) fn describe_fault(fault: &EvidenceFault) -> Text<String> {
-    let [line_zh, line_en] = fault.number.map_or_else(
+pub(super) fn describe_fault(error: &EvidenceError) -> Text<String> {
+    let [line_zh, line_en] = error.number.map_or_else(
         || ["有答复".to_owned(), "A response".to_owned()],
         |n| [format!("第 {n} 号答复"), format!("Response {n}")],
     );
     let of_line = |[zh, en]: Text| [format!("{line_zh}{zh}"), format!("{line_en} {en}")];
-    let text = match fault.check {
+    let text = match error.check {
         Check::LineAdded => return of_line(["是多出来的", "was added"]),
         Check::LineDropped => return of_line(["不见了", "was removed"]),
         Check::LineReordered => return of_line(["的次序被调换了", "was reordered"]),

@@ -6,12 +6,12 @@ use std::path::Path;
 use serde_json::{Value, json};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::audit::Status;
-use yepiao_election::extract::{Extract, ExtractFault};
+use yepiao_election::extract::{Extract, ExtractError};
 use yepiao_election::language::Language;
 use yepiao_election::log::note::Note;
 use yepiao_election::record::AuditedRecord;
 use yepiao_election::record::files::{CERTIFICATE, OPENING, RULINGS};
-use yepiao_election::stamp::{MAX_STAMP_BYTES, Stamp, StampFault};
+use yepiao_election::stamp::{MAX_STAMP_BYTES, Stamp, StampError};
 
 use super::kept::Agreement;
 use super::{Given, InputError, note};
@@ -28,8 +28,8 @@ pub(super) struct SidecarFiles<'p> {
 
 /// The verification result for each file.
 pub(super) struct SidecarResults {
-    stamps: Vec<Result<CheckedStamp, StampFault>>,
-    extracts: Vec<Result<Extract, ExtractFault>>,
+    stamps: Vec<Result<CheckedStamp, StampError>>,
+    extracts: Vec<Result<Extract, ExtractError>>,
     /// The worst outcome among these files.
     pub(super) agreement: Agreement,
 }
@@ -60,18 +60,18 @@ impl<'p> SidecarFiles<'p> {
         let superseded: Vec<Digest> =
             record.rulings.iter().map(|ruling| Digest::of(ruling.superseded.as_bytes())).collect();
 
-        let check_stamp = |(path, reply): &(&Path, Vec<u8>)| -> Result<CheckedStamp, StampFault> {
+        let check_stamp = |(path, reply): &(&Path, Vec<u8>)| -> Result<CheckedStamp, StampError> {
             let stamp = Stamp::parse(reply)?;
             let subject = [OPENING, CERTIFICATE]
                 .into_iter()
                 .find(|name| report.digests.get(*name) == Some(&stamp.digest))
                 .or_else(|| superseded.contains(&stamp.digest).then_some(RULINGS));
             let command = stamp.openssl_command(&path.to_string_lossy());
-            Ok(CheckedStamp { stamp, subject: subject.ok_or(StampFault::OtherDigest)?, command })
+            Ok(CheckedStamp { stamp, subject: subject.ok_or(StampError::OtherDigest)?, command })
         };
 
         let check_extract = |note: &Note| match &report.opening {
-            _ if !Extract::is_claimed_by(note) => Err(ExtractFault::Form),
+            _ if !Extract::is_claimed_by(note) => Err(ExtractError::Form),
             Some(opening) => {
                 let open = |certificate: Option<&Digest>| {
                     Extract::open(note, opening, certificate.copied())
@@ -79,7 +79,7 @@ impl<'p> SidecarFiles<'p> {
                 let earlier = superseded.iter().find_map(|digest| open(Some(digest)).ok());
                 earlier.map_or_else(|| open(report.digests.get(CERTIFICATE)), Ok)
             }
-            None => Err(ExtractFault::OtherPoll),
+            None => Err(ExtractError::OtherPoll),
         };
 
         let stamps: Vec<_> = self.stamps.iter().map(check_stamp).collect();
@@ -105,7 +105,7 @@ impl SidecarResults {
     }
 
     pub(super) fn stamps_to_json(&self) -> Vec<Value> {
-        let describe = |checked: &Result<CheckedStamp, StampFault>| match checked {
+        let describe = |checked: &Result<CheckedStamp, StampError>| match checked {
             Ok(CheckedStamp { stamp, subject, .. }) => {
                 json!({ "holds": true, "of": subject, "time": stamp.time })
             }
@@ -115,7 +115,7 @@ impl SidecarResults {
     }
 
     pub(super) fn extracts_to_json(&self) -> Vec<Value> {
-        let describe = |checked: &Result<Extract, ExtractFault>| match checked {
+        let describe = |checked: &Result<Extract, ExtractError>| match checked {
             Ok(extract) => json!({ "holds": true, "voter": extract.voter, "flats": extract.flats }),
             Err(fault) => json!({ "holds": false, "message": fault.to_string() }),
         };
@@ -123,7 +123,7 @@ impl SidecarResults {
     }
 }
 
-fn describe_stamp(checked: &Result<CheckedStamp, StampFault>, lang: Language) -> Finding {
+fn describe_stamp(checked: &Result<CheckedStamp, StampError>, lang: Language) -> Finding {
     let (status, text) = match checked {
         Ok(CheckedStamp { stamp, subject, .. }) => {
             let time = format_time(stamp.time, lang);
@@ -140,9 +140,9 @@ fn describe_stamp(checked: &Result<CheckedStamp, StampFault>, lang: Language) ->
         }
         Err(fault) => {
             let chinese = match fault {
-                StampFault::Form => "不是时间戳文件（.tsr），或者损坏了",
-                StampFault::NotGranted => "时间戳机构没有同意盖这个时间戳",
-                StampFault::OtherDigest => "不是为这份档案盖的",
+                StampError::Form => "不是时间戳文件（.tsr），或者损坏了",
+                StampError::NotGranted => "时间戳机构没有同意盖这个时间戳",
+                StampError::OtherDigest => "不是为这份档案盖的",
             };
             (Status::Failed, [chinese.to_owned(), fault.to_string()])
         }
@@ -150,7 +150,7 @@ fn describe_stamp(checked: &Result<CheckedStamp, StampFault>, lang: Language) ->
     Finding { status, name: lang.pick("时间戳", "Time stamp"), text: lang.select(text) }
 }
 
-fn describe_extract(checked: &Result<Extract, ExtractFault>, lang: Language) -> Finding {
+fn describe_extract(checked: &Result<Extract, ExtractError>, lang: Language) -> Finding {
     let (status, text) = match checked {
         Ok(Extract { voter, flats, .. }) => {
             let flats = printable(&flats.join(lang.pick("、", ", ")), TEXT);
@@ -168,10 +168,10 @@ fn describe_extract(checked: &Result<Extract, ExtractFault>, lang: Language) -> 
         }
         Err(fault) => {
             let chinese = match fault {
-                ExtractFault::Form => "不是参加证明，或者复制时损坏了",
-                ExtractFault::OtherPoll => "是另一次表决的",
-                ExtractFault::Note(_) => "电子签名不对",
-                ExtractFault::OtherCertificate => "它写的结果不是这份档案里的",
+                ExtractError::Form => "不是参加证明，或者复制时损坏了",
+                ExtractError::OtherPoll => "是另一次表决的",
+                ExtractError::Note(_) => "电子签名不对",
+                ExtractError::OtherCertificate => "它写的结果不是这份档案里的",
             };
             (Status::Failed, [chinese.to_owned(), printable(&fault.to_string(), TEXT)])
         }

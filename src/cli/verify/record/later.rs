@@ -6,7 +6,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde::Deserialize;
 
-use crate::cli::verify::input::{Input, Obstacle};
+use crate::cli::verify::input::{Input, FileError};
 
 /// The size limit for a page of 200 entries, each with a reason of up to 1,000 characters.
 const MAX_PAGE_BYTES: usize = 4 << 20;
@@ -24,13 +24,13 @@ struct Item {
 }
 
 /// Reads the log entries from a saved API response.
-pub(in crate::cli) fn entries(path: &Path) -> Result<Vec<String>, Obstacle> {
+pub(in crate::cli) fn entries(path: &Path) -> Result<Vec<String>, FileError> {
     let bytes = Input::open(path).and_then(|input| input.beginning(MAX_PAGE_BYTES))?;
     if bytes.len() > MAX_PAGE_BYTES {
-        return Err(Obstacle::NoEntries);
+        return Err(FileError::NoEntries);
     }
-    let page: Page = serde_json::from_slice(&bytes).map_err(|_| Obstacle::NoEntries)?;
-    page.items.into_iter().map(|item| item.entry.ok_or(Obstacle::NoEntries)).collect()
+    let page: Page = serde_json::from_slice(&bytes).map_err(|_| FileError::NoEntries)?;
+    page.items.into_iter().map(|item| item.entry.ok_or(FileError::NoEntries)).collect()
 }
 
 /// The API URL for the log entries starting at index `from`. `origin` is `<host>/<uuid>`.

@@ -33,21 +33,21 @@ use yepiao_election::record::{
 use self::beside::{SidecarFiles, SidecarResults};
 use self::kept::{Agreement, KeptCheckpoint, KeptReceipt};
 use super::Style;
-use super::input::{Input, Obstacle};
+use super::input::{Input, FileError};
 use super::progress::Line;
 use super::subject::{Contents, Source, Subject};
 use crate::cli::files::{as_link, as_utf8};
 use crate::cli::terminal::print;
 use crate::cli::vault::read_small;
-use crate::cli::{Exit, Unusable};
+use crate::cli::{Exit, CommandError};
 
 /// Opens and audits a record for use by another command.
 pub(in crate::cli) fn audited(
     path: &Path,
     lang: Language,
-) -> Result<(Record<Source>, AuditedRecord), Unusable> {
+) -> Result<(Record<Source>, AuditedRecord), CommandError> {
     let mut line = Line::new(lang, 0);
-    let record = open(path).map_err(|(path, obstacle)| Unusable(obstacle.line(path, lang)))?;
+    let record = open(path).map_err(|(path, obstacle)| CommandError(obstacle.line(path, lang)))?;
     line.of(record.size());
     let audited = audit(&record, &mut |progress| line.update(progress));
     Ok((record, audited))
@@ -70,8 +70,8 @@ pub(in crate::cli) fn audit_receipt(
     receipt: &Path,
     checkpoint: Option<&Path>,
     lang: Language,
-) -> Result<ReceiptAudit, Unusable> {
-    let to_unusable = |(path, obstacle): InputError<'_>| Unusable(obstacle.line(path, lang));
+) -> Result<ReceiptAudit, CommandError> {
+    let to_unusable = |(path, obstacle): InputError<'_>| CommandError(obstacle.line(path, lang));
     let given = Given {
         path,
         older: None,
@@ -123,7 +123,7 @@ pub(super) struct Checked {
 }
 
 /// The file that cannot be used, and why.
-type InputError<'p> = (&'p Path, Obstacle);
+type InputError<'p> = (&'p Path, FileError);
 
 impl Checked {
     /// Checks the record and the additional files.
@@ -153,7 +153,7 @@ impl Checked {
         let against = match (&older, given.older) {
             (Some(older), Some(older_path)) => {
                 let compared = compare(older, &newer, &record.leaf_hashes);
-                Some(compared.map_err(|error| (older_path, Obstacle::System(0, error)))?)
+                Some(compared.map_err(|error| (older_path, FileError::System(0, error)))?)
             }
             _ => None,
         };
@@ -214,8 +214,8 @@ impl Checked {
 fn open(path: &Path) -> Result<Record<Source>, InputError<'_>> {
     match Subject::open(path).map_err(|obstacle| (path, obstacle))?.contents {
         Contents::Record(record) => Ok(record),
-        Contents::Evidence(_) => Err((path, Obstacle::NoManifest)),
-        Contents::Archive => Err((path, Obstacle::Foreign(false))),
+        Contents::Evidence(_) => Err((path, FileError::NoManifest)),
+        Contents::Archive => Err((path, FileError::Foreign(false))),
     }
 }
 
@@ -227,7 +227,7 @@ fn note(path: &Path) -> Result<Note, InputError<'_>> {
             .and_then(|input| input.beginning(MAX_NOTE))
             .map_err(|obstacle| (path, obstacle))?,
     };
-    parse_saved_note(&bytes).map_err(|fault| (path, Obstacle::from_note_fault(fault, &bytes)))
+    parse_saved_note(&bytes).map_err(|fault| (path, FileError::from_note_fault(fault, &bytes)))
 }
 
 /// Parses a saved note, which may be a link or a copy in another encoding. Errors refer to the
@@ -242,13 +242,13 @@ pub(in crate::cli) fn parse_saved_note(bytes: &[u8]) -> Result<Note, NoteFault> 
 }
 
 /// Reads a saved note from a file or link, for use by other commands.
-pub(in crate::cli) fn read_note(path: &Path, lang: Language) -> Result<Note, Unusable> {
+pub(in crate::cli) fn read_note(path: &Path, lang: Language) -> Result<Note, CommandError> {
     let bytes = match as_link(path) {
         Some(link) => link.as_bytes().to_vec(),
         None => read_small(path, u64::try_from(MAX_NOTE).unwrap_or(u64::MAX), lang)?,
     };
     parse_saved_note(&bytes)
-        .map_err(|fault| Unusable(Obstacle::from_note_fault(fault, &bytes).line(path, lang)))
+        .map_err(|fault| CommandError(FileError::from_note_fault(fault, &bytes).line(path, lang)))
 }
 
 /// Prints the results, and writes the one-page report to `sheet_path`.
@@ -259,7 +259,7 @@ pub(super) fn report(
     sheet_path: Option<&Path>,
     style: Style,
     lang: Language,
-) -> Result<Exit, Unusable> {
+) -> Result<Exit, CommandError> {
     let sheet = report::build_sheet(checked, digest, lang);
     sheet_path.map(|path| sheet.save(path)).transpose()?;
 

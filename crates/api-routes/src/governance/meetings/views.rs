@@ -3,7 +3,7 @@
 use jiff::civil::Date;
 use serde::Serialize;
 use utoipa::ToSchema;
-use yepiao_api::Failure;
+use yepiao_api::HandlerError;
 use yepiao_api::http::reply;
 use yepiao_api::views::law::Citation;
 use yepiao_assembly::duties::{Duty, Event, Law};
@@ -270,7 +270,7 @@ pub(super) fn respond_with_meeting(
     access: &CommunityAccess,
     status: u16,
     meeting: &Meeting,
-) -> Result<Reply, Failure> {
+) -> Result<Reply, HandlerError> {
     let LawAndDate { today, law } = meetings::load_law_and_date(ctx, access)?;
     let term = committee::load_term(ctx, access.community(), &meeting.row.term_id)?.term;
     let minutes = match &meeting.minutes {

@@ -20,7 +20,7 @@ use yepiao_flows::accounts::access;
 use yepiao_flows::owners::claims::{self, DocumentData, RollChange};
 use yepiao_flows::owners::rolls::{Owner, UnitContent};
 use yepiao_flows::voting::late_owners;
-use yepiao_flows::{Context, Error, FieldFault, Refusal, Permission};
+use yepiao_flows::{Context, Error, FieldError, Refusal, Permission};
 use yepiao_store::owners::claim;
 use zeroize::Zeroizing;
 
@@ -250,7 +250,7 @@ fn to_unit_address(claim: &claim::Claim) -> UnitAddress {
 
 impl Confirmation {
     fn to_roll_change(&self) -> Result<RollChange, Refusal> {
-        let missing = |field| Refusal::Field { field, reason: FieldFault::Empty };
+        let missing = |field| Refusal::Field { field, reason: FieldError::Empty };
         let document = DocumentData {
             id_number: self.id_number.clone(),
             share: self.share.clone(),
@@ -274,7 +274,7 @@ impl Confirmation {
                     document,
                 }
             }
-            _ => return Err(Refusal::Field { field: "becomes", reason: FieldFault::Unknown }),
+            _ => return Err(Refusal::Field { field: "becomes", reason: FieldError::Unknown }),
         })
     }
 }

@@ -16,7 +16,7 @@ use yepiao_assembly::roll_import::{Field, Preview, RowPosition, Topic};
 use yepiao_flows::accounts::access;
 use yepiao_flows::owners::rolls::decide_batch::{self, NewBatchDecision};
 use yepiao_flows::owners::rolls::import::{self, ImportDraft, RecordedDecision};
-use yepiao_flows::{FieldFault, Refusal, Permission};
+use yepiao_flows::{FieldError, Refusal, Permission};
 
 use crate::owners::rolls::decisions::{check_change, parse_action};
 use crate::owners::rolls::imports::ImportPath;
@@ -312,7 +312,7 @@ async fn decide_cause(
 impl NewCauseDecision {
     fn validate(self) -> Result<NewBatchDecision, Refusal> {
         if self.actions.is_empty() || self.actions.len() > MAX_ACTIONS {
-            let fault = if self.actions.is_empty() { FieldFault::Empty } else { FieldFault::Long };
+            let fault = if self.actions.is_empty() { FieldError::Empty } else { FieldError::Long };
             return Err(Refusal::Field { field: "actions", reason: fault });
         }
 

@@ -7,13 +7,13 @@ use yepiao_api::http::problem::{Code, Problem};
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::serde_name;
 use yepiao_api::{
-    Answer, Body, Call, Failure, NO_BODY, PathParams, PendingAnswer, Result, Router, add_routes,
+    Answer, Body, Call, HandlerError, NO_BODY, PathParams, PendingAnswer, Result, Router, add_routes,
 };
 use yepiao_assembly::roll_import::{self, Field, RowCode, RowPosition};
 use yepiao_flows::accounts::access::{self, Caller};
 use yepiao_flows::owners::rolls::decide;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
-use yepiao_flows::{FieldFault, Refusal, Permission};
+use yepiao_flows::{FieldError, Refusal, Permission};
 
 use crate::owners::rolls::imports::ImportPath;
 use crate::owners::rolls::views::ColumnMapping;
@@ -95,8 +95,8 @@ pub(super) fn parse_action(
     text: Option<String>,
     code: Option<&str>,
 ) -> Result<roll_import::Action, Refusal> {
-    let missing = |field| Refusal::Field { field, reason: FieldFault::Empty };
-    let unknown_value_error = |field| Refusal::Field { field, reason: FieldFault::Unknown };
+    let missing = |field| Refusal::Field { field, reason: FieldError::Empty };
+    let unknown_value_error = |field| Refusal::Field { field, reason: FieldError::Unknown };
 
     match action {
         "leave_out" => Ok(roll_import::Action::LeaveOut),
@@ -166,7 +166,7 @@ where
 
     let outcome = call.run_computation(move || match check(draft, meta) {
         Ok(value) => CheckedChange::Valid(value),
-        Err(Failure::Code(Code::Refused(refusal))) => CheckedChange::Refused(refusal),
+        Err(HandlerError::Code(Code::Refused(refusal))) => CheckedChange::Refused(refusal),
         Err(_) => CheckedChange::Unchecked,
     });
     outcome.await

@@ -10,7 +10,7 @@ use yepiao_api::{
 use yepiao_election::roll::Change;
 use yepiao_flows::accounts::access;
 use yepiao_flows::owners::rolls::import_changes::{compare_with_latest, predict_import};
-use yepiao_flows::{FieldFault, Refusal, Permission};
+use yepiao_flows::{FieldError, Refusal, Permission};
 
 use crate::owners::rolls::imports::ImportPath;
 use crate::owners::rolls::rows::load_preview;
@@ -103,7 +103,7 @@ async fn list_import_changes(
         if kind_filter
             .is_some_and(|kind_filter| !["added", "removed", "changed"].contains(&kind_filter))
         {
-            return Err(Refusal::Field { field: "kind", reason: FieldFault::Unknown }.into());
+            return Err(Refusal::Field { field: "kind", reason: FieldError::Unknown }.into());
         }
 
         let diff = compare_with_latest(ctx, &access, &preview, draft.counting)?;

@@ -5,7 +5,7 @@ use serde::Deserialize;
 use utoipa::ToSchema;
 use yepiao_api::http::body::parse_json;
 use yepiao_api::{
-    Answer, Call, Code, CommunityPath, Failure, PathParams, Result, Router, add_routes,
+    Answer, Call, Code, CommunityPath, HandlerError, PathParams, Result, Router, add_routes,
 };
 use yepiao_assembly::roll_import::Field;
 use yepiao_election::roll::UnitUse;
@@ -101,7 +101,7 @@ impl OwnerRow {
 fn read_rows(body: &[u8]) -> Result<upload::File> {
     let OwnerRows { rows } = parse_json(body)?;
     if rows.is_empty() {
-        return Err(Failure::malformed("/rows", ["至少要有一行", "Expected at least one row"]));
+        return Err(HandlerError::malformed("/rows", ["至少要有一行", "Expected at least one row"]));
     }
 
     // The importer would complete a blank address from the row above, as it does for merged cells.
@@ -109,7 +109,7 @@ fn read_rows(body: &[u8]) -> Result<upload::File> {
         for (field, value) in [("building", &row.building), ("room", &row.room)] {
             if value.trim().is_empty() {
                 let pointer = format!("/rows/{index}/{field}");
-                return Err(Failure::malformed(&pointer, ["不能为空", "Must not be empty"]));
+                return Err(HandlerError::malformed(&pointer, ["不能为空", "Must not be empty"]));
             }
         }
     }

@@ -14,7 +14,7 @@ use yepiao_assembly::roll_import::{self, Preview, RowPosition as Row};
 use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
-use yepiao_flows::{FieldFault, Refusal, Permission};
+use yepiao_flows::{FieldError, Refusal, Permission};
 
 use crate::owners::rolls::imports::ImportPath;
 use crate::owners::rolls::names::{NameMasker, respond_with_names};
@@ -217,7 +217,7 @@ fn paginate<T>(
 /// The rows that need a decision because of this cause.
 pub(super) fn rows_with_cause(preview: &Preview, cause: &str) -> Result<Vec<Row>> {
     let matching_cause = preview.causes().into_iter().find(|candidate| candidate.id == cause);
-    Ok(matching_cause.ok_or(Refusal::Field { field: "cause", reason: FieldFault::Unknown })?.rows)
+    Ok(matching_cause.ok_or(Refusal::Field { field: "cause", reason: FieldError::Unknown })?.rows)
 }
 
 fn build_rows_page(
@@ -231,7 +231,7 @@ fn build_rows_page(
     let row_positions: Vec<Row> = match state {
         "waiting" if cause.is_some() => rows_with_cause(preview, cause.unwrap_or_default())?,
         _ if cause.is_some() => {
-            return Err(Refusal::Field { field: "cause", reason: FieldFault::Unknown }.into());
+            return Err(Refusal::Field { field: "cause", reason: FieldError::Unknown }.into());
         }
         "waiting" => {
             let mut row_positions: Vec<Row> =
@@ -242,7 +242,7 @@ fn build_rows_page(
         "held" => preview.held.clone(),
         "left_out" => preview.left_out.clone(),
         "skipped" => preview.skipped.clone(),
-        _ => return Err(Refusal::Field { field: "state", reason: FieldFault::Unknown }.into()),
+        _ => return Err(Refusal::Field { field: "state", reason: FieldError::Unknown }.into()),
     };
 
     let (records, page_size) = paginate(row_positions.into_iter().map(|at| (at, ())), query)?;

@@ -32,7 +32,7 @@ async fn download_template(call: Call) -> Answer {
     let workbook = call
         .run_computation(roll_import::template)
         .await?
-        .or_fault("the template cannot be written");
+        .or_internal("the template cannot be written");
     let workbook = workbook.map_err(|fault| call.problem(fault.into()))?;
     Ok(HttpResponse::Ok()
         .content_type(XLSX_MEDIA_TYPE)

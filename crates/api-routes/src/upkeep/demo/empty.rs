@@ -17,7 +17,7 @@ use actix_web::HttpResponse;
 use actix_web::http::{Method, header};
 use actix_web::rt::time::sleep;
 use yepiao_api::http::problem::Problem;
-use yepiao_api::state::shortcut::{Shortcut, SkipFailure, SkipRequest};
+use yepiao_api::state::shortcut::{Shortcut, SkipError, SkipRequest};
 use yepiao_api::{Answer, Body, Call, Code, Router};
 use yepiao_flows::Explanation;
 use yepiao_flows::owners::codes::CODE_TTL_MS;
@@ -83,7 +83,7 @@ async fn skip(call: Call, body: Body<SkipRequest>, shortcut: Arc<dyn Shortcut>) 
 
     match call.wait_for(move || shortcut.skip(&request)).await? {
         Ok(report) => Ok(HttpResponse::Ok().json(report)),
-        Err(SkipFailure(reason)) => {
+        Err(SkipError(reason)) => {
             let messages = [reason.clone(), reason];
             let explanation = Explanation { messages, latest: None, fields: Vec::new() };
             let problem = call.problem(Code::DemoSkipFailed.into());

@@ -11,7 +11,7 @@ use yepiao_crypto::hash::Digest;
 use yepiao_election::ballot::Ballot;
 use yepiao_flows::base::expiry;
 use yepiao_flows::voting::casting::cast::{self, IncomingBallot};
-use yepiao_flows::{Error, FieldFault, Refusal};
+use yepiao_flows::{Error, FieldError, Refusal};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, cast_ballot, find_receipt, find_trackers);
@@ -158,7 +158,7 @@ async fn find_trackers(call: Call, path: PathParams<ShortCodePath>) -> Answer {
     let poll = call.casting_poll(&path.poll).await?;
     call.query_anonymous(move |ctx| {
         let code = ShortCode::parse(&path.code)
-            .ok_or(Refusal::Field { field: "code", reason: FieldFault::Characters })?;
+            .ok_or(Refusal::Field { field: "code", reason: FieldError::Characters })?;
         expiry::check_not_erased(ctx, poll.poll_id())?;
 
         let trackers = cast::find_by_short_code(ctx, poll.poll_id(), code)?

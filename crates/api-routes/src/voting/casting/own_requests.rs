@@ -11,7 +11,7 @@ use yepiao_api::{
 use yepiao_election::roll::UnitAddress;
 use yepiao_flows::voting::casting::request_states;
 use yepiao_flows::voting::casting::requests::{self, RequestDetails, Way};
-use yepiao_flows::{FieldFault, Refusal};
+use yepiao_flows::{FieldError, Refusal};
 use zeroize::Zeroizing;
 
 /// A request for a slip or a paper ballot. Identify the household with either `unit` or `session`.
@@ -78,10 +78,10 @@ async fn create_own_request(
                 requests::create_with_slip(ctx, casting_poll, session, &details)?
             }
             (None, None) => {
-                return Err(Refusal::Field { field: "unit", reason: FieldFault::Empty }.into());
+                return Err(Refusal::Field { field: "unit", reason: FieldError::Empty }.into());
             }
             (Some(_), Some(_)) => {
-                return Err(Refusal::Field { field: "session", reason: FieldFault::Unknown }.into());
+                return Err(Refusal::Field { field: "session", reason: FieldError::Unknown }.into());
             }
         };
 

@@ -10,7 +10,7 @@ use yepiao_api::views::rolls::Address;
 use yepiao_api::views::shares::OwnShare;
 use yepiao_api::views::sms::SmsUnavailable;
 use yepiao_api::{
-    Answer, Body, Call, Failure, PathParams, PublicPollPath, Result, Router, add_routes, to_rfc3339,
+    Answer, Body, Call, HandlerError, PathParams, PublicPollPath, Result, Router, add_routes, to_rfc3339,
 };
 use yepiao_assembly::message::set::CodeUse;
 use yepiao_crypto::hash::Digest;
@@ -293,11 +293,11 @@ fn parse_possession_proof(
     ];
     let scalar = ["应为小于群的阶的十进制数", "Expected a decimal number below the group's order"];
 
-    let credential = credential.parse().map_err(|_| Failure::malformed("/credential", point))?;
+    let credential = credential.parse().map_err(|_| HandlerError::malformed("/credential", point))?;
     let challenge =
-        proof.challenge.parse().map_err(|_| Failure::malformed("/proof/challenge", scalar))?;
+        proof.challenge.parse().map_err(|_| HandlerError::malformed("/proof/challenge", scalar))?;
     let response =
-        proof.response.parse().map_err(|_| Failure::malformed("/proof/response", scalar))?;
+        proof.response.parse().map_err(|_| HandlerError::malformed("/proof/response", scalar))?;
     let web_origin = call.service().web_origin().to_owned();
     Ok(PossessionProofInput { web_origin, credential, nonce, proof: Proof { challenge, response } })
 }

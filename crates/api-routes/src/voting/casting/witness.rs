@@ -5,7 +5,7 @@ use utoipa::ToSchema;
 use yepiao_api::http::reply;
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rolls::Address;
-use yepiao_api::{Answer, Body, Call, Failure, PathParams, PollPath, Router, add_routes};
+use yepiao_api::{Answer, Body, Call, HandlerError, PathParams, PollPath, Router, add_routes};
 use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::roles::Permission;
 use yepiao_flows::voting::casting::witness;
@@ -62,7 +62,7 @@ async fn look_up_voter(call: Call, path: PathParams<PollPath>, body: Body<Attest
         let Attestation { serial, pairing } = body.read()?;
         Ok(witness::look_up(ctx, &access, &path.poll, &serial, &pairing)?)
     });
-    let (unit, owners) = result.await?.map_err(|refusal| call.problem(Failure::from(refusal)))?;
+    let (unit, owners) = result.await?.map_err(|refusal| call.problem(HandlerError::from(refusal)))?;
 
     let voter = ExpectedVoter {
         unit: unit.into(),
@@ -92,6 +92,6 @@ async fn attest_voter(call: Call, path: PathParams<PollPath>, body: Body<Attesta
         let Attestation { serial, pairing } = body.read()?;
         Ok(witness::confirm(ctx, &access, &path.poll, &serial, &pairing)?)
     });
-    result.await?.map_err(|refusal| call.problem(Failure::from(refusal)))?;
+    result.await?.map_err(|refusal| call.problem(HandlerError::from(refusal)))?;
     Ok(reply::send(reply::no_content()))
 }

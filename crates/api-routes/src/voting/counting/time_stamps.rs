@@ -47,7 +47,7 @@ fn find_stamp(
 ) -> Result<Option<PollTimeStamp>, Error> {
     let Some(bytes) = time_stamps::find_poll_reply(ctx, poll, kind)? else { return Ok(None) };
     let Stamp { digest, time } =
-        Stamp::parse(&bytes).or_fault("a stored time stamp that cannot be read")?;
+        Stamp::parse(&bytes).or_internal("a stored time stamp that cannot be read")?;
     Ok(Some(PollTimeStamp { digest: digest.to_string(), time: to_rfc3339(time) }))
 }
 

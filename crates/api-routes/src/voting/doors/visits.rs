@@ -15,7 +15,7 @@ use yepiao_flows::base::files;
 use yepiao_flows::voting::doors::photos;
 use yepiao_flows::voting::doors::visits::{self, Recipient, VisitReport};
 use yepiao_flows::voting::polls;
-use yepiao_flows::{FieldFault, Refusal, Permission};
+use yepiao_flows::{FieldError, Refusal, Permission};
 use yepiao_store::voting::visit::Outcome;
 
 use crate::voting::doors::views::HouseholdView;
@@ -86,7 +86,7 @@ impl NewVisit {
 
         let photo = photo.map(|text| STANDARD.decode(text)).transpose();
         let photo =
-            photo.map_err(|_| Refusal::Field { field: "photo", reason: FieldFault::Characters })?;
+            photo.map_err(|_| Refusal::Field { field: "photo", reason: FieldError::Characters })?;
         Ok((VisitReport { id, number, outcome, at, slip, recipient, come_back_at }, photo))
     }
 }

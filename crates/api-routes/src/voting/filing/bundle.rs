@@ -29,7 +29,7 @@ use yepiao_flows::voting::polls::{self, Poll};
 use yepiao_flows::voting::{
     annexes, counting, documents, filing, mandates, notices, paper, shares,
 };
-use yepiao_flows::{Context, Error, Fault, Permission, write_error};
+use yepiao_flows::{Context, Error, InternalError, Permission, write_error};
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, DateTime, ZipWriter};
 
@@ -214,7 +214,7 @@ fn render_sample_ballot(
         &ballots::Header::new(&source.frame, source.poll),
         &polls::package(ctx, source.poll)?,
     );
-    Ok(page.ok_or(Fault::Impossible("a serial too long for a code"))?)
+    Ok(page.ok_or(InternalError::Impossible("a serial too long for a code"))?)
 }
 
 /// Returns the timestamp for zip entries. Zip uses local time without a zone and cannot store dates

@@ -16,7 +16,7 @@ use yepiao_flows::voting::documents::list as list_documents;
 use yepiao_flows::voting::filing::{self, ChecklistItem, OfficeEvent, OfficeExchange};
 use yepiao_flows::voting::memos::Memo;
 use yepiao_flows::voting::polls;
-use yepiao_flows::{FieldFault, Refusal, Permission};
+use yepiao_flows::{FieldError, Refusal, Permission};
 
 /// The keys that can appear in `gaps`. Clients consider the filing complete if `gaps` is empty, so
 /// checks that were added in later releases are reported in `warnings` instead.
@@ -252,7 +252,7 @@ fn record_dealing(
 
         let NewOfficeContact { event, at, office, text, .. } = body.read()?;
         let event = serde_json::from_value(event.into())
-            .map_err(|_| Refusal::Field { field: "event", reason: FieldFault::Unknown })?;
+            .map_err(|_| Refusal::Field { field: "event", reason: FieldError::Unknown })?;
 
         filing::record_office_exchange(
             ctx,

@@ -15,7 +15,7 @@ use yepiao_flows::accounts::access;
 use yepiao_flows::voting::nominations::order::{self, CandidateDraw, ListedCandidate};
 use yepiao_flows::voting::nominations::{self, OrderMethod};
 use yepiao_flows::voting::polls;
-use yepiao_flows::{Error, FieldFault, Refusal, Permission};
+use yepiao_flows::{Error, FieldError, Refusal, Permission};
 
 /// Why sorting names by stroke count (姓氏笔画) does not give a definite order.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -339,7 +339,7 @@ fn publish_candidates(
         let CandidatePublication { rule, order, reason } = body.read()?;
         let mut poll = polls::lock_at_version(ctx, &access, &path.poll, version)?;
 
-        let no_reason_error = Refusal::Field { field: "reason", reason: FieldFault::Empty };
+        let no_reason_error = Refusal::Field { field: "reason", reason: FieldError::Empty };
         let order_method = match (rule, &order) {
             (OrderRule::Draw, _) => OrderMethod::Draw,
             (OrderRule::Strokes, None) => OrderMethod::Strokes(None),
@@ -381,7 +381,7 @@ fn strike_candidate(
         let CandidateDisqualification { name, cause, reason } = body.read()?;
         let labels = poll.election().ok_or(Refusal::NothingToElect)?.labels();
         if clean_line(labels.get(path.candidate).ok_or(Error::NotFound)?) != clean_line(&name) {
-            return Err(Refusal::Field { field: "name", reason: FieldFault::Unknown }.into());
+            return Err(Refusal::Field { field: "name", reason: FieldError::Unknown }.into());
         }
 
         polls::remove_candidate_by_chair(

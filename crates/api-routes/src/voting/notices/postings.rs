@@ -10,14 +10,14 @@ use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_rfc3339, to_rfc3339};
 use yepiao_api::state::uploads::Uploader;
 use yepiao_api::{
-    Answer, Call, Failure, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router,
+    Answer, Call, HandlerError, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router,
     add_routes,
 };
 use yepiao_assembly::notice::posting::Seen;
 use yepiao_flows::accounts::access;
 use yepiao_flows::base::files;
 use yepiao_flows::voting::{notices, polls};
-use yepiao_flows::{FieldFault, Refusal, Permission};
+use yepiao_flows::{FieldError, Refusal, Permission};
 use yepiao_store::voting::notice as rows;
 
 use crate::voting::notices::NoticePath;
@@ -157,7 +157,7 @@ async fn record_posting(
     .await?;
 
     let invalid_field =
-        |field| call.problem(Refusal::Field { field, reason: FieldFault::Unknown }.into());
+        |field| call.problem(Refusal::Field { field, reason: FieldError::Unknown }.into());
     let at =
         query.at.as_deref().map_or(Some(now), parse_rfc3339).ok_or_else(|| invalid_field("at"))?;
     let status = query.seen.as_deref().and_then(Seen::of).ok_or_else(|| invalid_field("seen"))?;
@@ -214,7 +214,7 @@ async fn show_photo(call: Call, path: PathParams<PostingPath>) -> Answer {
             access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::PostNotices)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let notice = notices::load(ctx, &poll, &path.notice)?;
-        Ok::<_, Failure>(notices::open_photo(ctx, &access, &notice, &path.posting)?)
+        Ok::<_, HandlerError>(notices::open_photo(ctx, &access, &notice, &path.posting)?)
     });
 
     let (media, bytes) = pending.await?;

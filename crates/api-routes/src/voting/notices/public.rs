@@ -8,7 +8,7 @@ use serde::Deserialize;
 use yepiao_api::http::reply;
 use yepiao_api::render::print::notice_data;
 use yepiao_api::{
-    Answer, Call, Failure, Page, PageQuery, PathParams, PendingAnswer, PublicPollPath, QueryParams,
+    Answer, Call, HandlerError, Page, PageQuery, PathParams, PendingAnswer, PublicPollPath, QueryParams,
     Router, add_routes,
 };
 use yepiao_flows::voting::notices::{self, Audience, Notice};
@@ -81,7 +81,7 @@ async fn load_public_notice(
     call: &Call,
     digest: String,
 ) -> Result<Notice, yepiao_api::http::problem::Problem> {
-    call.query_anonymous_value(move |ctx| Ok::<_, Failure>(notices::load_public(ctx, &digest)?))
+    call.query_anonymous_value(move |ctx| Ok::<_, HandlerError>(notices::load_public(ctx, &digest)?))
         .await
 }
 

@@ -12,7 +12,7 @@ use yepiao_api::render::qr;
 use yepiao_api::views::Message;
 use yepiao_api::views::voters::VoterQuery;
 use yepiao_api::{
-    Answer, Body, Call, Failure, NO_BODY, PathParams, PendingAnswer, PollPath, Result, Router,
+    Answer, Body, Call, HandlerError, NO_BODY, PathParams, PendingAnswer, PollPath, Result, Router,
     add_routes,
 };
 use yepiao_assembly::list::table::label_unit;
@@ -386,7 +386,7 @@ async fn download_qr_code(call: Call, path: PathParams<VoterPath>) -> Answer {
 
         let link =
             Zeroizing::new(format!("{}/v/{}#{}", service.web_origin(), poll.row.id, **fragment));
-        Ok::<_, Failure>(qr::png(&link).ok_or(Refusal::NoWebOrigin)?)
+        Ok::<_, HandlerError>(qr::png(&link).ok_or(Refusal::NoWebOrigin)?)
     });
 
     let png = png.await?;

@@ -9,7 +9,7 @@ use utoipa::ToSchema;
 use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::{
-    Answer, Body, Call, Failure, NO_BODY, PathParams, PendingAnswer, PollPath, Result, Router,
+    Answer, Body, Call, HandlerError, NO_BODY, PathParams, PendingAnswer, PollPath, Result, Router,
     add_routes, to_rfc3339,
 };
 use yepiao_election::log::opening::Maker as CredentialMaker;
@@ -214,7 +214,7 @@ async fn import_credentials(call: Call, path: PathParams<PollPath>, payload: Pay
             format!("应为未经改动的 points.json；第 {line} 行第 {column} 列不对"),
             format!("Expected an unmodified points.json. See line {line}, column {column}"),
         ];
-        call.problem(Failure::malformed("", expected))
+        call.problem(HandlerError::malformed("", expected))
     })?;
 
     call.write_signed_in(bytes, move |ctx, caller| {

@@ -13,7 +13,7 @@ use yepiao_api::render::print::count_sheet::html;
 use yepiao_api::render::print::frame::Frame;
 use yepiao_api::state::uploads::Uploader;
 use yepiao_api::{
-    Answer, Call, Failure, PathParams, PendingAnswer, PollPath, Router, add_routes, to_rfc3339,
+    Answer, Call, HandlerError, PathParams, PendingAnswer, PollPath, Router, add_routes, to_rfc3339,
 };
 use yepiao_election::paper::{Pile, QuestionTotals, Serials, Teller};
 use yepiao_election::weight::Weight;
@@ -512,7 +512,7 @@ async fn show_scan(call: Call, path: PathParams<PollPath>) -> Answer {
         let poll = polls::load(ctx, &access, &path.poll)?;
         let scan = paper::scan(ctx, &poll)?;
         audit::record_in_community(ctx, &access, Action::LookedAtPaperSheet, &path.poll, &[])?;
-        Ok::<_, Failure>(scan)
+        Ok::<_, HandlerError>(scan)
     });
     let (media, bytes) = pending.await?;
 

@@ -29,7 +29,7 @@ use yepiao_flows::voting::paper::{
     Verdict,
 };
 use yepiao_flows::voting::polls;
-use yepiao_flows::{FieldFault, Refusal, Permission};
+use yepiao_flows::{FieldError, Refusal, Permission};
 use yepiao_store::voting::paper::{InvalidReason, PaperStatus};
 
 use crate::list::{
@@ -328,7 +328,7 @@ fn issue_papers(call: Call, path: PathParams<PollPath>, body: Body<NewIssue>) ->
                 Recipients::Voters { list: voters.into_iter().map(to_request).collect(), reissue }
             }
             (None, Some(building)) => Recipients::Building { building, stair },
-            _ => return Err(Refusal::Field { field: "voters", reason: FieldFault::Empty }.into()),
+            _ => return Err(Refusal::Field { field: "voters", reason: FieldError::Empty }.into()),
         };
 
         let papers = paper::issue(ctx, &access, &poll, recipients, handed_over)?;

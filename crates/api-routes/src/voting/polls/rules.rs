@@ -13,7 +13,7 @@ use yepiao_assembly::pasted::clean_text;
 use yepiao_election::rules::{Adjustment, Basis, Cited, cited};
 use yepiao_flows::accounts::{access, communities, community_rules};
 use yepiao_flows::voting::polls;
-use yepiao_flows::{Error, Fault, Permission};
+use yepiao_flows::{Error, InternalError, Permission};
 
 use crate::voting::polls::lock_for_update;
 
@@ -125,7 +125,7 @@ impl From<community_rules::StartingRules> for CommunityRules {
 fn build_rules_view(poll: &polls::Poll) -> Result<PollRules> {
     let rule_set = poll.rules.rules();
     let cited_rules = cited(&poll.row.rules)
-        .ok_or(Error::Internal(Fault::Impossible("a poll without a sound rule set")))?;
+        .ok_or(Error::Internal(InternalError::Impossible("a poll without a sound rule set")))?;
 
     let to_rule = |cited: Cited| Rule {
         key: cited.key,

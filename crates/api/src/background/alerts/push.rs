@@ -12,7 +12,7 @@ use yepiao_store::Millis;
 use yepiao_store::upkeep::moving;
 use zeroize::Zeroizing;
 
-use crate::SmsFault;
+use crate::SmsError;
 use crate::background::checks::Finding;
 use crate::state::service::Service;
 use crate::state::transaction;
@@ -162,7 +162,7 @@ impl AlertSender {
                         sms_budget::spend(ctx, Share::Operator)
                     }));
                 }
-                Err(SmsFault(message)) => failure = Some(message),
+                Err(SmsError(message)) => failure = Some(message),
             }
         }
 

@@ -33,7 +33,7 @@ const ROUNDS_PER_FULL_CHECK: u64 = 12;
 type SavedHeads = BTreeMap<PollId, Option<Checkpoint>>;
 
 #[derive(Debug, thiserror::Error)]
-enum SaveFault {
+enum SaveError {
     #[error(transparent)]
     Flow(#[from] Error),
     #[error(transparent)]
@@ -89,7 +89,7 @@ fn save_all(
                 heads.contains_key(poll)
             }
             // The poll was erased, or it waits for `admin resume`, which needs the file as it is.
-            Err(SaveFault::Flow(Error::NotFound | Error::Refused(Refusal::Restored))) => false,
+            Err(SaveError::Flow(Error::NotFound | Error::Refused(Refusal::Restored))) => false,
             Err(error) => {
                 if is_full_check {
                     let folder = folder.path().display();
@@ -114,7 +114,7 @@ fn save_one(
     folder: &BackupFolder,
     poll: &PollId,
     head: Option<&Checkpoint>,
-) -> Result<(), SaveFault> {
+) -> Result<(), SaveError> {
     let path = folder.checkpoint_path(poll);
     // The file is read before the database, so that a checkpoint which another instance has just
     // saved is part of the log.

@@ -11,13 +11,13 @@ use yepiao_election::log::leaf::Leaf;
 use yepiao_flows::voting::casting::CastingPoll;
 use yepiao_flows::voting::casting::cast::{self, Locking, PollBallots};
 use yepiao_flows::voting::log;
-use yepiao_flows::{Context, Error, Fault, Refusal};
+use yepiao_flows::{Context, Error, InternalError, Refusal};
 use yepiao_store::StoreError;
 
 use crate::Result;
 use crate::background::ballot_queue::queue::Batching;
 use crate::background::ballot_queue::{BallotJob, SharedState};
-use crate::http::failure::Failure;
+use crate::http::handler_error::HandlerError;
 use crate::http::problem::Code;
 use crate::state::transaction;
 
@@ -68,7 +68,7 @@ fn send_reply(job: BallotJob, result: Result<String>) {
 }
 
 /// Replies to all jobs with the same failure.
-fn fail_jobs(jobs: Vec<BallotJob>, failure: impl Fn() -> Failure) {
+fn fail_jobs(jobs: Vec<BallotJob>, failure: impl Fn() -> HandlerError) {
     for job in jobs {
         send_reply(job, Err(failure()));
     }
@@ -101,7 +101,7 @@ fn run_together<T>(
 const fn is_outage(error: &Error) -> bool {
     matches!(
         error,
-        Error::Internal(Fault::Store(
+        Error::Internal(InternalError::Store(
             StoreError::Busy
                 | StoreError::NoConnection(_)
                 | StoreError::ReadOnly
@@ -156,7 +156,7 @@ fn answer_known_ballots(jobs: Vec<BallotJob>, results: log::DryRun) -> Vec<Ballo
 
 fn send_receipt(job: BallotJob, leaf: Result<Leaf, Refusal>) {
     let receipt = leaf
-        .map_err(Failure::from)
+        .map_err(HandlerError::from)
         .and_then(|leaf| Ok(cast::sign_receipt(&job.open_poll, leaf)?.to_string()));
     send_reply(job, receipt);
 }

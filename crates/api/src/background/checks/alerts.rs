@@ -5,7 +5,7 @@ use yepiao_election::language::Text;
 use yepiao_flows::upkeep::alerts::{self, AlertChannel};
 use yepiao_store::Connection;
 
-use crate::SmsFault;
+use crate::SmsError;
 use crate::background::checks::finding::Subject;
 use crate::background::checks::{Finding, KeyedSetup, Level, Setup, Topic};
 
@@ -71,7 +71,7 @@ pub(super) fn check(conn: &mut Connection, setup: &Setup<'_>) -> Vec<Finding> {
 /// If no operator can receive SMS alerts, returns the reason and how to fix it.
 fn find_sms_problem(conn: &mut Connection, keyed: &KeyedSetup<'_>) -> Option<Text<String>> {
     let message = match keyed.sms.as_ref().map(|sender| sender.check_can_send(StaffText::Trouble)) {
-        Ok(Err(SmsFault(message))) => return Some(message),
+        Ok(Err(SmsError(message))) => return Some(message),
         Err(_) => ["短信的设置不对。请先改正", "the SMS settings are wrong. Correct them first"],
         Ok(Ok(()))
             if alerts::list_operator_phones(conn, keyed.vault)

@@ -123,7 +123,7 @@ fn check_schema_version(conn: &mut Connection) -> Result<Finding, Box<Finding>> 
                     "The database has not been upgraded to this version",
                 ])
         }
-        Err(store::MigrationFault::Store(error @ StoreError::Forbidden(_))) => {
+        Err(store::MigrationError::Store(error @ StoreError::Forbidden(_))) => {
             subject.failed(&error, StoreError::GRANT_ADVICE)
         }
         Err(fault) if matches!(catalog::has_table(conn, "schema_migrations"), Ok(false)) => subject

@@ -196,7 +196,7 @@ fn list_sending_findings(conn: &mut Connection, setup: &Setup<'_>) -> Result<Vec
     let (waiting, overdue) = sending::backlog(conn, setup.now)?;
     findings.push(describe_queue(waiting, overdue, has_cause));
 
-    if let Some(crate::SmsFault([zh, en])) =
+    if let Some(crate::SmsError([zh, en])) =
         sender.and_then(|sender| sender.check_can_send(StaffText::Code).err())
         && second_factor::is_on(conn)?
     {

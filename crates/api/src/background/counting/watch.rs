@@ -6,7 +6,7 @@ use std::time::{Duration, Instant};
 use actix_web::web;
 use yepiao_store::ids::PollId;
 use yepiao_flows::voting::counting::{self, DueStep, Edition, RecordStage, Step};
-use yepiao_flows::{Error, Fault, write_error};
+use yepiao_flows::{Error, InternalError, write_error};
 
 use crate::Result;
 use crate::background::counting::records::{
@@ -120,5 +120,5 @@ fn ignore_duplicate_step(result: Result<bool, Error>) -> Result<bool> {
 
 const fn is_duplicate_error(error: &Error) -> bool {
     use yepiao_store::StoreError;
-    matches!(error, Error::Internal(Fault::Store(StoreError::Duplicate)))
+    matches!(error, Error::Internal(InternalError::Store(StoreError::Duplicate)))
 }

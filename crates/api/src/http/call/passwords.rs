@@ -7,7 +7,7 @@ use yepiao_flows::accounts::password::{self, Password};
 
 use crate::Result;
 use crate::http::call::{Call, run_blocking};
-use crate::http::failure::Failure;
+use crate::http::handler_error::HandlerError;
 use crate::http::problem::{Code, Problem};
 use crate::state::transaction;
 
@@ -40,6 +40,6 @@ impl Call {
             return Err(self.problem(Code::Busy.into()));
         };
         let result = run_blocking(move || job(&mut transaction::new_rng()?)).await;
-        result.unwrap_or(Err(Failure::Code(Code::Busy))).map_err(|failure| self.problem(failure))
+        result.unwrap_or(Err(HandlerError::Code(Code::Busy))).map_err(|failure| self.problem(failure))
     }
 }

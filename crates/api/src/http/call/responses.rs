@@ -2,12 +2,12 @@
 
 use actix_web::HttpResponse;
 use yepiao_flows::accounts::idempotency::Reply;
-use yepiao_flows::{Error, Fault};
+use yepiao_flows::{Error, InternalError};
 use yepiao_store::StoreError;
 
 use crate::Result;
 use crate::http::call::{Answer, Call};
-use crate::http::failure::Failure;
+use crate::http::handler_error::HandlerError;
 use crate::http::problem::{Code, Problem};
 use crate::http::reply;
 use crate::http::request_id::request_id;
@@ -32,29 +32,29 @@ impl Call {
 
     /// Converts a failure to an error response. Internal errors are logged once, here, and their
     /// details are not sent to the caller.
-    pub fn problem(&self, failure: Failure) -> Problem {
+    pub fn problem(&self, failure: HandlerError) -> Problem {
         let mut invalid_fields = Vec::new();
         let mut explanation = None;
         let code = match failure {
-            Failure::Code(code) => code,
-            Failure::Body(fields) => {
+            HandlerError::Code(code) => code,
+            HandlerError::Body(fields) => {
                 invalid_fields = fields;
                 Code::BadBody
             }
-            Failure::Flow(Error::NotFound) => Code::NotFound,
-            Failure::Flow(Error::Refused(refusal)) => Code::Refused(refusal),
-            Failure::Flow(Error::Explained(refusal, mut details)) => {
+            HandlerError::Flow(Error::NotFound) => Code::NotFound,
+            HandlerError::Flow(Error::Refused(refusal)) => Code::Refused(refusal),
+            HandlerError::Flow(Error::Explained(refusal, mut details)) => {
                 invalid_fields = std::mem::take(&mut details.fields);
                 explanation = Some(details);
                 Code::Refused(refusal)
             }
-            Failure::Flow(Error::InvalidFields(fields)) => {
+            HandlerError::Flow(Error::InvalidFields(fields)) => {
                 invalid_fields = fields;
                 Code::Unfit
             }
-            Failure::Flow(Error::Internal(fault)) => {
+            HandlerError::Flow(Error::Internal(fault)) => {
                 let id = request_id(&self.request);
-                if matches!(fault, Fault::Store(StoreError::Busy)) {
+                if matches!(fault, InternalError::Store(StoreError::Busy)) {
                     tracing::warn!(
                         request = id,
                         "refused, because others were busy with the database for too long"
@@ -64,10 +64,10 @@ impl Call {
 
                 tracing::error!(request = id, %fault, "fault");
                 match fault {
-                    Fault::Store(
+                    InternalError::Store(
                         StoreError::NoConnection(_) | StoreError::Conflict | StoreError::ReadOnly,
                     ) => Code::Busy,
-                    Fault::Store(StoreError::DiskFull(_)) => Code::DiskFull,
+                    InternalError::Store(StoreError::DiskFull(_)) => Code::DiskFull,
                     _ => Code::Internal,
                 }
             }

@@ -8,7 +8,7 @@ use yepiao_store::StoreError;
 
 use crate::Result;
 use crate::http::call::{Answer, Call, PendingAnswer, ReplyOrRefusal, run_blocking};
-use crate::http::failure::Failure;
+use crate::http::handler_error::HandlerError;
 use crate::http::problem::{Code, Problem};
 use crate::http::reply;
 use crate::state::transaction;
@@ -77,7 +77,7 @@ impl Call {
             let job = self.authenticate(true, Box::new(job)).await?;
             let result = run_blocking(move || transaction::dry_run(&service, job)).await;
             result
-                .unwrap_or(Err(Failure::Code(Code::Busy)))
+                .unwrap_or(Err(HandlerError::Code(Code::Busy)))
                 .map(reply::send)
                 .map_err(|failure| self.problem(failure))
         })
@@ -232,7 +232,7 @@ impl Call {
 
         result
             .await
-            .unwrap_or(Err(Failure::Code(Code::Busy)))
+            .unwrap_or(Err(HandlerError::Code(Code::Busy)))
             .map_err(|failure| self.problem(failure))
     }
 
@@ -281,5 +281,5 @@ fn run_idempotent(
 
 /// Whether the database failed, so that this transaction cannot be used any more.
 fn is_db_failure(result: &Result<ReplyOrRefusal>) -> bool {
-    matches!(result, Err(Failure::Flow(Error::Internal(_))))
+    matches!(result, Err(HandlerError::Flow(Error::Internal(_))))
 }

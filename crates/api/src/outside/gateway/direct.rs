@@ -15,7 +15,7 @@ use yepiao_flows::owners::codes;
 use yepiao_flows::owners::sending::SendOutcome;
 use zeroize::Zeroizing;
 
-use crate::outside::gateway::{GatewayMessage, SmsFault, SmsSender};
+use crate::outside::gateway::{GatewayMessage, SmsError, SmsSender};
 use crate::state::transaction;
 
 const NOT_SET_UP: [&str; 2] = [
@@ -23,20 +23,20 @@ const NOT_SET_UP: [&str; 2] = [
     "SMS are not set up. Configure a provider (YEPIAO_SMS_PROVIDER) or a gateway (YEPIAO_SMS_URL)",
 ];
 
-fn to_fault(error: impl std::fmt::Display) -> SmsFault {
-    SmsFault::new(error.to_string(), error.to_string())
+fn to_fault(error: impl std::fmt::Display) -> SmsError {
+    SmsError::new(error.to_string(), error.to_string())
 }
 
 impl SmsSender {
     /// Checks that the settings allow this message to be sent, without using the network. The error
     /// explains how to fix them.
-    pub fn check_can_send(&self, text: StaffText) -> Result<(), SmsFault> {
+    pub fn check_can_send(&self, text: StaffText) -> Result<(), SmsError> {
         let name = text.text().name;
         let title = template_title(name);
         if self.gateway.is_none() {
-            Err(SmsFault(NOT_SET_UP.map(String::from)))
+            Err(SmsError(NOT_SET_UP.map(String::from)))
         } else if self.is_codes_only() && text != StaffText::Code {
-            Err(SmsFault::new(
+            Err(SmsError::new(
                 format!(
                     "这个短信账户只能发验证码，发不了“{title}”。要发这种短信，请改用单位的短信账户"
                 ),
@@ -45,7 +45,7 @@ impl SmsSender {
                 ),
             ))
         } else if !self.is_codes_only() && !self.templates.is_fourth() {
-            Err(SmsFault::new(
+            Err(SmsError::new(
                 format!(
                     "现在用的这套短信模板里没有“{title}”。请补报第 4 套多出来的模板，再改用这一套（--sms-templates 4）"
                 ),
@@ -67,7 +67,7 @@ impl SmsSender {
         phone: &str,
         code: Option<&str>,
         now: i64,
-    ) -> Result<(), SmsFault> {
+    ) -> Result<(), SmsError> {
         self.check_can_send(text)?;
 
         let values: Values = code
@@ -80,7 +80,7 @@ impl SmsSender {
 
     /// Sends a made-up code and returns it. It uses the template of the voting code, because that
     /// one matters most and every provider has it. It blocks until the provider has answered.
-    pub(crate) fn send_test(&self, phone: &str, now: i64) -> Result<String, SmsFault> {
+    pub(crate) fn send_test(&self, phone: &str, now: i64) -> Result<String, SmsError> {
         let code = codes::generate_code(&mut transaction::new_rng().map_err(to_fault)?);
         let values = [
             ("code".to_owned(), code.clone()),
@@ -89,7 +89,7 @@ impl SmsSender {
         let selected =
             self.templates.select(Kind::Code, &values.into(), &self.signature, &self.host);
         let (name, template, values) =
-            selected.ok_or_else(|| SmsFault(NOT_SET_UP.map(String::from)))?;
+            selected.ok_or_else(|| SmsError(NOT_SET_UP.map(String::from)))?;
 
         self.send_now("test", phone, name, &template, &values, now)?;
         Ok(code.as_str().to_owned())
@@ -103,19 +103,19 @@ impl SmsSender {
         template: &Template,
         values: &Values,
         now: i64,
-    ) -> Result<(), SmsFault> {
+    ) -> Result<(), SmsError> {
         let phone = fields::phone(phone.trim())
             .ok()
             .filter(|phone| takes_sms(phone))
             .map(Zeroizing::new)
             .ok_or_else(|| {
-                SmsFault::new(
+                SmsError::new(
                     "请输入 11 位的中国大陆手机号",
                     "enter an 11-digit mainland China mobile number",
                 )
             })?;
         let gateway =
-            self.gateway.as_deref().ok_or_else(|| SmsFault(NOT_SET_UP.map(String::from)))?;
+            self.gateway.as_deref().ok_or_else(|| SmsError(NOT_SET_UP.map(String::from)))?;
 
         let id =
             format!("{id_prefix}-{:016x}", transaction::new_rng().map_err(to_fault)?.next_u64());
@@ -135,7 +135,7 @@ impl SmsSender {
         if gateway.send(&message).outcome == SendOutcome::Accepted {
             return Ok(());
         }
-        Err(SmsFault::new(
+        Err(SmsError::new(
             "短信网关连不上，或者不接受这条短信。请核对 --sms-url 和证书（--sms-ca-file），并查看网关的日志",
             "the gateway is unreachable or rejected the message. Check --sms-url, the \
              certificate (--sms-ca-file) and the gateway's log",

@@ -5,7 +5,7 @@ use std::time::Duration;
 use ureq::Agent;
 use ureq::tls::{Certificate, PemItem, RootCerts, TlsConfig, parse_pem};
 
-use crate::outside::gateway::{MAX_CALLS, SmsFault};
+use crate::outside::gateway::{MAX_CALLS, SmsError};
 
 /// The request timeout. A send attempt, including any lookups before it, must finish within
 /// `LEASE_MS` in [`yepiao_flows::owners::sending`].
@@ -31,13 +31,13 @@ pub(super) fn build_agent(authorities: RootCerts) -> Agent {
 }
 
 /// Reads the certificates of a PEM file. Without a path, the web's public authorities are trusted.
-pub(super) fn read_authorities(path: &str) -> Result<RootCerts, SmsFault> {
+pub(super) fn read_authorities(path: &str) -> Result<RootCerts, SmsError> {
     if path.is_empty() {
         return Ok(RootCerts::WebPki);
     }
 
     let pem = std::fs::read(path).map_err(|error| {
-        SmsFault::new(
+        SmsError::new(
             format!("--sms-ca-file：不能读取 {path}（{error}）"),
             format!("--sms-ca-file: {path} cannot be read ({error})"),
         )
@@ -49,7 +49,7 @@ pub(super) fn read_authorities(path: &str) -> Result<RootCerts, SmsFault> {
     let certificates: Vec<Certificate<'static>> =
         parse_pem(&pem).take_while(Result::is_ok).filter_map(as_certificate).collect();
     if certificates.is_empty() {
-        return Err(SmsFault::new(
+        return Err(SmsError::new(
             format!(
                 "--sms-ca-file：{path} 里没有证书。要用 PEM 格式的文件，里面有 BEGIN CERTIFICATE"
             ),

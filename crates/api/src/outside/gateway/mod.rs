@@ -145,15 +145,15 @@ pub enum Way {
 
 /// A wrong setting, or why a test message was not sent. It says what to do, in Chinese and English.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct SmsFault(pub language::Text<String>);
+pub struct SmsError(pub language::Text<String>);
 
-impl SmsFault {
+impl SmsError {
     fn new(zh: impl Into<String>, en: impl Into<String>) -> Self {
         Self([zh.into(), en.into()])
     }
 }
 
-impl fmt::Display for SmsFault {
+impl fmt::Display for SmsError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self([_, en]) = self;
         f.write_str(en)
@@ -161,8 +161,8 @@ impl fmt::Display for SmsFault {
 }
 
 /// A [`StartFault`] has one text, so it gets both languages.
-impl From<SmsFault> for StartFault {
-    fn from(SmsFault([zh, en]): SmsFault) -> Self {
+impl From<SmsError> for StartFault {
+    fn from(SmsError([zh, en]): SmsError) -> Self {
         Self::Sms(format!("{zh} / {en}"))
     }
 }

@@ -24,7 +24,7 @@ use ureq::Agent;
 use ureq::http::{HeaderMap, StatusCode, header};
 use yepiao_flows::owners::sending::{SendOutcome, SendResult};
 
-use crate::outside::gateway::{Gateway, GatewayMessage, SecretBytes, SmsFault, Values, http};
+use crate::outside::gateway::{Gateway, GatewayMessage, SecretBytes, SmsError, Values, http};
 use crate::outside::signature::{
     KEY_HEADER, SIGNATURE_HEADER, SignatureKeys, SignatureSubject, TIMESTAMP_HEADER,
 };
@@ -61,9 +61,9 @@ impl Webhook {
         is_test: bool,
         signature_keys: SignatureKeys,
         agent: Agent,
-    ) -> Result<Self, SmsFault> {
+    ) -> Result<Self, SmsError> {
         if !urls::is_allowed(url, is_test || urls::has_single_label_host(url)) {
-            return Err(SmsFault::new(
+            return Err(SmsError::new(
                 "短信网关的地址要以 https:// 开头；只有本机和同一台机器上的容器可以用 http://",
                 "the gateway's address has to begin with https:// (http:// only for localhost, a container's name and tests)",
             ));

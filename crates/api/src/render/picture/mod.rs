@@ -14,7 +14,7 @@ use image::{
     DynamicImage, ImageDecoder as _, ImageError, ImageFormat, ImageReader, Limits, Rgb, RgbImage,
     Rgba,
 };
-use yepiao_flows::base::files::{ImageEncoder, MediaType, PictureFault};
+use yepiao_flows::base::files::{ImageEncoder, MediaType, PictureError};
 use yepiao_flows::base::limits::MAX_PICTURE_PIXELS;
 
 /// Maximum width or height in pixels. No phone camera produces more.
@@ -34,16 +34,16 @@ impl ImageEncoder for PictureEncoder {
         media: MediaType,
         bytes: &[u8],
         max_side: u32,
-    ) -> Result<Vec<u8>, PictureFault> {
+    ) -> Result<Vec<u8>, PictureError> {
         let format = match media {
             MediaType::Jpeg => ImageFormat::Jpeg,
             MediaType::Png => ImageFormat::Png,
             MediaType::Webp => ImageFormat::WebP,
-            MediaType::Pdf => return Err(PictureFault::Unreadable),
+            MediaType::Pdf => return Err(PictureError::Unreadable),
         };
         reencode(format, bytes, max_side).map_err(|error| match error {
-            ImageError::Limits(_) => PictureFault::TooLarge,
-            _ => PictureFault::Unreadable,
+            ImageError::Limits(_) => PictureError::TooLarge,
+            _ => PictureError::Unreadable,
         })
     }
 }

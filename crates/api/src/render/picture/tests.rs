@@ -71,7 +71,7 @@ fn redraw(bytes: &[u8], max_side: u32) -> RgbImage {
     image::load_from_memory_with_format(&output, ImageFormat::Jpeg).unwrap().to_rgb8()
 }
 
-fn redraw_error(bytes: &[u8]) -> PictureFault {
+fn redraw_error(bytes: &[u8]) -> PictureError {
     PictureEncoder.redraw(MediaType::detect(bytes).unwrap(), bytes, 1200).unwrap_err()
 }
 
@@ -164,24 +164,24 @@ fn an_oversized_picture_is_refused_before_decoding() {
         bomb.extend(&header);
         bomb.extend(crc.sum().to_be_bytes());
         bomb.extend(b"\0\0\0\x01IDAT\0\0\0\0\0\0\0\0\0");
-        assert_eq!(redraw_error(&bomb), PictureFault::TooLarge, "{side}");
+        assert_eq!(redraw_error(&bomb), PictureError::TooLarge, "{side}");
     }
 
     // A complete JPEG whose height and width are overwritten.
     let mut bomb = jpeg(&two_colours(80, 40));
     let frame = bomb.windows(2).position(|pair| pair == [0xff, 0xc0]).unwrap();
     bomb[frame + 5..frame + 9].copy_from_slice(&[0xff, 0xdc, 0xff, 0xdc]);
-    assert_eq!(redraw_error(&bomb), PictureFault::TooLarge);
+    assert_eq!(redraw_error(&bomb), PictureError::TooLarge);
 }
 
 #[test]
 fn a_corrupt_picture_is_refused_as_unreadable() {
     let good = png(&two_colours(80, 40).into());
     for length in [8, 20, 40, good.len() / 2] {
-        assert_eq!(redraw_error(&good[..length]), PictureFault::Unreadable, "{length}");
+        assert_eq!(redraw_error(&good[..length]), PictureError::Unreadable, "{length}");
     }
-    assert_eq!(redraw_error(b"\xff\xd8\xff\xe0 no picture at all"), PictureFault::Unreadable);
-    assert_eq!(redraw_error(b"RIFF\x04\0\0\0WEBPVP8 "), PictureFault::Unreadable);
+    assert_eq!(redraw_error(b"\xff\xd8\xff\xe0 no picture at all"), PictureError::Unreadable);
+    assert_eq!(redraw_error(b"RIFF\x04\0\0\0WEBPVP8 "), PictureError::Unreadable);
 
     let photo = with_exif(&jpeg(&two_colours(80, 40)), 6);
     let webp = {

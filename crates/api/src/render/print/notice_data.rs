@@ -9,7 +9,7 @@ use yepiao_flows::voting::nominations;
 use yepiao_flows::voting::notices::{self, Annex, Audience, Notice};
 use yepiao_flows::voting::polls::{self, Poll};
 use yepiao_flows::voting::shares::ShareTable;
-use yepiao_flows::{Context, Error, Fault};
+use yepiao_flows::{Context, Error, InternalError};
 
 use crate::render::print::annexes::{self, PhotoUrls};
 use crate::render::print::board::describe_fingerprint;
@@ -173,7 +173,7 @@ fn render_annexes(
             Annex::SampleBallot => {
                 let sample_ballot =
                     ballots::render_sample_ballot(&ballots::Header::new(frame, poll), &package);
-                sample_ballot.ok_or(Fault::Impossible("a serial too long for a code"))?.body
+                sample_ballot.ok_or(InternalError::Impossible("a serial too long for a code"))?.body
             }
             Annex::Result(result) => {
                 let photos = &load_photos(ctx, poll, reader)?;

@@ -4,11 +4,11 @@ use yepiao_store::ids::CommunityId;
 use yepiao_flows::accounts::invite;
 use yepiao_flows::accounts::roles::Role;
 use yepiao_flows::upkeep::retention::community;
-use yepiao_flows::{self as flows, Context, Error, Fault};
+use yepiao_flows::{self as flows, Context, Error, InternalError};
 use yepiao_store::{self as store, StoreError, TextEnum};
 use zeroize::Zeroizing;
 
-use crate::outside::gateway::SmsFault;
+use crate::outside::gateway::SmsError;
 use crate::state::clock::to_rfc3339;
 use crate::state::service::Service;
 use crate::state::start_fault::StartFault;
@@ -26,7 +26,7 @@ impl Service {
     ) -> Result<T, StartFault> {
         for _ in 0..MAX_WRITE_ATTEMPTS {
             match transaction::write(self, &job) {
-                Err(Error::Internal(Fault::Store(StoreError::Busy))) => {}
+                Err(Error::Internal(InternalError::Store(StoreError::Busy))) => {}
                 result => return Ok(result?),
             }
         }
@@ -35,7 +35,7 @@ impl Service {
 
     /// Sends a test message immediately and returns its code. If the provider accepts it, messages
     /// on hold are retried.
-    pub fn send_test_sms(&self, phone: &str) -> Result<String, SmsFault> {
+    pub fn send_test_sms(&self, phone: &str) -> Result<String, SmsError> {
         let code = self.sms.send_test(phone, self.now())?;
         // A failure here is only logged, because the message was sent and holds expire anyway.
         if let Err(fault) = self.run_flow(flows::upkeep::alerts::record_successful_test) {

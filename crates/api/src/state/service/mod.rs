@@ -25,7 +25,7 @@ use zeroize::Zeroizing;
 use crate::background::backups::BackupFolder;
 use crate::background::checks::report_cache::ReportCache;
 use crate::http::cors::AllowedOrigins;
-use crate::outside::gateway::{ProviderSettings, SmsFault, SmsSender, SmsTemplates};
+use crate::outside::gateway::{ProviderSettings, SmsError, SmsSender, SmsTemplates};
 use crate::outside::identity::IdentityService;
 use crate::render::page_files::PageFiles;
 use crate::render::site::Site;
@@ -106,7 +106,7 @@ impl Service {
     }
 
     /// Sets the SMS provider. The templates have to be set first.
-    pub fn with_sms_provider(mut self, settings: &ProviderSettings) -> Result<Self, SmsFault> {
+    pub fn with_sms_provider(mut self, settings: &ProviderSettings) -> Result<Self, SmsError> {
         self.sms.set_provider(settings)?;
         Ok(self)
     }

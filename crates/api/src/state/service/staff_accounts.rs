@@ -10,7 +10,7 @@ use yepiao_flows::{Error, Refusal};
 use yepiao_store::accounts::account;
 use zeroize::Zeroizing;
 
-use crate::SmsFault;
+use crate::SmsError;
 use crate::state::service::Service;
 use crate::state::start_fault::StartFault;
 use crate::state::transaction;
@@ -18,7 +18,7 @@ use crate::state::transaction;
 impl Service {
     /// Generates a verification code and sends it. Blocks until the provider responds.
     pub(crate) fn send_staff_code(&self, recipient: &CodeRecipient) -> Result<IssuedCode, Error> {
-        let refuse = |fault: SmsFault| {
+        let refuse = |fault: SmsError| {
             tracing::warn!(cause = %fault, "a code for a member of the staff was not sent");
             Error::Refused(Refusal::StaffCodeNotSent)
         };

@@ -6,7 +6,7 @@ use serde_json::Value;
 
 use super::files::Files;
 use super::times::{UTC_OFFSETS, to_local_date};
-use super::{Check, CheckedBoard, Entry, EvidenceFault};
+use super::{Check, CheckedBoard, Entry, EvidenceError};
 use crate::evidence::board::{BoardHead, BoardLeaf};
 use crate::evidence::file::{self, CHECKPOINT, ENTRY, LEAVES};
 use crate::evidence::parse_json;
@@ -15,7 +15,7 @@ use crate::jcs::from_jcs;
 pub(super) fn check_board<R: Read + Seek>(
     files: &Files<'_, R>,
     number: i64,
-) -> Result<CheckedBoard, EvidenceFault> {
+) -> Result<CheckedBoard, EvidenceError> {
     let checkpoint = files.read_note(CHECKPOINT)?;
     let leaves: Vec<BoardLeaf> = files.read_lines(LEAVES, parse_json)?;
     let head = BoardHead::from_leaves(files.key.name(), &leaves);
@@ -105,7 +105,7 @@ fn read_entry<R: Read + Seek>(
     files: &Files<'_, R>,
     number: i64,
     kind: &str,
-) -> Result<Entry, EvidenceFault> {
+) -> Result<Entry, EvidenceError> {
     // Later versions may add fields, so check canonical form without the entry's schema.
     let json = from_jcs::<Value>(&files.read(ENTRY)?).ok().filter(Value::is_object);
     let entry: Entry = json

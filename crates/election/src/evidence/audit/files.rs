@@ -7,7 +7,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use yepiao_crypto::hash::{Digest, Hasher};
 
-use super::{Check, EvidenceFault};
+use super::{Check, EvidenceError};
 use crate::evidence::file::{self, Form, Manifest};
 use crate::evidence::{parse_json, split_lines};
 use crate::log::note::{KeyKind, Note, NoteKey};
@@ -23,7 +23,7 @@ pub(super) struct Files<'c, R> {
 }
 
 impl<'c, R: Read + Seek> Files<'c, R> {
-    pub(super) fn open(container: &'c Container<R>) -> Result<Self, EvidenceFault> {
+    pub(super) fn open(container: &'c Container<R>) -> Result<Self, EvidenceError> {
         check_structure(container.faults())?;
 
         let mut digests = BTreeMap::new();
@@ -47,7 +47,7 @@ impl<'c, R: Read + Seek> Files<'c, R> {
         Ok(files)
     }
 
-    fn check_names(&self) -> Result<(), EvidenceFault> {
+    fn check_names(&self) -> Result<(), EvidenceError> {
         let has_board = self.manifest.entry.is_some();
         let is_full = self.manifest.form == Form::Full;
         let has_list = !has_board
@@ -87,7 +87,7 @@ impl<'c, R: Read + Seek> Files<'c, R> {
     }
 
     /// Runs after the more specific checks, and catches any changes that they do not cover.
-    pub(super) fn check_digests(&self) -> Result<(), EvidenceFault> {
+    pub(super) fn check_digests(&self) -> Result<(), EvidenceError> {
         let expected = self.digest(file::MANIFEST).map(file::write_manifest_text);
         let note = self.read_note(file::MANIFEST_NOTE)?;
         let is_well_formed = split_lines(note.text()).is_some_and(|[format, digest]| {
@@ -114,7 +114,7 @@ impl<'c, R: Read + Seek> Files<'c, R> {
         self.digests.get(name).copied()
     }
 
-    pub(super) fn read(&self, name: &str) -> Result<Vec<u8>, EvidenceFault> {
+    pub(super) fn read(&self, name: &str) -> Result<Vec<u8>, EvidenceError> {
         let mut bytes = Vec::new();
         unpack(self.container, name, &mut bytes)?;
         Ok(bytes)
@@ -123,7 +123,7 @@ impl<'c, R: Read + Seek> Files<'c, R> {
     pub(super) fn read_json<T: Serialize + DeserializeOwned>(
         &self,
         name: &str,
-    ) -> Result<T, EvidenceFault> {
+    ) -> Result<T, EvidenceError> {
         parse_json(&self.read(name)?).ok_or_else(|| Check::Malformed.in_file(name))
     }
 
@@ -132,7 +132,7 @@ impl<'c, R: Read + Seek> Files<'c, R> {
         &self,
         name: &str,
         parse: impl Fn(&[u8]) -> Option<T>,
-    ) -> Result<Vec<T>, EvidenceFault> {
+    ) -> Result<Vec<T>, EvidenceError> {
         let bytes = self.read(name)?;
         let items = bytes
             .split_inclusive(|byte| *byte == b'\n')
@@ -141,7 +141,7 @@ impl<'c, R: Read + Seek> Files<'c, R> {
     }
 
     /// Reads a note and checks that its only signature is from the community's key.
-    pub(super) fn read_note(&self, name: &str) -> Result<Note, EvidenceFault> {
+    pub(super) fn read_note(&self, name: &str) -> Result<Note, EvidenceError> {
         let bytes = self.read(name)?;
         let note = Note::parse(&bytes).ok().ok_or_else(|| Check::Malformed.in_file(name))?;
 
@@ -153,7 +153,7 @@ impl<'c, R: Read + Seek> Files<'c, R> {
     }
 }
 
-fn check_structure(faults: &[ContainerFault]) -> Result<(), EvidenceFault> {
+fn check_structure(faults: &[ContainerFault]) -> Result<(), EvidenceError> {
     let entries = faults.iter().filter_map(|fault| match fault {
         ContainerFault::Entry { name, fault } => Some((name, *fault)),
         _ => None,
@@ -169,7 +169,7 @@ fn check_structure(faults: &[ContainerFault]) -> Result<(), EvidenceFault> {
     if faults.is_empty() {
         Ok(())
     } else {
-        Err(EvidenceFault { check: Check::Container, file, number: None })
+        Err(EvidenceError { check: Check::Container, file, number: None })
     }
 }
 
@@ -177,7 +177,7 @@ fn unpack<R: Read + Seek>(
     container: &Container<R>,
     name: &str,
     out: &mut impl Write,
-) -> Result<(), EvidenceFault> {
+) -> Result<(), EvidenceError> {
     let mut reader = container.read(name).ok_or_else(|| Check::FileMissing.in_file(name))?;
     let is_read = io::copy(&mut reader, out).is_ok();
     Check::Container.require(is_read && reader.fault().is_none(), name)

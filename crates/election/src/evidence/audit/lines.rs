@@ -4,13 +4,13 @@ use std::collections::HashSet;
 
 use super::opening::Scope;
 use super::times::is_line_in_time;
-use super::{Check, CheckedList, EvidenceFault};
+use super::{Check, CheckedList, EvidenceError};
 use crate::evidence::count::Way;
 use crate::evidence::file::LINES;
 use crate::evidence::list::{LineLeaf, Opening, Purpose, QuestionShape};
 use crate::evidence::recount::find_line;
 
-pub(super) fn check_contents(list: &CheckedList) -> Result<(), EvidenceFault> {
+pub(super) fn check_contents(list: &CheckedList) -> Result<(), EvidenceError> {
     let CheckedList { opening, end, lines, .. } = list;
     let scope = Scope::new(opening);
     let mut salts = HashSet::new();

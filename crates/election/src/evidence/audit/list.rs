@@ -8,7 +8,7 @@ use yepiao_crypto::hash::Digest;
 use super::files::Files;
 use super::opening::is_possible_opening;
 use super::{
-    Check, CheckedBoard, CheckedList, EvidenceFault, electorate, lines, posted, table, times,
+    Check, CheckedBoard, CheckedList, EvidenceError, electorate, lines, posted, table, times,
     totals,
 };
 use crate::evidence::count::Totals;
@@ -22,7 +22,7 @@ use crate::evidence::{digest_note, parse_json, parse_number};
 pub(super) fn check_list<R: Read + Seek>(
     files: &Files<'_, R>,
     board: Option<&CheckedBoard>,
-) -> Result<CheckedList, EvidenceFault> {
+) -> Result<CheckedList, EvidenceError> {
     let mut list = read_list(files)?;
     let voters = files.has(VOTERS).then(|| check_voters(files, &list.end)).transpose()?;
 
@@ -52,7 +52,7 @@ pub(super) fn check_list<R: Read + Seek>(
 fn check_parts<R: Read + Seek>(
     files: &Files<'_, R>,
     list: &CheckedList,
-) -> Result<(), EvidenceFault> {
+) -> Result<(), EvidenceError> {
     let purpose = list.opening.purpose;
     let is_posted = match list.end.state {
         EndState::Closed => purpose != Purpose::Petition,
@@ -65,7 +65,7 @@ fn check_parts<R: Read + Seek>(
 }
 
 /// Reads the parts of a list, and checks that they are the ones that were signed.
-fn read_list<R: Read + Seek>(files: &Files<'_, R>) -> Result<CheckedList, EvidenceFault> {
+fn read_list<R: Read + Seek>(files: &Files<'_, R>) -> Result<CheckedList, EvidenceError> {
     let note = files.read_note(END)?;
     let end = End::parse(note.text()).ok_or_else(|| Check::Malformed.in_file(END))?;
     let opening: Opening = files.read_json(OPENING)?;
@@ -100,7 +100,7 @@ fn read_list<R: Read + Seek>(files: &Files<'_, R>) -> Result<CheckedList, Eviden
 }
 
 /// Checks that the responses are numbered consecutively from 1 to `size` − 1.
-fn check_numbers(lines: &[(i64, Digest)], size: i64, file: &str) -> Result<(), EvidenceFault> {
+fn check_numbers(lines: &[(i64, Digest)], size: i64, file: &str) -> Result<(), EvidenceError> {
     let mut seen = BTreeSet::new();
     if let Some((number, _)) =
         lines.iter().find(|(number, _)| !(1..size).contains(number) || !seen.insert(*number))
@@ -128,7 +128,7 @@ fn parse_hash_line(line: &[u8]) -> Option<(i64, Digest)> {
 fn check_hashes<R: Read + Seek>(
     files: &Files<'_, R>,
     end: &End,
-) -> Result<LineHashes, EvidenceFault> {
+) -> Result<LineHashes, EvidenceError> {
     let listed = files.read_lines(HASHES, parse_hash_line)?;
     check_numbers(&listed, end.size, HASHES)?;
     let hashes: LineHashes = listed.into_iter().collect();
@@ -140,7 +140,7 @@ fn check_lines<R: Read + Seek>(
     files: &Files<'_, R>,
     end: &End,
     hashes: &LineHashes,
-) -> Result<Vec<LineLeaf>, EvidenceFault> {
+) -> Result<Vec<LineLeaf>, EvidenceError> {
     let parse = |bytes: &[u8]| {
         parse_json::<LineLeaf>(bytes)
             .and_then(|line| Some(((line.number, line.hash().ok()?), line)))
@@ -155,7 +155,7 @@ fn check_lines<R: Read + Seek>(
     }
 }
 
-fn check_voters<R: Read + Seek>(files: &Files<'_, R>, end: &End) -> Result<Voters, EvidenceFault> {
+fn check_voters<R: Read + Seek>(files: &Files<'_, R>, end: &End) -> Result<Voters, EvidenceError> {
     Check::OtherElectorate.require(files.digest(VOTERS) == end.voters, VOTERS)?;
     let voters = files.read_json(VOTERS)?;
     Check::OtherTable.require(files.digest(TABLE) == end.table, TABLE)?;
@@ -163,7 +163,7 @@ fn check_voters<R: Read + Seek>(files: &Files<'_, R>, end: &End) -> Result<Voter
 }
 
 /// Recounts the responses, checks the totals and the table, and adds the findings to `list`.
-fn check_count(list: &mut CheckedList, voters: &Voters, csv: &[u8]) -> Result<(), EvidenceFault> {
+fn check_count(list: &mut CheckedList, voters: &Voters, csv: &[u8]) -> Result<(), EvidenceError> {
     Check::ImpossibleElectorate.require(electorate::is_possible(voters, &list.opening), VOTERS)?;
 
     let signed = list.end.totals.clone().map(|totals| Totals { verdict: None, ..totals });

@@ -72,7 +72,7 @@ pub enum Check {
 
 /// The first check that failed.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize)]
-pub struct EvidenceFault {
+pub struct EvidenceError {
     pub check: Check,
     pub file: Option<String>,
     /// The number of the line or the entry.
@@ -80,15 +80,15 @@ pub struct EvidenceFault {
 }
 
 impl Check {
-    fn in_file(self, file: &str) -> EvidenceFault {
-        EvidenceFault { check: self, file: Some(file.to_owned()), number: None }
+    fn in_file(self, file: &str) -> EvidenceError {
+        EvidenceError { check: self, file: Some(file.to_owned()), number: None }
     }
 
-    fn at_number(self, file: &str, number: i64) -> EvidenceFault {
-        EvidenceFault { number: Some(number), ..self.in_file(file) }
+    fn at_number(self, file: &str, number: i64) -> EvidenceError {
+        EvidenceError { number: Some(number), ..self.in_file(file) }
     }
 
-    fn require(self, holds: bool, file: &str) -> Result<(), EvidenceFault> {
+    fn require(self, holds: bool, file: &str) -> Result<(), EvidenceError> {
         if holds { Ok(()) } else { Err(self.in_file(file)) }
     }
 }
@@ -173,7 +173,7 @@ pub struct CheckedList {
 }
 
 /// Checks a container that was opened with [`file::find_limit`].
-pub fn audit<R: Read + Seek>(container: &Container<R>) -> Result<Evidence, EvidenceFault> {
+pub fn audit<R: Read + Seek>(container: &Container<R>) -> Result<Evidence, EvidenceError> {
     let files = Files::open(container)?;
     let board =
         files.manifest.entry.map(|number| board::check_board(&files, number)).transpose()?;

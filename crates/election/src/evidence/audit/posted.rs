@@ -2,7 +2,7 @@
 
 use super::opening::Labels;
 use super::posted_figures::PostedText;
-use super::{Check, CheckedBoard, CheckedList, Entry, EvidenceFault};
+use super::{Check, CheckedBoard, CheckedList, Entry, EvidenceError};
 use crate::evidence::count::Totals;
 use crate::evidence::disclosure::{Disclosure, ElectorateChanges, HeadCount};
 use crate::evidence::file::{END, ENTRY, LEAVES};
@@ -27,7 +27,7 @@ const ROLES: [&str; 7] = [
 pub(super) fn check_result(
     board: &CheckedBoard,
     list: &CheckedList,
-) -> Result<Option<Disclosure>, EvidenceFault> {
+) -> Result<Option<Disclosure>, EvidenceError> {
     let end = &list.end;
     let has_verdict = end.totals.as_ref().is_some_and(|totals| totals.verdict.is_some());
     let kind = if has_verdict { "decision" } else { "notice" };

@@ -6,7 +6,7 @@ use jiff::Timestamp;
 use jiff::civil::Date;
 use jiff::tz::{self, Offset};
 
-use super::{Check, CheckedBoard, CheckedList, EvidenceFault};
+use super::{Check, CheckedBoard, CheckedList, EvidenceError};
 use crate::evidence::board::BoardLeaf;
 use crate::evidence::file::MANIFEST;
 use crate::evidence::list::{End, EndState, LineLeaf, Opening, Purpose, Restore};
@@ -102,7 +102,7 @@ pub(super) fn check_packing_time(
     made_at: i64,
     board: Option<&CheckedBoard>,
     list: Option<&CheckedList>,
-) -> Result<(), EvidenceFault> {
+) -> Result<(), EvidenceError> {
     let is_possible = board.is_none_or(|board| is_in_order(board.posted_at, made_at))
         && list.is_none_or(|list| is_in_order(list.end.ended_at, made_at));
     Check::ImpossibleTime.require(is_possible, MANIFEST)

@@ -1,13 +1,13 @@
 //! Checks that the signed totals are consistent. This works without the responses, so it also
 //! applies to the public version.
 
-use super::{Check, EvidenceFault};
+use super::{Check, EvidenceError};
 use crate::evidence::count::{QuestionTotals, Totals, decide};
 use crate::evidence::file::END;
 use crate::evidence::list::{End, Opening, Purpose, QuestionShape};
 use crate::weight::Weight;
 
-pub(super) fn check_totals(opening: &Opening, end: &End) -> Result<(), EvidenceFault> {
+pub(super) fn check_totals(opening: &Opening, end: &End) -> Result<(), EvidenceError> {
     let Some(totals) = &end.totals else { return Ok(()) };
 
     // After a roll change, one response can count for several voters.

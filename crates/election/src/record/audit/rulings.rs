@@ -12,7 +12,7 @@ use crate::paper::Sheet;
 use crate::paper::check::content_faults;
 use crate::record::check::RecordCheck;
 use crate::record::files::{CERTIFICATE, RULINGS};
-use crate::ruling::{self, Basis, Correction, MAX_RULINGS, Remedy, RulingFault};
+use crate::ruling::{self, Basis, Correction, MAX_RULINGS, Remedy, RulingError};
 use crate::strike::Strike;
 
 impl<R: Read + Seek + Send> Work<'_, R> {
@@ -23,7 +23,7 @@ impl<R: Read + Seek + Send> Work<'_, R> {
             if (1..=MAX_RULINGS).contains(&lines) {
                 ruling::parse(bytes)
             } else {
-                Err(JsonFault::Shape { path: ".".into(), reason: RulingFault::Count.to_string() })
+                Err(JsonFault::Shape { path: ".".into(), reason: RulingError::Count.to_string() })
             }
         };
         self.rulings = self.parse(RecordCheck::Certificate, RULINGS, parse).unwrap_or_default();

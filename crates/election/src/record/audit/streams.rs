@@ -27,7 +27,7 @@ pub(in crate::record) struct Lines<'r, R> {
 }
 
 /// A line is too long, or the last one has no line feed; what follows is not read.
-pub(in crate::record) struct BadLine;
+pub(in crate::record) struct LineError;
 
 impl<'r, R: Read + Seek> Lines<'r, R> {
     pub(in crate::record) fn new(stream: MaybeStream<'r, R>, limit: u64) -> Self {
@@ -36,7 +36,7 @@ impl<'r, R: Read + Seek> Lines<'r, R> {
 
     /// Returns the next line without its line feed. An I/O error is treated as the end of the file,
     /// and is reported when the stream is finished.
-    pub(in crate::record) fn next(&mut self) -> Option<Result<Vec<u8>, BadLine>> {
+    pub(in crate::record) fn next(&mut self) -> Option<Result<Vec<u8>, LineError>> {
         let mut line = Vec::new();
         let count = (&mut self.input)
             .take(self.limit.saturating_add(1))
@@ -45,7 +45,7 @@ impl<'r, R: Read + Seek> Lines<'r, R> {
         if count == 0 {
             return None;
         }
-        Some(if line.pop() == Some(b'\n') { Ok(line) } else { Err(BadLine) })
+        Some(if line.pop() == Some(b'\n') { Ok(line) } else { Err(LineError) })
     }
 
     pub(in crate::record) fn into_stream(self) -> MaybeStream<'r, R> {

@@ -20,7 +20,7 @@ use yepiao_store::ids::AccountId;
 use yepiao_store::accounts::audit::{self, Entry};
 use yepiao_store::{self as store, Connection, StoreError, text_enum};
 
-use crate::{CommunityAccess, Context, Fault, Result};
+use crate::{CommunityAccess, Context, InternalError, Result};
 
 /// The audit log chain for actions that belong to no community.
 pub const SERVICE_CHAIN: &str = "service";
@@ -64,7 +64,7 @@ pub fn record(
     details: &[(&str, Value)],
 ) -> Result<()> {
     let (seq, previous) = audit::reserve_next_number(ctx.conn, chain)?
-        .ok_or(Fault::Impossible("a community without an audit chain"))?;
+        .ok_or(InternalError::Impossible("a community without an audit chain"))?;
 
     let mut details: Map<String, Value> =
         details.iter().map(|(name, value)| ((*name).to_owned(), value.clone())).collect();

@@ -21,7 +21,7 @@ use crate::accounts::audit::{self, Action};
 use crate::accounts::second_factor::{self, Credentials};
 use crate::accounts::{session, sign_in};
 use crate::base::token;
-use crate::{Context, FieldFault, Refusal, Result, StorageLocation};
+use crate::{Context, FieldError, Refusal, Result, StorageLocation};
 
 const COLUMN: &str = "authenticators.sealed";
 const RECOVERY_CODE_COUNT: usize = 8;
@@ -142,7 +142,7 @@ pub fn add(
     }
 
     let Some(key) = totp::Key::parse(key) else {
-        return Ok(Err(Refusal::Field { field: "key", reason: FieldFault::Characters }));
+        return Ok(Err(Refusal::Field { field: "key", reason: FieldError::Characters }));
     };
     let Some(last_step) = key.find_step(&normalize(app_code), ctx.now) else {
         return Ok(Err(Refusal::AuthenticatorCodeWrong));

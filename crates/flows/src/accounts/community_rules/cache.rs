@@ -7,7 +7,7 @@ use yepiao_crypto::hash::Digest;
 use yepiao_election::rules::RuleSet;
 
 use crate::base::cache::{Cache, Cached};
-use crate::{Fault, Faults, ResultExt as _};
+use crate::{InternalError, Faults, ResultExt as _};
 
 /// The cache holds about a thousand rule sets. Polls in one region usually share a rule set, but
 /// each community can customise it.
@@ -28,11 +28,11 @@ impl Cached for ParsedRules {
 }
 
 /// Parses a poll's stored rule set. The result is cached.
-pub(crate) fn parse_rules(text: &str) -> Result<RuleSet, Fault> {
-    let parse = || -> Result<ParsedRules, Fault> {
+pub(crate) fn parse_rules(text: &str) -> Result<RuleSet, InternalError> {
+    let parse = || -> Result<ParsedRules, InternalError> {
         let rules = RuleSet::parse(text.as_bytes())
             .map_err(Faults)
-            .or_fault("a poll without a sound rule set")?;
+            .or_internal("a poll without a sound rule set")?;
         Ok(ParsedRules { rules, text_len: text.len() })
     };
     Ok(CACHE.get_or_load(&Digest::of(text.as_bytes()).to_string(), parse)?.rules.clone())

@@ -5,7 +5,7 @@ use yepiao_election::rules::{
     AdjustFault, Adjustment, Latitude, RuleSet, RulesFault, adjusted, cited,
 };
 
-use crate::{Error, Fault, InvalidField, Result};
+use crate::{Error, InternalError, InvalidField, Result};
 
 /// Maximum number of rule changes in one request. It is high enough to change every rule.
 const MAX_CHANGES: usize = 100;
@@ -45,7 +45,7 @@ fn adjustment_error(fault: &AdjustFault, base_rules: &str, changes: &[Adjustment
             "malformed",
             messages("规则里没有这样的值"),
         ),
-        AdjustFault::Profile => Fault::Impossible("a rule set of ours that is none").into(),
+        AdjustFault::Profile => InternalError::Impossible("a rule set of ours that is none").into(),
     }
 }
 

@@ -16,7 +16,7 @@ use crate::accounts::audit::{self, Action};
 use crate::accounts::community_rules::region::add_holiday_file;
 use crate::accounts::community_rules::{holiday_table_error, load_region_rules, parse_rules};
 use crate::base::{column, fields};
-use crate::{Context, Error, Fault, Result};
+use crate::{Context, Error, InternalError, Result};
 
 const DAYS_COLUMN: &str = "holiday_years.days";
 /// The suffix of the holiday table's source in a rule set. It distinguishes years that an operator
@@ -120,7 +120,7 @@ pub(super) fn load_entered_table(
     let mut holidays = Vec::new();
     let mut working_weekends = Vec::new();
     let parse = |text: &str| {
-        text.parse::<Date>().ok().ok_or(Fault::Impossible("a holiday on a day that is none"))
+        text.parse::<Date>().ok().ok_or(InternalError::Impossible("a holiday on a day that is none"))
     };
     for (_, days) in entered {
         for DaysOff { name, from, to } in days.holidays {

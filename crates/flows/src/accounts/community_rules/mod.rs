@@ -18,7 +18,7 @@ use yepiao_store::accounts::community_rule;
 use crate::accounts::audit::{self, Action as Entry};
 use crate::accounts::{committee, communities};
 use crate::base::column;
-use crate::{CommunityAccess, Context, Error, Fault, Result};
+use crate::{CommunityAccess, Context, Error, InternalError, Result};
 
 const CHANGES_COLUMN: &str = "community_rules.changes";
 /// Communities do not choose their holidays, and a saved table would hide those of later years.
@@ -144,7 +144,7 @@ fn find_saved(ctx: &mut Context<'_>, community: &Community) -> Result<Option<Vec
 /// Drops changes that merely repeat the jurisdiction's rules, so that later corrections to those
 /// rules apply to the community.
 fn keep_differences(base: &str, mut changes: Vec<Adjustment>) -> Result<Vec<Adjustment>> {
-    let rules = cited(base).ok_or(Fault::Impossible("a rule set of ours that is none"))?;
+    let rules = cited(base).ok_or(InternalError::Impossible("a rule set of ours that is none"))?;
     changes.retain(|change| {
         let mut same_values =
             rules.iter().filter(|rule| rule.key == change.key && rule.value == change.value);

@@ -4,15 +4,15 @@ use yepiao_election::rules::{HolidayTable, find_place};
 use yepiao_store::Connection;
 
 use crate::accounts::community_rules::holidays;
-use crate::{Context, Error, Fault, Result};
+use crate::{Context, Error, InternalError, Result};
 
 /// The text of a built-in rule set.
 pub(crate) fn built_in_rules(id: &str) -> Result<&'static str> {
-    Ok(find_place(id).ok_or(Fault::Impossible("a community without a rule set"))?)
+    Ok(find_place(id).ok_or(InternalError::Impossible("a community without a rule set"))?)
 }
 
 pub(crate) fn holiday_table_error<F>(_: F) -> Error {
-    Fault::Impossible("a table of holidays that no rule set takes").into()
+    InternalError::Impossible("a table of holidays that no rule set takes").into()
 }
 
 /// Returns a region's built-in rule set, extended with the years in the operator's holiday file.

@@ -18,7 +18,7 @@ use zeroize::Zeroizing;
 
 use crate::base::files::room::Allowance;
 use crate::base::limits::{MAX_ANNEXES, MAX_LIST_SCANS};
-use crate::{Context, Error, Fault, Refusal, Result, StorageLocation};
+use crate::{Context, Error, InternalError, Refusal, Result, StorageLocation};
 
 /// Maximum upload size in bytes. It is enough for a phone photo or a scan of a few pages.
 pub const MAX_UPLOAD_BYTES: usize = 10 * 1024 * 1024;
@@ -122,7 +122,7 @@ impl Kind {
 
 /// Why a picture could not be re-encoded.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum PictureFault {
+pub enum PictureError {
     /// The file is damaged, or its content does not match its magic bytes.
     Unreadable,
     /// Decoding the file would need too much memory.
@@ -139,7 +139,7 @@ pub trait ImageEncoder {
         media: MediaType,
         bytes: &[u8],
         max_side_px: u32,
-    ) -> Result<Vec<u8>, PictureFault>;
+    ) -> Result<Vec<u8>, PictureError>;
 }
 
 /// A checked file that may be stored. Only [`sanitise`] creates one.
@@ -187,8 +187,8 @@ pub fn sanitise(
     }
 
     let jpeg = encoder.redraw(media, bytes, kind.max_side_px()).map_err(|fault| match fault {
-        PictureFault::Unreadable => Refusal::FileUnreadable,
-        PictureFault::TooLarge => Refusal::PictureTooLarge,
+        PictureError::Unreadable => Refusal::FileUnreadable,
+        PictureError::TooLarge => Refusal::PictureTooLarge,
     })?;
     Ok(SanitisedFile { kind, media: StoredMediaType::Jpeg, bytes: Zeroizing::new(jpeg) })
 }
@@ -203,7 +203,7 @@ pub fn save(
     expires_at: Option<Millis>,
 ) -> Result<File> {
     if upload.kind != kind {
-        return Err(Fault::Impossible("a file cleaned for another kind").into());
+        return Err(InternalError::Impossible("a file cleaned for another kind").into());
     }
 
     let existing_files = file::list(ctx.conn, kind.owner_kind(), owner)?;
@@ -249,7 +249,7 @@ pub fn open(
         return Err(if is_deleted {
             Error::NotFound
         } else {
-            Fault::Impossible("a file without its content").into()
+            InternalError::Impossible("a file without its content").into()
         });
     };
 

@@ -18,7 +18,7 @@ refusal_table! {
         /// The field's JSON name.
         field: &'static str,
         /// What is wrong with the value.
-        reason: FieldFault,
+        reason: FieldError,
     } => (422, "field_invalid", ["有的地方填得不对", "Some fields need correcting"]),
     /// The `Idempotency-Key` was used with another request before.
     KeyReused => (

@@ -15,7 +15,7 @@ pub struct InvalidField {
 
 refusals! {
     /// Why a field's value is not accepted.
-    pub enum FieldFault {
+    pub enum FieldError {
         Empty => (422, "empty", ["还没有填", "Please fill this in"]),
         /// The value is too short.
         Short => (422, "too_short", ["太短了，请写长一点", "This is too short"]),
@@ -61,7 +61,7 @@ refusals! {
     }
 }
 
-impl FieldFault {
+impl FieldError {
     /// A stable, machine-readable error code.
     pub fn code(self) -> &'static str {
         self.describe().code

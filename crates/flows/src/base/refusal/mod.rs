@@ -29,7 +29,7 @@ use yepiao_election::language::Text;
 use yepiao_election::record::MAX_VOTERS;
 use yepiao_store::Millis;
 
-pub use self::fields::{FieldFault, InvalidField};
+pub use self::fields::{FieldError, InvalidField};
 pub use self::samples::Samples;
 use crate::base::limits::{
     MAX_ANNEXES, MAX_BOARD_ENTRIES_PER_DAY, MAX_IMPORT_DECISION_TEXT, MAX_IMPORT_DECISIONS,

@@ -43,5 +43,5 @@ pub fn find_list(ctx: &mut Context<'_>, community: &CommunityId, id: &BoardEntry
 /// Packs a file and signs it with the community's key.
 pub fn pack(ctx: &Context<'_>, community: &CommunityId, contents: Contents) -> Result<Vec<u8>> {
     Ok(file::pack(contents, &derive_signer(ctx.vault, community)?, ctx.now)
-        .or_fault("evidence that cannot be packed")?)
+        .or_internal("evidence that cannot be packed")?)
 }

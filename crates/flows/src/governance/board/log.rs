@@ -15,7 +15,7 @@ use yepiao_store::{Millis, TextEnum as _};
 use zeroize::Zeroizing;
 
 use crate::base::vault::Vault;
-use crate::{Context, Error, Fault, Result, ResultExt as _};
+use crate::{Context, Error, InternalError, Result, ResultExt as _};
 
 /// All leaves of a board's log, beginning with the start leaf.
 pub struct BoardLog {
@@ -28,8 +28,8 @@ impl BoardLog {
     /// The checkpoint over all these leaves.
     pub fn sign_head(&self, signer: &NoteSigner) -> Result<Note> {
         let head = BoardHead::from_leaves(signer.key().name(), &self.leaves)
-            .or_fault("a board without a head")?;
-        Ok(head.sign(signer).or_fault("a checkpoint that cannot be signed")?)
+            .or_internal("a board without a head")?;
+        Ok(head.sign(signer).or_internal("a checkpoint that cannot be signed")?)
     }
 }
 
@@ -43,11 +43,11 @@ pub fn derive_signer(vault: &Vault, community: &CommunityId) -> Result<NoteSigne
     let mut seed = Zeroizing::new([0; 32]);
     hex::decode_to_slice(digest.as_bytes(), seed.as_mut_slice())
         .ok()
-        .ok_or(Fault::Impossible("a seed of another length"))?;
+        .ok_or(InternalError::Impossible("a seed of another length"))?;
 
-    let key = SigningKey::from_seed(&seed).or_fault("a seed that gives no key")?;
+    let key = SigningKey::from_seed(&seed).or_internal("a seed that gives no key")?;
     Ok(NoteSigner::new(&format!("yepiao/{community}"), KeyKind::Note, key)
-        .or_fault("an estate without a name")?)
+        .or_internal("an estate without a name")?)
 }
 
 pub fn load_log(ctx: &mut Context<'_>, community: &CommunityId) -> Result<BoardLog> {
@@ -59,7 +59,7 @@ pub fn load_log_until(ctx: &mut Context<'_>, community: &CommunityId, last: i64)
     let marks = board_mark::list(ctx.conn, community)?;
     let (proved_from, next) = match marks.iter().find(|mark| !mark.is_restore) {
         Some(start) => {
-            (start.at.ok_or(Fault::Impossible("a board that has not started"))?, start.next_number)
+            (start.at.ok_or(InternalError::Impossible("a board that has not started"))?, start.next_number)
         }
         None => (community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?.created_at, 1),
     };

@@ -6,7 +6,7 @@ use yepiao_store::text_enum;
 use yepiao_store::voting::poll;
 
 use crate::base::column;
-use crate::{Context, Error, FieldFault, Refusal, Result};
+use crate::{Context, Error, FieldError, Refusal, Result};
 
 const MAX_POLLS: usize = 20;
 
@@ -29,7 +29,7 @@ pub(super) fn to_column(
     news: &[PollNews],
 ) -> Result<String> {
     if news.len() > MAX_POLLS {
-        return Err(Refusal::Field { field: "poll_news", reason: FieldFault::Long }.into());
+        return Err(Refusal::Field { field: "poll_news", reason: FieldError::Long }.into());
     }
 
     for (index, item) in news.iter().enumerate() {

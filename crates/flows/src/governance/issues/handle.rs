@@ -31,7 +31,7 @@ use crate::governance::issues::{
 use crate::governance::take_downs;
 use crate::owners::messages::Topic;
 use crate::owners::raisers;
-use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
+use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 /// Maximum number of replies to one issue. One more is allowed if it closes the issue.
 const MAX_REPLIES: usize = 50;
@@ -161,7 +161,7 @@ pub fn load_photo_and_log_access(
 fn parse_party(row: &Issue, word: &str) -> Result<Party, Refusal> {
     let party = fields::parse_enum("party", word)?;
     if party == Party::PropertyCompany && row.list_id.is_some() {
-        return Err(Refusal::Field { field: "party", reason: FieldFault::Unknown });
+        return Err(Refusal::Field { field: "party", reason: FieldError::Unknown });
     }
     Ok(party)
 }
@@ -171,8 +171,8 @@ fn parse_deadline(row: &Issue, text: Option<&str>, today: Date) -> Result<Stored
     let Some(text) = text.filter(|text| *text != row.due.to_string()) else { return Ok(row.due) };
     match text.parse::<Date>() {
         Ok(day) if day >= today => Ok(day.into()),
-        Ok(_) => Err(Refusal::Field { field: "due", reason: FieldFault::Past }),
-        Err(_) => Err(Refusal::Field { field: "due", reason: FieldFault::Unknown }),
+        Ok(_) => Err(Refusal::Field { field: "due", reason: FieldError::Past }),
+        Err(_) => Err(Refusal::Field { field: "due", reason: FieldError::Unknown }),
     }
 }
 

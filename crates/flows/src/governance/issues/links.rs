@@ -13,7 +13,7 @@ use yepiao_store::voting::poll;
 
 use crate::accounts::audit::Action;
 use crate::governance::issues::{HandlingRecord, handle};
-use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
+use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 /// Maximum number of links of one issue.
 const MAX_LINKS: usize = 20;
@@ -130,7 +130,7 @@ pub fn add_link(
         return Err(Refusal::IssueNotAssigned.into());
     }
     if find_target(ctx, access.community(), &link)?.is_none() {
-        return Err(Refusal::Field { field: "id", reason: FieldFault::Unknown }.into());
+        return Err(Refusal::Field { field: "id", reason: FieldError::Unknown }.into());
     }
 
     let mut handling_record = HandlingRecord::parse(&row)?;

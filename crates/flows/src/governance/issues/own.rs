@@ -16,7 +16,7 @@ use crate::governance::issues::{
 };
 use crate::owners::pass::Owner;
 use crate::owners::raisers::{self, Addition};
-use crate::{Context, FieldFault, Refusal, Result};
+use crate::{Context, FieldError, Refusal, Result};
 
 /// An issue together with the reporter's original statement.
 pub struct OwnIssue {
@@ -51,7 +51,7 @@ pub fn add_to_issue(
     let mut row = find_public_issue(ctx, community, number)?;
     raisers::check_is_own(ctx, community, owner, &row.id)?;
     if addition.withdraws && row.list_id.is_none() {
-        return Err(Refusal::Field { field: "withdraws", reason: FieldFault::Unknown }.into());
+        return Err(Refusal::Field { field: "withdraws", reason: FieldError::Unknown }.into());
     }
     if row.state == IssueState::Closed {
         return Err(Refusal::StatementClosed.into());

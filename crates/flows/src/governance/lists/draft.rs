@@ -17,7 +17,7 @@ use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{self, NamedList, trace};
 use crate::owners::rolls;
 use crate::voting::annexes;
-use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
+use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 const MAX_TITLE_LEN: usize = 100;
 /// Enough for the rules of procedure (议事规则) or the management covenant (管理规约) of a large
@@ -146,7 +146,7 @@ fn validate_content(
     };
 
     if scope.len() > MAX_SCOPE_PARTS {
-        return Err(Refusal::Field { field: "extent", reason: FieldFault::Long }.into());
+        return Err(Refusal::Field { field: "extent", reason: FieldError::Long }.into());
     }
     if !scope.is_empty() {
         let version = rolls::latest(ctx, community)?.ok_or(Refusal::NoRoll)?;
@@ -232,8 +232,8 @@ fn validate_questions(questions: &[Question]) -> Result<Vec<Question>> {
             if options.contains(&option) {
                 return Err(Error::field(
                     pointer,
-                    FieldFault::Taken.code(),
-                    FieldFault::Taken.messages(),
+                    FieldError::Taken.code(),
+                    FieldError::Taken.messages(),
                 ));
             }
             options.push(option);

@@ -15,7 +15,7 @@ use yepiao_store::governance::named_list::LineRow;
 
 use crate::governance::lists::lines::{Evidence, LineContent, OwnerComment, PetitionNote, Sender};
 use crate::governance::lists::{NamedList, scans};
-use crate::{Context, Fault, Result, ResultExt as _};
+use crate::{Context, InternalError, Result, ResultExt as _};
 
 pub(super) fn generate_salt(ctx: &mut Context<'_>) -> String {
     let mut salt = [0_u8; 16];
@@ -37,13 +37,13 @@ pub(super) fn to_wording(content: &Content) -> Wording {
 }
 
 pub(super) fn digest_wording(content: &Content) -> Result<Digest> {
-    Ok(to_wording(content).digest().or_fault("a wording that cannot be hashed")?)
+    Ok(to_wording(content).digest().or_internal("a wording that cannot be hashed")?)
 }
 
 /// Leaf 0 of a published list.
 pub(super) fn build_opening(NamedList { row, content, figures }: &NamedList) -> Result<Opening> {
     let (opens_at, closes_at) =
-        row.opens_at.zip(row.closes_at).ok_or(Fault::Impossible("the opening of a draft"))?;
+        row.opens_at.zip(row.closes_at).ok_or(InternalError::Impossible("the opening of a draft"))?;
     let to_shape = |question: &Question| QuestionShape {
         options: question.options.len(),
         allows_several: question.allows_several,
@@ -61,7 +61,7 @@ pub(super) fn build_opening(NamedList { row, content, figures }: &NamedList) -> 
 }
 
 pub(super) fn hash_opening(opening: &Opening) -> Result<Digest> {
-    Ok(opening.hash().or_fault("an opening that cannot be hashed")?)
+    Ok(opening.hash().or_internal("an opening that cannot be hashed")?)
 }
 
 pub(super) fn hash_response(leaf: &LineLeaf) -> Result<Digest> {

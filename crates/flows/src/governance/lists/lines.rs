@@ -21,7 +21,7 @@ use crate::governance::lists::voters::{Electorate, ListVoter};
 use crate::governance::lists::{NamedList, leaves, steps, trace};
 use crate::owners::rolls::lookup;
 use crate::{
-    CommunityAccess, Context, Error, FieldFault, Refusal, Result, ResultExt as _, StorageLocation,
+    CommunityAccess, Context, Error, FieldError, Refusal, Result, ResultExt as _, StorageLocation,
 };
 
 const LINE_COLUMN: &str = "list_lines.content";
@@ -217,7 +217,7 @@ pub(crate) fn append_response(
     let NewLine { id, way, at, statement, evidence, entered_by, corrects, sender, petition_note } =
         new_line;
     if id.len() != 32 || !id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f')) {
-        return Err(Refusal::Field { field: "id", reason: FieldFault::Characters }.into());
+        return Err(Refusal::Field { field: "id", reason: FieldError::Characters }.into());
     }
 
     let list_id = &list.row.id;
@@ -322,7 +322,7 @@ fn validate_response(
         })
     };
     if answers.iter().enumerate().any(is_unknown) {
-        return Err(Refusal::Field { field: "answers", reason: FieldFault::Unknown }.into());
+        return Err(Refusal::Field { field: "answers", reason: FieldError::Unknown }.into());
     }
 
     let has_too_many = |(question, answer): (&list::Question, &Answer)| {
@@ -347,7 +347,7 @@ fn validate_response(
             }) {
                 return Err(Refusal::Field {
                     field: "comment/paragraph",
-                    reason: FieldFault::Unknown,
+                    reason: FieldError::Unknown,
                 }
                 .into());
             }
@@ -362,7 +362,7 @@ fn validate_response(
     let has_answer = answers.iter().any(|answer| *answer != Answer::Skipped);
     let is_empty = match purpose {
         Purpose::Comments if comment.is_none() => {
-            return Err(Refusal::Field { field: "comment/text", reason: FieldFault::Empty }.into());
+            return Err(Refusal::Field { field: "comment/text", reason: FieldError::Empty }.into());
         }
         Purpose::Comments | Purpose::Petition => false,
         Purpose::Opinion => !has_answer && comment.is_none(),
@@ -550,7 +550,7 @@ pub(super) fn add_up(
 ) -> Result<Totals> {
     let areas: Vec<u64> = electorate.voters.iter().map(|voter| voter.area).collect();
     Ok(list::count(&list.content.questions, &areas, lines)
-        .or_fault("a roll that is too large to count")?)
+        .or_internal("a roll that is too large to count")?)
 }
 
 /// Returns the list's current totals, without a verdict.

@@ -79,7 +79,7 @@ pub fn issue_receipts(
             hash,
             recorded_at: leaf.recorded_at,
         };
-        let note = receipt.sign(&signer).or_fault("a receipt that cannot be signed")?.to_string();
+        let note = receipt.sign(&signer).or_internal("a receipt that cannot be signed")?.to_string();
         let line =
             may_read(number).then(|| column::to_jcs("list_lines.content", &leaf)).transpose()?;
         receipts.push(IssuedReceipt { number, note, key: signer.key().to_string(), line });

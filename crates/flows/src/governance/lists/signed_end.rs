@@ -25,7 +25,7 @@ use crate::governance::lists::lines::{self, LineContent, RankedLine};
 use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{NamedList, leaves};
 use crate::voting::time_stamps::{self, Subject};
-use crate::{Context, Error, Fault, Result, ResultExt as _};
+use crate::{Context, Error, InternalError, Result, ResultExt as _};
 
 const OPENING_COLUMN: &str = "list_ends.opening";
 const HASHES_COLUMN: &str = "list_ends.hashes";
@@ -55,7 +55,7 @@ pub(super) struct SignedCount {
     totals: Totals,
 }
 
-const WEIGHT_OVERFLOW: Fault = Fault::Impossible("a list's voters beyond the greatest weight");
+const WEIGHT_OVERFLOW: InternalError = InternalError::Impossible("a list's voters beyond the greatest weight");
 
 impl SignedCount {
     /// For a petition, only voters who responded are listed, because the initiator may not read the
@@ -185,7 +185,7 @@ pub(super) fn sign_end(
     };
     let note = end
         .sign(&derive_signer(ctx.vault, &community.id)?)
-        .or_fault("an end that cannot be signed")?;
+        .or_internal("an end that cannot be signed")?;
 
     let opening = column::to_json(OPENING_COLUMN, &opening)?;
     let hashes = column::to_json(HASHES_COLUMN, &hashes)?;

@@ -24,7 +24,7 @@ pub fn find_schedule(ctx: &mut Context<'_>, list: &NamedList) -> Result<(Millis,
     }
     let rules = load_rules(ctx, list)?;
     Ok(list::schedule(rules.rules(), list.row.purpose, list.content.days, ctx.now)
-        .or_fault("a list beyond the calendar")?)
+        .or_internal("a list beyond the calendar")?)
 }
 
 /// Whether owners can respond by phone, given the rules and the service's configuration.
@@ -49,7 +49,7 @@ fn load_rules(ctx: &mut Context<'_>, list: &NamedList) -> Result<RuleSet> {
     let text = community_rules::load_starting_rules(ctx, &community, None)?.text;
     Ok(RuleSet::parse(text.as_bytes())
         .map_err(Faults)
-        .or_fault("an estate without a sound rule set")?)
+        .or_internal("an estate without a sound rule set")?)
 }
 
 /// Publishes a draft. Its content cannot be changed afterwards.
@@ -142,7 +142,7 @@ pub(super) fn store_counted_result(
 /// Returns the verdict for these totals. Only recorded votes have a verdict.
 pub(super) fn decide(list: &NamedList, totals: &Totals) -> Result<Option<MatterVerdict>> {
     let verdict = list.content.subject.map(|subject| list::decide(subject, totals)).transpose();
-    Ok(verdict.or_fault("a signed vote whose totals do not add up")?)
+    Ok(verdict.or_internal("a signed vote whose totals do not add up")?)
 }
 
 pub(super) fn check_is_open(list: &NamedList, now: Millis) -> Result<(), Refusal> {

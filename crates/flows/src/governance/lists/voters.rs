@@ -16,7 +16,7 @@ use crate::governance::lists::NamedList;
 use crate::owners::pass::Owner;
 use crate::owners::rolls;
 use crate::owners::rolls::lookup::{self, VoterCriteria};
-use crate::{Context, Fault, Refusal, Result};
+use crate::{Context, InternalError, Refusal, Result};
 
 /// A voter of a list.
 pub struct ListVoter {
@@ -50,7 +50,7 @@ fn sum_voters<'v>(voters: impl IntoIterator<Item = &'v ListVoter>) -> Result<Wei
     let sum = voters
         .into_iter()
         .try_fold(Weight::ZERO, |sum, voter| sum.plus(Weight { people: 1, area: voter.area }));
-    Ok(sum.ok_or(Fault::Impossible("a roll that is too large to count"))?)
+    Ok(sum.ok_or(InternalError::Impossible("a roll that is too large to count"))?)
 }
 
 /// The roll version that applies to a consultation now. An open consultation uses the newest roll,

@@ -13,7 +13,7 @@ use crate::base::{fields, token};
 use crate::governance::lists::voters::ListVoter;
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
-use crate::{Context, Error, FieldFault, Refusal, Result};
+use crate::{Context, Error, FieldError, Refusal, Result};
 
 /// The largest area that one signer can declare, in 0.01 m².
 const MAX_DECLARED_AREA: u64 = 1_000_000;
@@ -59,7 +59,7 @@ impl Claimant {
 
 pub(super) fn parse_phone(text: &str) -> Result<Zeroizing<String>> {
     let phone = Some(Zeroizing::new(fields::phone(text)?)).filter(|phone| takes_sms(phone));
-    Ok(phone.ok_or(Refusal::Field { field: "phone", reason: FieldFault::NoMobile })?)
+    Ok(phone.ok_or(Refusal::Field { field: "phone", reason: FieldError::NoMobile })?)
 }
 
 /// The voter key of a signer in a petition without a roll. `source` is the phone number that

@@ -25,7 +25,7 @@ use crate::governance::lists::voters::{Electorate, ListVoter};
 use crate::governance::petitions::Petition;
 use crate::governance::petitions::tally::SignatureTally;
 use crate::owners::claimed_identity::ClaimedIdentity;
-use crate::{Context, Fault, Refusal, Result};
+use crate::{Context, InternalError, Refusal, Result};
 
 /// Maximum number of signatures and withdrawals in a petition without a roll. With a roll, the
 /// number of voters already limits them.
@@ -166,7 +166,7 @@ pub fn list_doubtful_withdrawals(
 pub(crate) fn sum_people_and_area(areas: impl IntoIterator<Item = u64>) -> Result<Weight> {
     let sum =
         areas.into_iter().try_fold(Weight::ZERO, |sum, area| sum.plus(Weight { people: 1, area }));
-    Ok(sum.ok_or(Fault::Impossible("a petition that is too large to count"))?)
+    Ok(sum.ok_or(InternalError::Impossible("a petition that is too large to count"))?)
 }
 
 /// The number of signers and their total area.

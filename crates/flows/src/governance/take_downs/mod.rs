@@ -28,7 +28,7 @@ use crate::base::fields;
 use crate::governance::lists::NamedList;
 use crate::governance::lists::comments::CommentAnswer;
 use crate::governance::take_downs::copies::Original;
-use crate::{CommunityAccess, Context, FieldFault, Refusal, Result};
+use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
 
 const MAX_REASON_LEN: usize = 500;
 
@@ -151,7 +151,7 @@ pub fn take_down(
         (Subject::Issue, Scope::Text) => {
             hide::hide_reply(ctx, &moderator, id, request.part).map(|()| Vec::new())
         }
-        _ => Err(Refusal::Field { field: "scope", reason: FieldFault::Unknown }.into()),
+        _ => Err(Refusal::Field { field: "scope", reason: FieldError::Unknown }.into()),
     }
 }
 

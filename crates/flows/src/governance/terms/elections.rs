@@ -23,7 +23,7 @@ use crate::governance::terms::events::{apply_event, new_event};
 use crate::voting::polls::signed_result::{ItemOutcome, Tie, Verdict};
 use crate::voting::polls::{self, Poll};
 use crate::voting::{counting, nominations, ties};
-use crate::{Context, Error, Fault, Result};
+use crate::{Context, Error, InternalError, Result};
 
 /// An election's result, as counted under the poll's rule set. Candidates are indexes into the
 /// published list.
@@ -104,7 +104,7 @@ fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     let id = &poll.row.id;
     let community = &poll.row.community_id;
     let final_at = poll_step::ended_at(ctx.conn, id)?
-        .ok_or(Fault::Impossible("a final poll without its step"))?;
+        .ok_or(InternalError::Impossible("a final poll without its step"))?;
     let (law, day) = load_law_and_day(ctx, community, final_at)?;
 
     let mut current_term = lock_current(ctx, community)?;
@@ -132,7 +132,7 @@ fn apply_poll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
         let adopted = duties::find_term_years(ctx, community, final_at)?;
         let years = adopted.unwrap_or(legal_range.max).max(legal_range.min).min(legal_range.max);
         let ends_on =
-            add_years(day, years).ok_or(Fault::Impossible("a term beyond the calendar"))?;
+            add_years(day, years).ok_or(InternalError::Impossible("a term beyond the calendar"))?;
 
         let mut stored_term = insert_term(
             ctx,
@@ -182,7 +182,7 @@ pub(super) fn apply_recalls(
         let item = result
             .items
             .get(recall.position)
-            .ok_or(Fault::Impossible("a certificate without one of its items"))?;
+            .ok_or(InternalError::Impossible("a certificate without one of its items"))?;
         let member = recall.find_sitting(&stored_term.term).map(|member| member.id.clone());
         if let Some(member) = member.filter(|_| item.readings.by_rule.verdict == Verdict::Carried) {
             let event = Event {
@@ -205,7 +205,7 @@ fn load_ranking(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<(Ranking, V
 
     let result = counting::certified_result(ctx, &poll.row.id)?.result;
     let election =
-        result.into_election().ok_or(Fault::Impossible("a certificate without its election"))?;
+        result.into_election().ok_or(InternalError::Impossible("a certificate without its election"))?;
     let ItemOutcome { verdict, elected, alternates, ties, .. } = election.readings.by_rule;
     let mut ranking = Ranking { verdict, elected, alternates, ties };
     let names: Vec<String> = election.options.into_iter().map(|option| option.name).collect();
@@ -263,7 +263,7 @@ fn seat_winners(
     let mut ranked_members = Vec::new();
     for position in ranking.elected.iter().chain(&ranking.alternates) {
         let name =
-            names.get(*position).ok_or(Fault::Impossible("a winner who was no candidate"))?;
+            names.get(*position).ok_or(InternalError::Impossible("a winner who was no candidate"))?;
         ranked_members.push(take_or_build_member(ctx, stored_term, poll, *position, name)?);
     }
     let winners: Vec<String> =

@@ -20,7 +20,7 @@ use crate::governance::terms::events::{build_manual_event, convert_fault};
 use crate::governance::terms::proposals::{Submission, submit};
 use crate::governance::terms::{Announcement, post_announcement, sales};
 use crate::owners::claims;
-use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
+use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 /// Maximum number of seats, and of alternates.
 const MAX_SEATS: u16 = 25;
@@ -159,9 +159,9 @@ fn check_member_counts(new_term: &NewTerm) -> Result<()> {
         new_term
             .members
             .is_empty()
-            .then_some(Refusal::Field { field: "members", reason: FieldFault::Empty }),
+            .then_some(Refusal::Field { field: "members", reason: FieldError::Empty }),
         (new_term.alternates.len() > usize::from(MAX_SEATS))
-            .then_some(Refusal::Field { field: "alternates", reason: FieldFault::Long }),
+            .then_some(Refusal::Field { field: "alternates", reason: FieldError::Long }),
     ])
 }
 

@@ -3,7 +3,7 @@
 use jiff::civil::Date;
 use yepiao_store::ids::{AccountId, BoardEntryId};
 use yepiao_assembly::term::proposal::Change;
-use yepiao_assembly::term::{Event, EventKind, TermFault, notices};
+use yepiao_assembly::term::{Event, EventKind, TermError, notices};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::{StoredTerm, load_law_and_today, roles};
@@ -11,13 +11,13 @@ use crate::governance::terms::proposals::{Submission, submit};
 use crate::governance::terms::{Announcement, post_announcement, sales};
 use crate::{CommunityAccess, Context, Error, Refusal, Result};
 
-pub(super) fn convert_fault(fault: TermFault) -> Error {
-    match fault {
-        TermFault::NotSitting => Refusal::NotSitting.into(),
-        TermFault::NoVacancy => Refusal::NoVacancy.into(),
-        TermFault::NotNext => Refusal::NotNextAlternate.into(),
-        TermFault::EventStands => Refusal::EventStands.into(),
-        TermFault::Day => {
+pub(super) fn convert_fault(error: TermError) -> Error {
+    match error {
+        TermError::NotSitting => Refusal::NotSitting.into(),
+        TermError::NoVacancy => Refusal::NoVacancy.into(),
+        TermError::NotNext => Refusal::NotNextAlternate.into(),
+        TermError::EventStands => Refusal::EventStands.into(),
+        TermError::Day => {
             let messages = [
                 "日期要在任期之内，不能早于这位委员上任或席位空出的那天",
                 "The date must be within the term, and not before the member took the seat or the seat became vacant",

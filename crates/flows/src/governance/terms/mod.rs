@@ -61,7 +61,7 @@ fn post_announcement(
     // As with a poll's periods, the display period cannot end on a non-working day (民法典 203).
     let until =
         Planner::new(rules.rules()).last_day(today, Period { count: days, unit: DayUnit::Days });
-    let until = until.or_fault("a day beyond the calendar")?;
+    let until = until.or_internal("a day beyond the calendar")?;
 
     // An entry can be corrected only once, and staff may already have corrected this one manually.
     let corrects = match corrects {

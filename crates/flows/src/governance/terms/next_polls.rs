@@ -22,7 +22,7 @@ use crate::base::fields;
 use crate::governance::duties;
 use crate::voting::next_vote;
 use crate::voting::polls::{self, NewItem, Poll, PollContent};
-use crate::{CommunityAccess, Context, Faults, FieldFault, Refusal, Result, ResultExt as _};
+use crate::{CommunityAccess, Context, Faults, FieldError, Refusal, Result, ResultExt as _};
 
 /// The recall of one member.
 pub struct Recall {
@@ -111,7 +111,7 @@ pub fn create_poll_draft(
             let rules = community_rules::load_starting_rules(ctx, &community, last_rules)?.text;
             let rules = RuleSet::parse(rules.as_bytes())
                 .map_err(Faults)
-                .or_fault("an estate's rules that cannot be read")?;
+                .or_internal("an estate's rules that cannot be read")?;
             (
                 "业主委员会换届选举",
                 Convener::RenewalGroup,
@@ -165,7 +165,7 @@ fn find_last_poll(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Opti
 
 fn build_recalls(stored_term: &StoredTerm, recalls: Vec<Recall>) -> Result<Vec<NewItem>> {
     if recalls.is_empty() {
-        return Err(Refusal::Field { field: "recalls", reason: FieldFault::Empty }.into());
+        return Err(Refusal::Field { field: "recalls", reason: FieldError::Empty }.into());
     }
 
     let to_item = |Recall { member, grounds, annexes }| {

@@ -16,7 +16,7 @@ use crate::owners::messages;
 use crate::owners::phone_changes::{self, Cause, PhoneUpdate};
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
 use crate::owners::rolls::{self, Amendment, UnitChange, UnitContent};
-use crate::{CommunityAccess, Context, Fault, FieldFault, Refusal, Result};
+use crate::{CommunityAccess, Context, InternalError, FieldError, Refusal, Result};
 
 /// Data from the claimant's documents, typed by the staff member who looked at them.
 pub struct DocumentData {
@@ -72,7 +72,7 @@ impl RollChange {
 /// Largest area accepted for a unit, in 0.01 m²: a hundred thousand square metres.
 const MAX_AREA: u64 = 10_000_000;
 
-const fn field_error(field: &'static str, reason: FieldFault) -> Refusal {
+const fn field_error(field: &'static str, reason: FieldError) -> Refusal {
     Refusal::Field { field, reason }
 }
 
@@ -182,10 +182,10 @@ fn build_unit_content(
 
     if let RollChange::NewUnit { purpose, area, area_basis, document } = roll_change {
         if current.is_some() {
-            return Err(field_error("becomes", FieldFault::Taken).into());
+            return Err(field_error("becomes", FieldError::Taken).into());
         }
         if !(1..=MAX_AREA).contains(area) {
-            return Err(field_error("unit/area_centi_m2", FieldFault::Unknown).into());
+            return Err(field_error("unit/area_centi_m2", FieldError::Unknown).into());
         }
 
         let owner = build_owner(ctx, community, person, document)?;
@@ -201,11 +201,11 @@ fn build_unit_content(
         return Ok((Some(content), holder));
     }
 
-    let mut content = current.ok_or(field_error("becomes", FieldFault::Unknown))?;
+    let mut content = current.ok_or(field_error("becomes", FieldError::Unknown))?;
     let document = match roll_change {
         RollChange::UpdateContact => {
             let holder = rolls::find_holder(ctx, community, unit, &person.name, None)?;
-            return Ok((None, holder.ok_or(field_error("becomes", FieldFault::Unknown))?.key));
+            return Ok((None, holder.ok_or(field_error("becomes", FieldError::Unknown))?.key));
         }
         RollChange::ReplaceOwner { replaced_name: None, document } => {
             content.owners.clear();
@@ -216,16 +216,16 @@ fn build_unit_content(
             let old_len = content.owners.len();
             content.owners.retain(|owner| typed::name(&owner.name) != name);
             if content.owners.len() == old_len {
-                return Err(field_error("instead_of", FieldFault::Unknown).into());
+                return Err(field_error("instead_of", FieldError::Unknown).into());
             }
             document
         }
         RollChange::IdentifyOwner(_) if !content.is_owner_unknown() => {
-            return Err(field_error("becomes", FieldFault::Unknown).into());
+            return Err(field_error("becomes", FieldError::Unknown).into());
         }
         RollChange::AddOwner(document) | RollChange::IdentifyOwner(document) => document,
         RollChange::NewUnit { .. } => {
-            return Err(Fault::Impossible("a new unit, handled above").into());
+            return Err(InternalError::Impossible("a new unit, handled above").into());
         }
     };
 
@@ -247,7 +247,7 @@ fn build_owner(
     person: &PersonalData,
     document: &DocumentData,
 ) -> Result<rolls::Owner> {
-    let invalid = field_error("id_number", FieldFault::Characters);
+    let invalid = field_error("id_number", FieldError::Characters);
     let number = match &document.id_number {
         Some(number) => Some(typed::number(number).ok_or(invalid)?),
         None => None,

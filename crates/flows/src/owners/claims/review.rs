@@ -14,7 +14,7 @@ use crate::base::files::{self, Kind, Owner};
 use crate::owners::claims::{PersonalData, RETENTION_MS};
 use crate::owners::messages;
 use crate::owners::rolls::{self, UnitContent, amend};
-use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result};
+use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result};
 
 /// Returns a page of the community's claims, oldest first. Personal data is not included.
 pub fn page(
@@ -101,7 +101,7 @@ pub(super) fn load_undecided_claim(
     super::check_undecided(&claim)?;
 
     let person = PersonalData::unseal(ctx, &claim)?
-        .ok_or(Fault::Impossible("an open claim without its claimant"))?;
+        .ok_or(InternalError::Impossible("an open claim without its claimant"))?;
     Ok((claim, person))
 }
 

@@ -13,7 +13,7 @@ use crate::owners::rolls::contact::GivenPhones;
 use crate::owners::rolls::content::{Unit, UnitContent};
 use crate::owners::rolls::create::{NewVersion, RemovalLimit, SavedVersion, create_version};
 use crate::owners::rolls::version::{self, Version};
-use crate::{CommunityAccess, Context, FieldFault, Refusal, Result};
+use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
 
 pub struct UnitChange {
     /// The unit's address, as typed.
@@ -53,7 +53,7 @@ pub(super) fn apply_change(
     let address = super::normalize_address(ctx, &base.community_id, &change.unit)?;
     let parts = [&address.building, &address.stair, &address.room];
     if parts.into_iter().any(|part| part.chars().count() > 40) || address.room.is_empty() {
-        return Err(Refusal::Field { field: "unit", reason: FieldFault::Characters }.into());
+        return Err(Refusal::Field { field: "unit", reason: FieldError::Characters }.into());
     }
 
     let units = Unit::list_by_version(ctx, &base.community_id, base.number)?

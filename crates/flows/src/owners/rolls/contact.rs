@@ -11,7 +11,7 @@ use yepiao_store::owners::roll_contact::{self, Contact};
 use zeroize::Zeroizing;
 
 use crate::base::fields;
-use crate::{Context, Fault, Refusal, Result, StorageLocation};
+use crate::{Context, InternalError, Refusal, Result, StorageLocation};
 
 /// Column in which phone numbers are encrypted.
 const PHONES_COLUMN: &str = "roll_contacts.phones";
@@ -62,7 +62,7 @@ pub type GivenPhones = BTreeMap<OwnerId, GivenNumbers>;
 pub(in crate::owners) struct Phones(Vec<Phone>);
 
 impl Phones {
-    pub(in crate::owners) fn open(ctx: &Context<'_>, contact: &Contact) -> Result<Self, Fault> {
+    pub(in crate::owners) fn open(ctx: &Context<'_>, contact: &Contact) -> Result<Self, InternalError> {
         ctx.vault.open_json(StorageLocation(PHONES_COLUMN, &contact.id), &contact.phones).map(Self)
     }
 
@@ -128,7 +128,7 @@ pub(crate) fn list_phones(
 
 /// A right holder's preferred phone number for SMS. `None` if none of their numbers can receive
 /// SMS; an error if the numbers cannot be read.
-pub type SmsNumber = Result<Option<Zeroizing<String>>, Fault>;
+pub type SmsNumber = Result<Option<Zeroizing<String>>, InternalError>;
 
 /// Returns the number to use for SMS to a right holder, if there is one.
 pub(crate) fn find_sms_number(

@@ -13,7 +13,7 @@ use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
 use crate::owners::rolls::content::{Death, Owner, Unit, UnitContent};
 use crate::owners::rolls::effects::{self, Effects};
 use crate::owners::rolls::version::{Version, latest, lock_latest_version};
-use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
+use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 /// Largest area accepted for a unit, in 0.01 m²: a hundred thousand square metres.
 const MAX_AREA_CENTI_M2: u64 = 10_000_000;
@@ -60,7 +60,7 @@ impl CorrectedOwner {
     }
 }
 
-const fn field_refusal(field: &'static str, reason: FieldFault) -> Refusal {
+const fn field_refusal(field: &'static str, reason: FieldError) -> Refusal {
     Refusal::Field { field, reason }
 }
 
@@ -120,13 +120,13 @@ fn build_amendment(
     };
     let mut faults = vec![
         (!(1..=MAX_AREA_CENTI_M2).contains(&new_content.area))
-            .then_some(field_refusal("area_centi_m2", FieldFault::Unknown)),
+            .then_some(field_refusal("area_centi_m2", FieldError::Unknown)),
     ];
 
     let mut phones = GivenPhones::new();
     if let Some(owners) = &correction.owners {
         if owners.is_empty() || owners.len() > MAX_OWNERS {
-            return Err(field_refusal("owners", FieldFault::Empty).into());
+            return Err(field_refusal("owners", FieldError::Empty).into());
         }
         let old_owners = std::mem::take(&mut new_content.owners);
         for corrected in owners {
@@ -179,7 +179,7 @@ fn build_corrected_owner(
     };
 
     let number =
-        typed::number(number).ok_or(field_refusal("owners/id_number", FieldFault::Characters))?;
+        typed::number(number).ok_or(field_refusal("owners/id_number", FieldError::Characters))?;
     let owner = Owner::new(ctx.vault, community, name, Some(&number));
     Ok(match existing {
         Some(existing) => owner.with_documents_from(existing),

@@ -10,7 +10,7 @@ use crate::base::limits::{MAX_IMPORT_DECISION_TEXT, MAX_IMPORT_DECISIONS};
 use crate::base::{column, fields};
 use crate::owners::rolls::decide_batch;
 use crate::owners::rolls::import::{DECISIONS_COLUMN, ImportDraft, RecordedDecision};
-use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result, StorageLocation};
+use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result, StorageLocation};
 
 const MAX_COLUMNS: usize = 128;
 
@@ -18,12 +18,12 @@ const MAX_COLUMNS: usize = 128;
 pub fn parse_mapping(columns: Vec<(String, String)>) -> Result<Mapping, Refusal> {
     let fault = |reason| Refusal::Field { field: "columns", reason };
     if columns.len() > MAX_COLUMNS {
-        return Err(fault(FieldFault::Long));
+        return Err(fault(FieldError::Long));
     }
 
     let mut mapping = Mapping::default();
     for (column, field) in columns {
-        let field = Field::named(&field).ok_or(fault(FieldFault::Unknown))?;
+        let field = Field::named(&field).ok_or(fault(FieldError::Unknown))?;
         mapping.0.insert(fields::line("columns", &column, 200)?, field);
     }
     Ok(mapping)
@@ -104,16 +104,16 @@ impl NewDecision {
 
         if let roll_import::Action::Fix { column, text } = &self.decision.action {
             if text.chars().count() > 200 {
-                return Err(Refusal::Field { field: "text", reason: FieldFault::Long });
+                return Err(Refusal::Field { field: "text", reason: FieldError::Long });
             }
             if *column == Field::Ignored {
-                return Err(Refusal::Field { field: "column", reason: FieldFault::Unknown });
+                return Err(Refusal::Field { field: "column", reason: FieldError::Unknown });
             }
         }
         if let roll_import::Action::Confirm { code } = &self.decision.action
             && !code.may_be_confirmed()
         {
-            return Err(Refusal::Field { field: "code", reason: FieldFault::Unknown });
+            return Err(Refusal::Field { field: "code", reason: FieldError::Unknown });
         }
 
         Ok(Self { reason, ..self })

@@ -167,7 +167,7 @@ fn pair_digest(stored: &StoredRoll, voters: [u32; 2]) -> Result<String> {
         holders.filter_map(|holder| stored.holder_key(*holder)).collect()
     };
     let holder_sets: BTreeSet<BTreeSet<&OwnerId>> = voters.into_iter().map(holders_of_voter).collect();
-    let text = serde_json::to_vec(&holder_sets).or_fault("texts without JSON")?;
+    let text = serde_json::to_vec(&holder_sets).or_internal("texts without JSON")?;
     Ok(Digest::of_parts(&[b"yepiao/overlap/v1|", &text]).to_string())
 }
 

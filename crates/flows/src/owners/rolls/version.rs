@@ -23,7 +23,7 @@ use crate::owners::rolls::content::{Owner, Unit};
 use crate::owners::rolls::create::VersionTotals;
 use crate::owners::rolls::unknown;
 use crate::{
-    CommunityAccess, Context, Error, Fault, Faults, Result, ResultExt as _, StorageLocation,
+    CommunityAccess, Context, Error, InternalError, Faults, Result, ResultExt as _, StorageLocation,
 };
 
 pub(super) const SALT_COLUMN: &str = "rolls.salt";
@@ -104,7 +104,7 @@ pub fn changes(
             // The first version has no previous version, so compare it with an empty roll.
             None => Roll::build(&[], version.counting())
                 .map_err(Faults)
-                .or_fault("no rows are no roll")?,
+                .or_internal("no rows are no roll")?,
         },
     };
     Ok(unknown::list_labelled_changes(&older, &newer))
@@ -158,7 +158,7 @@ pub(crate) fn get_unit(
     address: &UnitAddress,
 ) -> Result<Unit> {
     let unit = find_unit(ctx, community, version, address)?;
-    Ok(unit.ok_or(Fault::Impossible("a unit that its version of the roll has not"))?)
+    Ok(unit.ok_or(InternalError::Impossible("a unit that its version of the roll has not"))?)
 }
 
 /// Loads the masked roll of a version. It is cached, because staff often open many list pages or
@@ -194,8 +194,8 @@ pub(crate) fn load_masked_part(
     })
 }
 
-const DIGEST_MISMATCH: Fault =
-    Fault::Impossible("a version of a roll is not what it was when it was made");
+const DIGEST_MISMATCH: InternalError =
+    InternalError::Impossible("a version of a roll is not what it was when it was made");
 
 /// Decrypts a version and builds its masked roll. Fails unless both match the digests stored when
 /// it was created.
@@ -277,7 +277,7 @@ fn load_with_digest(
     let Some(part) = part else { return Ok((version, whole, digest)) };
     // Derive a separate salt, so that disclosing a poll's roll and salt to a court does not allow
     // guesses about the rest of the community.
-    let parts = to_jcs(&scope).or_fault("an extent without JSON")?;
+    let parts = to_jcs(&scope).or_internal("an extent without JSON")?;
     let part_salt =
         Zeroizing::new(Digest::of_parts(&[b"yepiao/part-salt/v1|", salt.as_slice(), &parts]).0);
     let digest = part.digest(&part_salt).or_corrupt("rolls.digest")?;

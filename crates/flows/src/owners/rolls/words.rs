@@ -6,7 +6,7 @@ use yepiao_assembly::roll_import::{Estate, Field, WordMeaning};
 use yepiao_store::owners::roll_word::{self, WordReplacement};
 
 use crate::accounts::audit::{self, Action};
-use crate::{CommunityAccess, Context, Fault, Result};
+use crate::{CommunityAccess, Context, InternalError, Result};
 
 /// Maximum number of saved word replacements per community. Further replacements apply only to the
 /// current file.
@@ -60,7 +60,7 @@ pub(super) fn load_import_hints(
 ) -> Result<Estate> {
     let parse_row = |row: WordReplacement| {
         let column = Field::named(&row.field)
-            .ok_or(Fault::Impossible("a remembered word of an unknown column"))?;
+            .ok_or(InternalError::Impossible("a remembered word of an unknown column"))?;
         Ok(WordMeaning { column, word: row.word, meaning: row.meaning })
     };
 

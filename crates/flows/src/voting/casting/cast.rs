@@ -20,7 +20,7 @@ use crate::base::column;
 use crate::voting::casting::{CastingPoll, notify_voters};
 use crate::voting::log::continuity::WrittenHead;
 use crate::voting::{log, mandates};
-use crate::{Context, Error, Fault, Refusal, Result, ResultExt as _};
+use crate::{Context, Error, InternalError, Refusal, Result, ResultExt as _};
 
 /// A ballot that was submitted with a voting session's token.
 pub struct IncomingBallot {
@@ -188,7 +188,7 @@ fn settle_ballots(
         results.push(match admission {
             Ok(help_mandate) => {
                 let leaf =
-                    appended.next().ok_or(Fault::Impossible("a ballot without an answer"))?;
+                    appended.next().ok_or(InternalError::Impossible("a ballot without an answer"))?;
                 if let (Ok(_), Some(id)) = (&leaf, help_mandate) {
                     mandate::mark_used(ctx.conn, &id, ctx.now)?;
                 }
@@ -210,7 +210,7 @@ fn to_checked_ballot<'i>(
     let (_, listed) = poll
         .area_credentials
         .find(&incoming.credential)
-        .ok_or(Fault::Impossible("a ballot of nobody"))?;
+        .ok_or(InternalError::Impossible("a ballot of nobody"))?;
     let level = session.level.ok_or(Refusal::NotRecognised)?;
     Ok(log::CheckedBallot {
         credential: incoming.credential,
@@ -219,7 +219,7 @@ fn to_checked_ballot<'i>(
         ballot: &incoming.ballot,
         channel: Channel::Electronic,
         level,
-        serial_digest: session.serial_digest.parse().or_fault("invalid serial digest")?,
+        serial_digest: session.serial_digest.parse().or_internal("invalid serial digest")?,
         attested_by: column::from_json("cast_sessions.attested_by", &session.attested_by)?,
     })
 }
@@ -245,7 +245,7 @@ pub fn send_cast_notifications(ctx: &mut Context<'_>, limit: i64) -> Result<bool
         }
 
         let community = poll::by_id(ctx.conn, &poll_id)?
-            .ok_or(Fault::Impossible("a ballot in no poll"))?
+            .ok_or(InternalError::Impossible("a ballot in no poll"))?
             .community_id;
         let voters = voter::by_credentials(ctx.conn, &poll_id, &credentials)?;
         let voters_by_credential: HashMap<Option<&str>, &Voter> =
@@ -267,7 +267,7 @@ pub fn send_cast_notifications(ctx: &mut Context<'_>, limit: i64) -> Result<bool
 pub fn sign_receipt(poll: &CastingPoll, leaf: Leaf) -> Result<Note> {
     let origin = poll.opening.origin.clone();
     let receipt = Receipt { origin, phi: poll.election.phi().to_owned(), leaf };
-    Ok(receipt.sign(&poll.receipt_signer).or_fault("a receipt that cannot be signed")?)
+    Ok(receipt.sign(&poll.receipt_signer).or_internal("a receipt that cannot be signed")?)
 }
 
 /// Returns the digests of all ballots that match a short code, including ballots that do not count.
@@ -277,5 +277,5 @@ pub fn find_by_short_code(
     code: ShortCode,
 ) -> Result<Vec<Digest>> {
     let digests = ballot::digests_with_prefix(ctx.conn, poll, &code.digest_prefix())?;
-    digests.iter().map(|digest| Ok(digest.parse().or_fault("invalid ballot digest")?)).collect()
+    digests.iter().map(|digest| Ok(digest.parse().or_internal("invalid ballot digest")?)).collect()
 }

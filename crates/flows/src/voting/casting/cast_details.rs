@@ -15,7 +15,7 @@ use crate::base::column;
 use crate::voting::casting::participants;
 use crate::voting::log;
 use crate::voting::polls::{self, Poll};
-use crate::{Context, Fault, Result};
+use crate::{Context, InternalError, Result};
 
 /// One of the flat's voters, with every ballot logged in their name.
 pub struct VoterCasts {
@@ -46,7 +46,7 @@ pub(crate) fn load_by_flat(
     flat: &UnitAddress,
 ) -> Result<Vec<VoterCasts>> {
     let list = voter::find_voter_list(ctx.conn, &poll.row.id)?
-        .ok_or(Fault::Impossible("an open poll without voters"))?;
+        .ok_or(InternalError::Impossible("an open poll without voters"))?;
     let voters =
         polls::load_voter_list(ctx, poll, &list.roll_version_id)?.page(Some(flat), 0, usize::MAX);
 

@@ -14,7 +14,7 @@ use crate::voting::casting::session::{
 };
 use crate::voting::casting::{CastingPoll, holders, id_digits};
 use crate::voting::opening;
-use crate::{Context, Fault, Refusal, Result};
+use crate::{Context, InternalError, Refusal, Result};
 
 /// Maximum number of times that wrong pairing digits or ID digits can be entered in one session.
 pub(super) const MAX_ATTEMPTS: i64 = 5;
@@ -39,7 +39,7 @@ pub(super) fn load_voter(
     session: &CastSession,
 ) -> Result<Voter> {
     let row = voter::by_number(ctx.conn, poll.poll_id(), session.number)?;
-    Ok(row.ok_or(Fault::Impossible("a session of nobody"))?)
+    Ok(row.ok_or(InternalError::Impossible("a session of nobody"))?)
 }
 
 /// Sends a code to the phone number on the frozen voter list and returns the masked number:

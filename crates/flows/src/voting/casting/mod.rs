@@ -164,7 +164,7 @@ fn build_casting_poll(
 /// record.
 fn derive_serial_secret(ctx: &Context<'_>, poll: &PollId) -> Result<[u8; 32]> {
     let digest: Digest =
-        ctx.vault.keyed_digest("serials", &[poll]).parse().or_fault("invalid digest")?;
+        ctx.vault.keyed_digest("serials", &[poll]).parse().or_internal("invalid digest")?;
     Ok(digest.0)
 }
 

@@ -18,7 +18,7 @@ use crate::owners::messages::{self, NewMessage};
 use crate::owners::rolls::{self, SmsNumber};
 use crate::voting::casting::holders;
 use crate::voting::opening;
-use crate::{Context, Fault, Result};
+use crate::{Context, InternalError, Result};
 
 /// Where messages for a voter go.
 enum Destination {
@@ -136,6 +136,6 @@ fn find_destinations(
     Ok(destinations)
 }
 
-fn log_unreadable_number(error: &Fault) {
+fn log_unreadable_number(error: &InternalError) {
     tracing::error!(%error, "a voter's phone number cannot be read");
 }

@@ -24,7 +24,7 @@ use crate::voting::casting::factor::{
 use crate::voting::casting::session::load_active_session;
 use crate::voting::casting::{CastingPoll, holders, id_digits};
 use crate::voting::polls;
-use crate::{Context, Error, Fault, Refusal, Result};
+use crate::{Context, Error, InternalError, Refusal, Result};
 
 /// Limits how many references one voter can request, across all sessions.
 const REFERENCE_LIMIT: RateLimit = RateLimit { max: 20, period: DAY_MS, min_interval: 0 };
@@ -93,7 +93,7 @@ pub fn handle_report(ctx: &mut Context<'_>, person: &IdentifiedPerson<'_>) -> Re
     check_level_allowed(&poll.rules, Identification::Official)?;
 
     let row = voter::by_number(ctx.conn, &session.poll_id, session.number)?;
-    let voter = row.ok_or(Fault::Impossible("a session of nobody"))?;
+    let voter = row.ok_or(InternalError::Impossible("a session of nobody"))?;
     let matches_voter =
         id_digits::matches_any_holder(ctx, &community.id, &voter, person.name, person.last_four)?;
     let details = [

@@ -25,7 +25,7 @@ use crate::voting::casting::turnout::{self, voted_credentials};
 use crate::voting::late_owners;
 use crate::voting::log::{Purpose, check_may_sign, note_signer};
 use crate::voting::polls::{self, Poll};
-use crate::{Context, Error, Fault, Refusal, Result, ResultExt as _};
+use crate::{Context, Error, InternalError, Refusal, Result, ResultExt as _};
 
 pub struct Participants {
     /// When the result was published.
@@ -45,7 +45,7 @@ pub fn load_participation_list(ctx: &mut Context<'_>, id: &PollId) -> Result<Par
     match (poll.phase(), poll.course.result()) {
         (Phase::Published, Some(result)) => {
             let log_row = log::by_poll(ctx.conn, id)?
-                .ok_or(Fault::Impossible("a counted poll without a log"))?;
+                .ok_or(InternalError::Impossible("a counted poll without a log"))?;
             // The list is derived from the log, so the log's size serves as cache key.
             let cache_key = format!("participants {id} {}", log_row.size);
             let list =
@@ -103,7 +103,7 @@ pub(super) fn sign_extract(
     check_may_sign(ctx, id)?;
     let signer = cache.get_or_load(&result.digest.to_string(), || {
         let log_row =
-            log::by_poll(ctx.conn, id)?.ok_or(Fault::Impossible("a counted poll without a log"))?;
+            log::by_poll(ctx.conn, id)?.ok_or(InternalError::Impossible("a counted poll without a log"))?;
         note_signer(ctx, id, &log_row.origin, Purpose::Receipt).map(ExtractSigner)
     })?;
 
@@ -118,7 +118,7 @@ pub(super) fn sign_extract(
             .map(|unit| unit.address.to_string())
             .collect(),
     };
-    Ok(Some(extract.sign(&signer.0).or_fault("an extract that cannot be signed")?.to_string()))
+    Ok(Some(extract.sign(&signer.0).or_internal("an extract that cannot be signed")?.to_string()))
 }
 
 /// The numbers of the voters who took part.
@@ -135,7 +135,7 @@ fn load_participants(ctx: &mut Context<'_>, poll: &Poll) -> Result<MaskedRoll> {
     let community = &poll.row.community_id;
     let id = &poll.row.id;
     let list = voter::find_voter_list(ctx.conn, id)?
-        .ok_or(Fault::Impossible("a counted poll without voters"))?;
+        .ok_or(InternalError::Impossible("a counted poll without voters"))?;
     let numbers = participant_numbers(ctx, id)?;
     let stored = rolls::open_part(ctx, community, &list.roll_version_id, &poll.scope)?;
 

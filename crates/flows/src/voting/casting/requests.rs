@@ -27,7 +27,7 @@ use crate::owners::{messages, rolls};
 use crate::voting::casting::{CastingPoll, callbacks, factor, session};
 use crate::voting::opening::{addresses, voters};
 use crate::voting::polls::{self, Poll};
-use crate::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result};
+use crate::{CommunityAccess, Context, Error, InternalError, FieldError, Refusal, Result};
 
 /// Maximum length of each part of an address, in characters.
 const MAX_ADDRESS_PART_LEN: usize = 100;
@@ -83,10 +83,10 @@ impl RequestDetails {
         let phone = match (way.is_remote(), phone) {
             (true, Some(phone)) => Some(Zeroizing::new(callbacks::parse_number(phone)?)),
             (true, None) => {
-                return Err(Refusal::Field { field: "phone", reason: FieldFault::Empty });
+                return Err(Refusal::Field { field: "phone", reason: FieldError::Empty });
             }
             (false, Some(_)) => {
-                return Err(Refusal::Field { field: "phone", reason: FieldFault::Unknown });
+                return Err(Refusal::Field { field: "phone", reason: FieldError::Unknown });
             }
             (false, None) => None,
         };
@@ -185,7 +185,7 @@ pub fn create_by_address(
         [("building", &address.building), ("stair", &address.stair), ("room", &address.room)]
     {
         if text.chars().count() > MAX_ADDRESS_PART_LEN {
-            return Err(Refusal::Field { field, reason: FieldFault::Long }.into());
+            return Err(Refusal::Field { field, reason: FieldError::Long }.into());
         }
     }
 
@@ -292,7 +292,7 @@ pub(crate) fn end(
     phones.retain(|phone| !phone.starts_with('+'));
     if audience == Audience::Requester && !row.is_remote {
         let voter = voter::by_number(ctx.conn, poll, number)?
-            .ok_or(Fault::Impossible("a request of nobody"))?;
+            .ok_or(InternalError::Impossible("a request of nobody"))?;
         let owner_phone = voters::phone(ctx, &voter)?.filter(|phone| !phones.contains(phone));
         phones.extend(owner_phone);
     }
@@ -382,7 +382,7 @@ pub(super) fn load(
 ) -> Result<VoterRequest> {
     let row = voter_request::by_id(ctx.conn, poll, id)?.ok_or(Error::NotFound)?;
     let voter = voter::by_number(ctx.conn, poll, row.number)?
-        .ok_or(Fault::Impossible("a request of nobody"))?;
+        .ok_or(InternalError::Impossible("a request of nobody"))?;
     if access.may_work_in(&voter.building) { Ok(row) } else { Err(Refusal::OtherBuilding.into()) }
 }
 

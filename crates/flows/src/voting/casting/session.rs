@@ -27,7 +27,7 @@ use crate::voting::log;
 use crate::voting::opening::slips::{self, SlipLookup};
 use crate::voting::opening::{slip_origins, voters};
 use crate::voting::shares::VoterShare;
-use crate::{Context, Fault, Refusal, Result, ResultExt as _};
+use crate::{Context, InternalError, Refusal, Result, ResultExt as _};
 
 /// Time allowed for completing the second factor, in milliseconds.
 const SECOND_FACTOR_TIMEOUT_MS: Millis = 30 * 60_000;
@@ -192,7 +192,7 @@ pub fn begin(
     let current_ballot = find_current_ballot(ctx, poll, &credential)?;
     let last_ballot = ballot::last_digest(ctx.conn, poll.poll_id(), &credential)?;
     let last_ballot = last_ballot.map(|digest| digest.parse::<Digest>()).transpose();
-    let last_ballot = last_ballot.or_fault("invalid ballot digest")?;
+    let last_ballot = last_ballot.or_internal("invalid ballot digest")?;
 
     // Checks whether this voter may cast a ballot at all. There is no ballot yet, so a dummy digest
     // is used.
@@ -288,7 +288,7 @@ fn derive_session_id(secret: &str) -> CastSessionId {
 
 fn load_voter(ctx: &mut Context<'_>, poll: &CastingPoll, number: i64) -> Result<Voter> {
     Ok(voter::by_number(ctx.conn, poll.poll_id(), number)?
-        .ok_or(Fault::Impossible("a slip of nobody"))?)
+        .ok_or(InternalError::Impossible("a slip of nobody"))?)
 }
 
 fn owns_credential(

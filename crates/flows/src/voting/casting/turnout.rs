@@ -15,7 +15,7 @@ use yepiao_store::voting::{log, voter};
 use crate::accounts::communities;
 use crate::voting::casting::{CastingPoll, load_opened_poll};
 use crate::voting::opening::deliveries::{self, State};
-use crate::{CommunityAccess, Context, Error, Fault, Result, ResultExt as _};
+use crate::{CommunityAccess, Context, Error, InternalError, Result, ResultExt as _};
 
 /// Number of leaves or voters read per query.
 const BATCH_SIZE: i64 = 2000;
@@ -39,9 +39,9 @@ pub struct StairTurnout {
 
 impl Turnout {
     fn add(&mut self, area: u64, voted: bool) -> Result<()> {
-        let overflow_error = Fault::Impossible("areas above 2^53");
+        let overflow_error = InternalError::Impossible("areas above 2^53");
         let weight = Weight { people: 1, area };
-        self.entitled = self.entitled.plus(weight).ok_or(Fault::Impossible("areas above 2^53"))?;
+        self.entitled = self.entitled.plus(weight).ok_or(InternalError::Impossible("areas above 2^53"))?;
         if voted {
             self.took_part = self.took_part.plus(weight).ok_or(overflow_error)?;
         }
@@ -75,9 +75,9 @@ pub fn total(ctx: &mut Context<'_>, poll: &PollId) -> Result<Turnout> {
         Ok::<_, Error>(Weight { people: u64::try_from(people)?, area: u64::try_from(area)? })
     };
     let list = voter::find_voter_list(ctx.conn, poll)?
-        .ok_or(Fault::Impossible("an open poll without voters"))?;
+        .ok_or(InternalError::Impossible("an open poll without voters"))?;
     let (people, area) =
-        log::turnout(ctx.conn, poll)?.ok_or(Fault::Impossible("an open poll without a log"))?;
+        log::turnout(ctx.conn, poll)?.ok_or(InternalError::Impossible("an open poll without a log"))?;
     Ok(Turnout { took_part: weight(people, area)?, entitled: weight(list.people, list.area)? })
 }
 
@@ -125,7 +125,7 @@ pub fn daily_turnout(
     let local_date = |time| communities::local_date(&community, time);
 
     let log_row =
-        log::by_poll(ctx.conn, poll)?.ok_or(Fault::Impossible("an open poll without a log"))?;
+        log::by_poll(ctx.conn, poll)?.ok_or(InternalError::Impossible("an open poll without a log"))?;
     let first_day = local_date(leaf_time(&crate::voting::log::leaf(ctx, poll, 0)?)?)?;
     let last_day = local_date(log_row.closed_at.unwrap_or(ctx.now))?.max(first_day);
     let vote_times = first_vote_times(ctx, poll, log_row.size)?;
@@ -155,14 +155,14 @@ pub fn daily_turnout(
     {
         let day_weight = added_by_day.remove(&day).unwrap_or_default().took_part;
         total.took_part =
-            total.took_part.plus(day_weight).ok_or(Fault::Impossible("areas above 2^53"))?;
+            total.took_part.plus(day_weight).ok_or(InternalError::Impossible("areas above 2^53"))?;
         took_part.push((day, total.took_part));
     }
 
     Ok(DailyTurnout { took_part, entitled: total.entitled })
 }
 
-fn leaf_time(leaf: &Leaf) -> Result<Millis, Fault> {
+fn leaf_time(leaf: &Leaf) -> Result<Millis, InternalError> {
     Ok(Millis::try_from(leaf.time)?)
 }
 

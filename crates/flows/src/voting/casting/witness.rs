@@ -22,7 +22,7 @@ use crate::voting::casting::load_opened_poll;
 use crate::voting::casting::session::pairing_digest;
 use crate::voting::opening::slips::{self, SlipLookup};
 use crate::voting::{opening, polls};
-use crate::{CommunityAccess, Context, Fault, Refusal, Result};
+use crate::{CommunityAccess, Context, InternalError, Refusal, Result};
 
 /// Returns the flat and the names to compare with the document. The access is logged.
 pub fn look_up(
@@ -93,7 +93,7 @@ fn find_voter(
         SlipLookup::Void { .. } => return Err(Refusal::SlipVoid.into()),
     };
     let voter =
-        voter::by_number(ctx.conn, poll, number)?.ok_or(Fault::Impossible("a slip of nobody"))?;
+        voter::by_number(ctx.conn, poll, number)?.ok_or(InternalError::Impossible("a slip of nobody"))?;
 
     if !access.may_work_in(&voter.building) {
         return Err(Refusal::OtherBuilding.into());

@@ -33,7 +33,7 @@ use crate::voting::counting::corrections::{Edition, read_original_certificate};
 use crate::voting::counting::source::RecordSource;
 use crate::voting::counting::tally::{internal_error, sum_ballots};
 use crate::voting::counting::{
-    Context, Fault, Refusal, assemble_closing, parse_statement, write_error,
+    Context, InternalError, Refusal, assemble_closing, parse_statement, write_error,
 };
 use crate::voting::opening::ParsedOpening;
 use crate::voting::polls::{self, Poll};
@@ -135,7 +135,7 @@ pub fn write_record<F: Read + Write + Seek>(
 
     let row = count::find(ctx.conn, id)?.ok_or(Refusal::RecordNotReady)?;
     let sheet_index = rows::by_poll(ctx.conn, id)?.and_then(|log| log.sheet_at);
-    let size = sheet_index.ok_or(Fault::Impossible("sums without a sheet"))?.saturating_add(1);
+    let size = sheet_index.ok_or(InternalError::Impossible("sums without a sheet"))?.saturating_add(1);
     let outcome = count::outcome(ctx.conn, id)?
         .filter(|_| matches!(stage, RecordStage::Counted | RecordStage::Corrected(_)));
     let source =
@@ -173,7 +173,7 @@ pub fn write_record<F: Read + Write + Seek>(
     // was tampered with.
     if certificate != outcome.as_ref().map(read_original_certificate).transpose()? {
         return Err(
-            Fault::Impossible("another certificate follows than the one that was signed").into()
+            InternalError::Impossible("another certificate follows than the one that was signed").into()
         );
     }
     Ok(files)
@@ -185,7 +185,7 @@ pub fn write_record<F: Read + Write + Seek>(
 fn load_cancelled_poll_inputs(ctx: &mut Context<'_>, poll: Poll) -> Result<RecordInputs> {
     let id = poll.row.id.clone();
     let size =
-        rows::by_poll(ctx.conn, &id)?.ok_or(Fault::Impossible("an open poll without a log"))?.size;
+        rows::by_poll(ctx.conn, &id)?.ok_or(InternalError::Impossible("an open poll without a log"))?.size;
     let source = RecordSource::load(ctx, poll, size)?;
 
     // Leaves out entries logged after the cancellation, such as objections, so that the record does
@@ -194,7 +194,7 @@ fn load_cancelled_poll_inputs(ctx: &mut Context<'_>, poll: Poll) -> Result<Recor
         .history
         .cancelled
         .as_ref()
-        .ok_or(Fault::Impossible("a cancelled poll whose log goes on"))?
+        .ok_or(InternalError::Impossible("a cancelled poll whose log goes on"))?
         .index;
     let end = i64::try_from(end)?.saturating_add(1);
     let source = if end == size { source } else { RecordSource::load(ctx, source.poll, end)? };
@@ -220,7 +220,7 @@ pub(super) fn load_shares(ctx: &mut Context<'_>, id: &PollId) -> Result<Vec<Cont
     let rows = count::shares(ctx.conn, id)?.into_iter();
     let parsed =
         rows.map(|row| Contribution::parse(row.text.as_bytes()).or_corrupt("trustee_shares.share"));
-    Ok(parsed.collect::<Result<_, Fault>>()?)
+    Ok(parsed.collect::<Result<_, InternalError>>()?)
 }
 
 /// The decrypted sums of people and of area.
@@ -252,7 +252,7 @@ pub(super) fn write<F: Read + Write + Seek>(
         [README_ZH, README_EN].map(str::to_owned)
     };
     let package = opening::package(ctx.conn, source.id())?
-        .ok_or(Fault::Impossible("an open poll without a package"))?;
+        .ok_or(InternalError::Impossible("an open poll without a package"))?;
     let is_version_2 = Agenda::parse(package.as_bytes()).is_ok_and(|agenda| agenda.version == 2);
     let [zh_note, en_note] = if is_version_2 { VERSION_2_NOTES } else { [""; 2] };
     writer.file(files::README_ZH, [zh_note, &zh].concat().as_bytes())?;
@@ -386,7 +386,7 @@ fn sign_checkpoint(ctx: &mut Context<'_>, source: &RecordSource) -> Result<Vec<u
     let hashes = &source.history.leaf_hashes;
     let size = u64::try_from(hashes.len())?;
     let head = Checkpoint { origin: origin.clone(), size, root: tree::root(hashes) };
-    let note = head.sign(&signer).or_fault("a checkpoint that cannot be signed")?;
+    let note = head.sign(&signer).or_internal("a checkpoint that cannot be signed")?;
     Ok(note.to_string().into_bytes())
 }
 
@@ -414,7 +414,7 @@ fn write_archives<F: Write>(
 
     let ParsedOpening { row: opening_row, .. } = &source.parsed_opening;
     let time =
-        source.history.timestamp().ok_or(Fault::Impossible("a closed poll without an end"))?;
+        source.history.timestamp().ok_or(InternalError::Impossible("a closed poll without an end"))?;
     let create_writer = |out, credentials: &str| {
         let setup = SetupFiles {
             election: opening_row.election.as_bytes(),
@@ -443,7 +443,7 @@ fn write_archives<F: Write>(
 
     let to_u64 = |column: Option<i64>| column.and_then(|column| u64::try_from(column).ok());
     let [Some(ballots), Some(weight)] = [row.ballots, row.area].map(to_u64) else {
-        return Err(Fault::Impossible("sums of no ballots").into());
+        return Err(InternalError::Impossible("sums of no ballots").into());
     };
     let signed_statement = parse_statement(row.statement.as_deref().unwrap_or_default())?;
     let archive_inputs = [
@@ -459,7 +459,7 @@ fn write_archives<F: Write>(
         let digest: Digest =
             writer.encrypted_tally(tally, ballots, Number(weight)).map_err(write_error)?;
         if digest != event {
-            return Err(Fault::Impossible("other sums than the trustees signed").into());
+            return Err(InternalError::Impossible("other sums than the trustees signed").into());
         }
 
         let Some((results, shares)) = decryption else { continue };

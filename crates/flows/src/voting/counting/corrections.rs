@@ -13,7 +13,7 @@ use crate::voting::counting::{RecordStage, current_record_stage, parse_results};
 use crate::voting::polls::{self, Poll};
 use crate::voting::time_stamps::{self, Subject};
 use crate::voting::{log, opening};
-use crate::{Context, Fault, Refusal, Result, ResultExt as _};
+use crate::{Context, InternalError, Refusal, Result, ResultExt as _};
 
 const CORRECTIONS_COLUMN: &str = "results.corrections";
 
@@ -70,7 +70,7 @@ pub(crate) fn add_correction(
 
     let opened = opening::load_active_opening(ctx, poll)?;
     let package = opening_rows::package(ctx.conn, id)?
-        .ok_or(Fault::Impossible("a counted poll without a package"))?;
+        .ok_or(InternalError::Impossible("a counted poll without a package"))?;
     let first_sheet = count::find(ctx.conn, id)?.ok_or(Refusal::NotCounted)?.sheet;
     let [people, area] = parse_results(&outcome)?;
     let basis = Basis {
@@ -86,7 +86,7 @@ pub(crate) fn add_correction(
     };
     let key = log::signing_key(ctx, id, log::Purpose::Certificate)?;
     let certificate = ruling::certify(&basis, &corrections, &key)
-        .or_fault("a ruling that cannot be certified")?;
+        .or_internal("a ruling that cannot be certified")?;
 
     let bytes = ruling::to_bytes(&corrections).or_corrupt(CORRECTIONS_COLUMN)?;
     let text = String::from_utf8(bytes).or_corrupt(CORRECTIONS_COLUMN)?;

@@ -41,7 +41,7 @@ use yepiao_election::log::closing::{Closing, Statement};
 use yepiao_election::record::RecordError;
 use yepiao_store::voting::count::SubmissionRow;
 
-use crate::{Context, Error, Fault, Refusal, Result, ResultExt as _, write_error};
+use crate::{Context, Error, InternalError, Refusal, Result, ResultExt as _, write_error};
 
 impl From<RecordError> for Error {
     fn from(error: RecordError) -> Self {
@@ -50,15 +50,15 @@ impl From<RecordError> for Error {
 }
 
 fn parse_statement(text: &str) -> Result<Statement> {
-    Ok(text.parse().or_fault("invalid closing statement")?)
+    Ok(text.parse().or_internal("invalid closing statement")?)
 }
 
 /// Builds `closing.json` from the signatures received so far.
 fn assemble_closing(statement: &Statement, signatures: &[SubmissionRow]) -> Result<Closing> {
     let parse_signature = |row: &SubmissionRow| {
         trustees::parse_signature(&row.text)
-            .ok_or(Fault::Impossible("a stored closing signature that is invalid"))
+            .ok_or(InternalError::Impossible("a stored closing signature that is invalid"))
     };
-    let signatures = signatures.iter().map(parse_signature).collect::<Result<Vec<_>, Fault>>()?;
+    let signatures = signatures.iter().map(parse_signature).collect::<Result<Vec<_>, InternalError>>()?;
     Ok(Closing::new(statement, signatures))
 }

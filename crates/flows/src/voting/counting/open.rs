@@ -20,7 +20,7 @@ use crate::voting::counting::bundle::{
 };
 use crate::voting::counting::source::RecordSource;
 use crate::voting::counting::trustees::{load_decrypt_input, parse_tallies};
-use crate::voting::counting::{Context, Fault, write_error};
+use crate::voting::counting::{Context, InternalError, write_error};
 use crate::voting::polls;
 use crate::voting::time_stamps::{self, Subject};
 use crate::{Result, ResultExt as _};
@@ -48,7 +48,7 @@ where
         return Ok(None);
     };
     let size =
-        rows::by_poll(ctx.conn, id)?.ok_or(Fault::Impossible("a closed poll without a log"))?.size;
+        rows::by_poll(ctx.conn, id)?.ok_or(InternalError::Impossible("a closed poll without a log"))?.size;
 
     let trustee_shares = load_shares(ctx, id)?;
     let results = decrypt_sums(ctx, &poll, &row, &trustee_shares)?;
@@ -81,7 +81,7 @@ where
         size,
         people,
         area,
-        certificate: certificate.ok_or(Fault::Impossible("a result without a certificate"))?,
+        certificate: certificate.ok_or(InternalError::Impossible("a result without a certificate"))?,
         record: digest.to_string(),
         counted_at: ctx.now,
         revised_readme: true,
@@ -103,7 +103,7 @@ fn decrypt_sums(
     let [people, area] = parse_tallies(row)?;
     let to_u64 = |column: Option<i64>| column.and_then(|column| u64::try_from(column).ok());
     let [Some(ballots), Some(weight)] = [row.ballots, row.area].map(to_u64) else {
-        return Err(Fault::Impossible("sums of no ballots").into());
+        return Err(InternalError::Impossible("sums of no ballots").into());
     };
 
     let mut decrypted = Vec::with_capacity(2);
@@ -111,25 +111,25 @@ fn decrypt_sums(
         let mut shares: Shares = BTreeMap::new();
         for contribution in trustee_shares {
             let key = input.trustees.owner(contribution.owner).and_then(|owner| owner.key);
-            let key = key.ok_or(Fault::Impossible("a share of nobody"))?;
+            let key = key.ok_or(InternalError::Impossible("a share of nobody"))?;
             let share = if side == 0 { &contribution.people } else { &contribution.area };
             let factors = check_share(input.election.phi(), &key, tally, share);
             shares.insert(
                 contribution.owner,
-                factors.or_fault("a share that was good when it was taken")?,
+                factors.or_internal("a share that was good when it was taken")?,
             );
         }
 
         let points =
-            combine(&input.trustees, tally, &shares).or_fault("too few shares of a count")?;
+            combine(&input.trustees, tally, &shares).or_internal("too few shares of a count")?;
         decrypted.push(
             solve(&points, bound)
-                .ok_or(Fault::Impossible("a sum that is larger than all its votes"))?,
+                .ok_or(InternalError::Impossible("a sum that is larger than all its votes"))?,
         );
     }
 
     let [people, area] = <[ElectionResult; 2]>::try_from(decrypted)
-        .map_err(|_| Fault::Impossible("two sums that are not two"))?;
+        .map_err(|_| InternalError::Impossible("two sums that are not two"))?;
     Ok([people, area])
 }
 

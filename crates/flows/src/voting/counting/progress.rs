@@ -9,7 +9,7 @@ use yepiao_store::Millis;
 use yepiao_store::voting::count::{self, Count, SubmissionRow};
 
 use crate::voting::counting::corrections::{Edition, read_original_certificate};
-use crate::voting::counting::{Context, Fault, Refusal};
+use crate::voting::counting::{Context, InternalError, Refusal};
 use crate::voting::opening::{self, trustees};
 use crate::voting::polls::signed_result::SignedResult;
 use crate::voting::polls::{self, Poll};
@@ -120,9 +120,9 @@ pub fn load_result(ctx: &mut Context<'_>, id: &PollId, edition: Edition) -> Resu
     };
 
     let opening = opening::find_opening(ctx, id)?
-        .ok_or(Fault::Impossible("a counted poll without an opening"))?;
+        .ok_or(InternalError::Impossible("a counted poll without an opening"))?;
     jws::open::<Value>(Purpose::Certificate, &opening.keys.certificate, certificate.as_bytes())
-        .or_fault("a certificate that the service did not sign")?;
+        .or_internal("a certificate that the service did not sign")?;
 
     let result = SignedResult::parse(&certificate)?;
     let digest = Digest::of(certificate.as_bytes());

@@ -7,7 +7,7 @@ use yepiao_store::voting::{ballot, count, trustee};
 use crate::voting::counting::trustees::{accept_shares, accept_signature, load_decrypt_input};
 use crate::voting::opening::service_key;
 use crate::voting::polls::Poll;
-use crate::{Context, Fault, Result, ResultExt as _};
+use crate::{Context, InternalError, Result, ResultExt as _};
 
 /// Does the trustee's part if the service holds the key. It runs in the transaction that stores the
 /// sums, so a restart cannot leave the count half signed.
@@ -27,19 +27,19 @@ pub(super) fn sign_and_decrypt(ctx: &mut Context<'_>, poll: &Poll) -> Result<()>
         return Ok(());
     }
 
-    let seat = trustee::list(ctx.conn, id)?.pop().ok_or(Fault::Impossible("a key of nobody"))?;
-    let row = count::find(ctx.conn, id)?.ok_or(Fault::Impossible("sums without a count"))?;
+    let seat = trustee::list(ctx.conn, id)?.pop().ok_or(InternalError::Impossible("a key of nobody"))?;
+    let row = count::find(ctx.conn, id)?.ok_or(InternalError::Impossible("sums without a count"))?;
     let input = load_decrypt_input(ctx, poll, &row)?;
 
     let mut custody = service_key::load(ctx, id)?;
-    custody.lock(&input.statement).or_fault("locking the service's trustee key")?;
-    let signed = custody.sign(&input, ctx.rng).or_fault("signing as the trustee")?;
-    let signature = to_canonical(&signed).or_fault("encoding the service's signature")?;
+    custody.lock(&input.statement).or_internal("locking the service's trustee key")?;
+    let signed = custody.sign(&input, ctx.rng).or_internal("signing as the trustee")?;
+    let signature = to_canonical(&signed).or_internal("encoding the service's signature")?;
     accept_signature(ctx, seat.clone(), &String::from_utf8_lossy(&signature))?;
 
     let closing = Closing::new(&input.statement, vec![signed.signature]);
     let shares =
-        custody.decrypt(&input, &closing, ctx.rng).or_fault("decrypting the empty sums")?;
+        custody.decrypt(&input, &closing, ctx.rng).or_internal("decrypting the empty sums")?;
     accept_shares(ctx, seat, &String::from_utf8_lossy(&shares))?;
     Ok(())
 }

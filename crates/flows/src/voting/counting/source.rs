@@ -14,7 +14,7 @@ use yepiao_store::voting::{log as rows, voter};
 
 use crate::base::column;
 use crate::owners::rolls;
-use crate::voting::counting::{Context, Fault};
+use crate::voting::counting::{Context, InternalError};
 use crate::voting::opening::{self, ParsedOpening};
 use crate::voting::polls::Poll;
 use crate::voting::{log, paper};
@@ -59,7 +59,7 @@ impl RecordSource {
         let history = replay.finish();
         let is_complete = u64::try_from(history.leaf_hashes.len()).ok() == u64::try_from(size).ok();
         if !is_complete || !history.faults.is_empty() {
-            return Err(Fault::Impossible("a log that does not keep its own rules").into());
+            return Err(InternalError::Impossible("a log that does not keep its own rules").into());
         }
 
         // Compare the loaded entries with the root that was signed when they were written.
@@ -67,7 +67,7 @@ impl RecordSource {
         // in the record, although it contradicts the receipts.
         let size = u64::try_from(size)?;
         if log::root_from_stored_hashes(ctx, &poll.row.id, size)? != root(&history.leaf_hashes) {
-            return Err(Fault::Impossible("a log whose entries are not what they were").into());
+            return Err(InternalError::Impossible("a log whose entries are not what they were").into());
         }
 
         let (credentials, area) = opening::load_credentials(ctx, &poll.row.id)?;
@@ -102,7 +102,7 @@ impl RecordSource {
         if count == self.history.ballots.len() {
             Ok(())
         } else {
-            Err(Fault::Impossible("a log without its ballots").into())
+            Err(InternalError::Impossible("a log without its ballots").into())
         }
     }
 
@@ -138,13 +138,13 @@ impl RecordSource {
         let logged_ballot = self
             .history
             .ballot(index)
-            .ok_or(Fault::Impossible("a ballot that is not in the log"))?;
+            .ok_or(InternalError::Impossible("a ballot that is not in the log"))?;
         Ok(Line {
             index,
             channel: row.channel,
             level: row.level,
             time: minute(logged_ballot.time),
-            serial_digest: row.serial_digest.parse().or_fault("invalid serial digest")?,
+            serial_digest: row.serial_digest.parse().or_internal("invalid serial digest")?,
             attested_by: column::from_json("ballots.attested_by", &row.attested_by)?,
         })
     }
@@ -152,7 +152,7 @@ impl RecordSource {
     /// The frozen roll, with its published list and totals.
     pub(super) fn load_roll(&self, ctx: &mut Context<'_>) -> Result<rolls::StoredRoll> {
         let list = voter::find_voter_list(ctx.conn, self.id())?
-            .ok_or(Fault::Impossible("a poll without voters"))?;
+            .ok_or(InternalError::Impossible("a poll without voters"))?;
         rolls::open_part(ctx, &self.poll.row.community_id, &list.roll_version_id, &self.poll.scope)
     }
 }

@@ -16,7 +16,7 @@ use yepiao_store::voting::log as rows;
 use crate::accounts::audit::{self, Action};
 use crate::voting::counting::begin::load_closed_poll;
 use crate::voting::counting::source::RecordSource;
-use crate::voting::counting::{Context, Error, Fault, service_trustee, write_error};
+use crate::voting::counting::{Context, Error, InternalError, service_trustee, write_error};
 use crate::voting::polls;
 use crate::{Result, ResultExt as _};
 
@@ -25,7 +25,7 @@ use crate::{Result, ResultExt as _};
 pub(super) fn internal_error(fault: PairFault) -> Error {
     match fault {
         PairFault::Write(error) => write_error(error),
-        other => Fault::Failed {
+        other => InternalError::Failed {
             context: "ballots that were good when they were taken",
             cause: other.into(),
         }
@@ -56,7 +56,7 @@ pub(super) fn sum_ballots<W: Write>(
         area: source.credentials.area.as_bytes(),
     };
     let time =
-        source.history.timestamp().ok_or(Fault::Impossible("a closed poll without an end"))?;
+        source.history.timestamp().ok_or(InternalError::Impossible("a closed poll without an end"))?;
     let pair = Pair::create(people, area, time, &files).map_err(internal_error)?;
     let mut sums = ArchiveSums { pair, ballots: 0, area: 0 };
 
@@ -82,7 +82,7 @@ pub(super) fn sum_ballots<W: Write>(
                 .find(&logged.credential)
                 .ok_or_else(|| internal_error(PairFault::Setup))?;
             sums.area =
-                sums.area.checked_add(entry.weight).ok_or(Fault::Impossible("areas above 2^64"))?;
+                sums.area.checked_add(entry.weight).ok_or(InternalError::Impossible("areas above 2^64"))?;
             sums.ballots = sums.ballots.saturating_add(1);
         }
         sums.pair.settle();
@@ -97,17 +97,17 @@ pub(super) fn sum_ballots<W: Write>(
 pub fn tally(ctx: &mut Context<'_>, id: &PollId) -> Result<Option<Tally>> {
     let Some(poll) = load_closed_poll(ctx, id)? else { return Ok(None) };
     let log =
-        rows::by_poll(ctx.conn, id)?.ok_or(Fault::Impossible("a closed poll without a log"))?;
+        rows::by_poll(ctx.conn, id)?.ok_or(InternalError::Impossible("a closed poll without a log"))?;
     let Some(sheet_index) = log.sheet_at else { return Ok(None) };
 
     let source = RecordSource::load(ctx, poll, sheet_index.saturating_add(1))?;
     let ArchiveSums { mut pair, ballots, area } =
         sum_ballots(ctx, &source, io::sink(), io::sink())?;
     let [people_tally, area_tally] = pair.close().map_err(internal_error)?.map(tally_to_json);
-    let tally_events = pair.tally_events().ok_or(Fault::Impossible("sums without events"))?;
+    let tally_events = pair.tally_events().ok_or(InternalError::Impossible("sums without events"))?;
 
     let sheet =
-        source.history.sheet.as_ref().ok_or(Fault::Impossible("a sheet that is not in the log"))?;
+        source.history.sheet.as_ref().ok_or(InternalError::Impossible("a sheet that is not in the log"))?;
     let statement =
         Statement::new(source.parsed_opening.election.phi(), sheet, tally_events).to_string();
 

@@ -20,7 +20,7 @@ use yepiao_store::voting::trustee::TrusteeRow;
 use crate::accounts::audit::{self, Action};
 use crate::base::column;
 use crate::voting::counting::progress::{Progress, load_progress};
-use crate::voting::counting::{Context, Error, Fault, Refusal, assemble_closing, parse_statement};
+use crate::voting::counting::{Context, Error, InternalError, Refusal, assemble_closing, parse_statement};
 use crate::voting::opening::{self, trustees};
 use crate::voting::polls::{self, Poll};
 use crate::{Result, ResultExt as _};
@@ -53,7 +53,7 @@ pub(super) fn parse_tallies(row: &Count) -> Result<[Vec<Vec<Ciphertext>>; 2]> {
         let rows = rows.iter().map(|row| {
             row.iter().map(|ciphertext| ciphertext.decode().or_corrupt(TALLY_COLUMN)).collect()
         });
-        rows.collect::<Result<Vec<Vec<Ciphertext>>, Fault>>()
+        rows.collect::<Result<Vec<Vec<Ciphertext>>, InternalError>>()
     };
     Ok([parse(&row.people_tally)?, parse(&row.area_tally)?])
 }
@@ -68,7 +68,7 @@ pub(crate) fn load_decrypt_input(
     let parsed_opening = opening::load_active_opening(ctx, poll)?;
     let (trustees, faults) = Trustees::parse(parsed_opening.row.trustees.as_bytes());
     if !faults.is_empty() {
-        return Err(Fault::Impossible("an opening with an invalid list of trustees").into());
+        return Err(InternalError::Impossible("an opening with an invalid list of trustees").into());
     }
     Ok(ToDecrypt {
         opening: parsed_opening.opening,

@@ -63,7 +63,7 @@ pub(crate) fn list_for_voter(
 ) -> Result<Vec<Text<String>>> {
     let Some(credential) = &voter.point else { return Ok(Vec::new()) };
     let describe_time =
-        |at: Millis| describe_deadline(calendar, at).or_fault("a time beyond the calendar");
+        |at: Millis| describe_deadline(calendar, at).or_internal("a time beyond the calendar");
 
     let mut notes = Vec::new();
     for index in ballot::list_void_indexes(ctx.conn, &voter.poll_id, credential)? {

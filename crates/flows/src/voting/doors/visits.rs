@@ -22,7 +22,7 @@ use crate::voting::casting::requests::{self, RequestKind};
 use crate::voting::doors::{Household, load, photos};
 use crate::voting::opening::deliveries::{self, CorrectionReason};
 use crate::voting::polls::{self, Poll};
-use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result, Permission, StorageLocation};
+use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result, Permission, StorageLocation};
 
 const RECIPIENT_COLUMN: &str = "door_visits.recipient";
 const MAX_HOUSEHOLD_VISITS: i64 = 100;
@@ -75,11 +75,11 @@ impl Recipient {
 
 /// Checks a signature that was drawn on a screen.
 pub fn check_signature(field: &'static str, path: &str) -> Result<(), Refusal> {
-    ensure(path.len() <= MAX_SIGNATURE_LEN, field, FieldFault::Long)?;
+    ensure(path.len() <= MAX_SIGNATURE_LEN, field, FieldError::Long)?;
     let is_valid_path = path.starts_with('M')
         && path.bytes().all(|byte| matches!(byte, b'M' | b'L' | b' ' | b'0'..=b'9'));
-    ensure(is_valid_path, field, FieldFault::Characters)?;
-    ensure(path.split('M').any(has_stroke), field, FieldFault::Empty)
+    ensure(is_valid_path, field, FieldError::Characters)?;
+    ensure(path.split('M').any(has_stroke), field, FieldError::Empty)
 }
 
 /// Whether the pen moved between being put down and lifted. A tap does not count as a signature.
@@ -107,7 +107,7 @@ pub struct VisitReport {
     pub come_back_at: Option<Millis>,
 }
 
-const fn ensure(condition: bool, field: &'static str, reason: FieldFault) -> Result<(), Refusal> {
+const fn ensure(condition: bool, field: &'static str, reason: FieldError) -> Result<(), Refusal> {
     if condition { Ok(()) } else { Err(Refusal::Field { field, reason }) }
 }
 
@@ -115,18 +115,18 @@ impl VisitReport {
     fn check(&self) -> Result<(), Refusal> {
         let is_valid_id = self.id.len() == 32
             && self.id.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
-        ensure(is_valid_id, "id", FieldFault::Characters)?;
+        ensure(is_valid_id, "id", FieldError::Characters)?;
 
         let is_delivery = self.outcome.delivery().is_some();
         let needs_next_visit = self.outcome == Outcome::ComeBack;
-        let fault = |is_required| if is_required { FieldFault::Empty } else { FieldFault::Unknown };
+        let fault = |is_required| if is_required { FieldError::Empty } else { FieldError::Unknown };
         ensure(self.slip.is_some() == is_delivery, "slip", fault(is_delivery))?;
         ensure(
             self.come_back_at.is_some() == needs_next_visit,
             "come_back_at",
             fault(needs_next_visit),
         )?;
-        ensure(self.recipient.is_none() || is_delivery, "recipient", FieldFault::Unknown)
+        ensure(self.recipient.is_none() || is_delivery, "recipient", FieldError::Unknown)
     }
 }
 
@@ -148,7 +148,7 @@ pub fn record(
     if let Some(existing) = rows::by_id(ctx.conn, &report.id)? {
         let is_same_visit =
             (&existing.poll_id, existing.number, &existing.visited_by) == (id, number, account_id);
-        ensure(is_same_visit && existing.outcome == report.outcome, "id", FieldFault::Taken)?;
+        ensure(is_same_visit && existing.outcome == report.outcome, "id", FieldError::Taken)?;
         return Ok(household);
     }
 

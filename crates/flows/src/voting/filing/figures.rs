@@ -12,7 +12,7 @@ use crate::voting::disclosure::{self, PrintedDisclosure};
 use crate::voting::polls::Poll;
 use crate::voting::polls::signed_result::ItemTotals;
 use crate::voting::{counting, opening};
-use crate::{Context, Fault, Result};
+use crate::{Context, InternalError, Result};
 
 /// The parts of a certificate that the filed tables need.
 #[derive(Deserialize)]
@@ -84,7 +84,7 @@ pub fn list_voters(
     };
     let sums = [sum_weights(|_| true), sum_weights(|line| line.took_part)];
     if sums != [certified.entitled, certified.took_part].map(Some) {
-        return Err(Fault::Impossible("voters that do not add up to the certificate").into());
+        return Err(InternalError::Impossible("voters that do not add up to the certificate").into());
     }
     Ok(lines)
 }

@@ -12,7 +12,7 @@ use yepiao_store::voting::ballot;
 use yepiao_store::voting::log::{self, Participation};
 
 use crate::voting::log::{to_i64, to_u64};
-use crate::{Context, Error, Fault, Result};
+use crate::{Context, Error, InternalError, Result};
 
 /// An in-memory copy of one log's state for some voters and ballots. It is updated as this batch
 /// appends ballots.
@@ -131,7 +131,7 @@ impl Lookup for Batch {
     }
 
     fn void(&mut self, _: u64) -> Result<Option<Option<u64>>> {
-        Err(Fault::Impossible("a void among ballots").into())
+        Err(InternalError::Impossible("a void among ballots").into())
     }
 }
 

@@ -27,7 +27,7 @@ pub(crate) fn generate_keys(ctx: &mut Context<'_>, poll: &PollId) -> Result<Keys
 fn generate_key(ctx: &mut Context<'_>, poll: &PollId, purpose: Purpose) -> Result<VerifyingKey> {
     let mut seed = Zeroizing::new([0; 32]);
     ctx.rng.fill_bytes(seed.as_mut_slice());
-    let key = SigningKey::from_seed(&seed).or_fault("a seed that gives no key")?;
+    let key = SigningKey::from_seed(&seed).or_internal("a seed that gives no key")?;
 
     save_secret(ctx, poll, purpose, seed.as_slice())?;
     Ok(key.verifying_key())
@@ -56,8 +56,8 @@ pub(crate) fn load_secret(
 /// Returns a signing key of a poll. Fails with [`Error::NotFound`] if there is none.
 pub fn signing_key(ctx: &mut Context<'_>, poll: &PollId, purpose: Purpose) -> Result<SigningKey> {
     let seed = load_secret(ctx, poll, purpose)?;
-    let seed = <&[u8; 32]>::try_from(seed.as_slice()).or_fault("a seed of another length")?;
-    Ok(SigningKey::from_seed(seed).or_fault("a seed that gives no key")?)
+    let seed = <&[u8; 32]>::try_from(seed.as_slice()).or_internal("a seed of another length")?;
+    Ok(SigningKey::from_seed(seed).or_internal("a seed that gives no key")?)
 }
 
 /// Returns the signer for checkpoints or for receipts. Both use the log's name as the signer's
@@ -69,5 +69,5 @@ pub(crate) fn note_signer(
     purpose: Purpose,
 ) -> Result<NoteSigner> {
     let key = signing_key(ctx, poll, purpose)?;
-    Ok(NoteSigner::new(origin, KeyKind::Note, key).or_fault("a log without a name")?)
+    Ok(NoteSigner::new(origin, KeyKind::Note, key).or_internal("a log without a name")?)
 }

@@ -15,7 +15,7 @@ use yepiao_store::voting::{log, lost_receipt, restoration};
 
 use crate::voting::disclosure;
 use crate::voting::log::{Purpose, append, note_signer, to_i64, to_u64};
-use crate::{Context, Error, Fault, Refusal, Result, ResultExt as _};
+use crate::{Context, Error, InternalError, Refusal, Result, ResultExt as _};
 
 /// A receipt that the service signed.
 pub(super) struct SignedReceipt {
@@ -49,7 +49,7 @@ impl SignedReceipt {
         let (origin, phi) = parse_header(note).ok_or(Refusal::ReceiptFalse)?;
         let signer = match note_signer(ctx, poll, origin, Purpose::Receipt) {
             // The poll has no key yet, or the origin is invalid.
-            Err(Error::NotFound | Error::Internal(Fault::Failed { .. })) => {
+            Err(Error::NotFound | Error::Internal(InternalError::Failed { .. })) => {
                 return Err(Refusal::ReceiptFalse.into());
             }
             signer => signer?,
@@ -61,7 +61,7 @@ impl SignedReceipt {
         };
 
         let hash = receipt.leaf.hash().or(Err(Refusal::ReceiptFalse))?;
-        let text = receipt.sign(&signer).or_fault("a receipt that cannot be signed")?.to_string();
+        let text = receipt.sign(&signer).or_internal("a receipt that cannot be signed")?.to_string();
         Ok(Self { index: receipt.leaf.index, hash, credential: credential.to_string(), text })
     }
 

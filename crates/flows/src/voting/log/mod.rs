@@ -36,7 +36,7 @@ use yepiao_election::log::leaf::{Entry, Leaf};
 use yepiao_election::log::rules::Rules;
 use yepiao_store::voting::log::{self, Log};
 
-use crate::{Context, Error, Fault, ResultExt as _};
+use crate::{Context, Error, InternalError, ResultExt as _};
 
 /// The data needed to start a log.
 pub struct NewLog<'b> {
@@ -94,7 +94,7 @@ pub fn append(ctx: &mut Context<'_>, poll: &PollId, entry: Entry) -> Result<Appe
 
 /// Loads the leaf at this index.
 pub fn leaf(ctx: &mut Context<'_>, poll: &PollId, idx: i64) -> Result<Leaf, Error> {
-    let row = log::leaf(ctx.conn, poll, idx)?.ok_or(Fault::Impossible("a log with a gap"))?;
+    let row = log::leaf(ctx.conn, poll, idx)?.ok_or(InternalError::Impossible("a log with a gap"))?;
     Ok(Leaf::parse(row.leaf.as_bytes()).or_corrupt("log_leaves.leaf")?)
 }
 
@@ -121,7 +121,7 @@ fn to_u64(value: i64) -> Result<u64, Error> {
 }
 
 fn parse_hash(text: &str) -> Result<Digest, Error> {
-    Ok(text.parse().or_fault("invalid hash in the log")?)
+    Ok(text.parse().or_internal("invalid hash in the log")?)
 }
 
 /// Whether the text is a valid leaf that reveals nothing about any individual voter.

@@ -14,7 +14,7 @@ use yepiao_store::voting::log;
 
 use crate::voting::log::writer::{TILE_SIZE, parse_checkpoint, parse_tree};
 use crate::voting::log::{check_may_sign, parse_hash, to_i64, to_u64};
-use crate::{Context, Error, Fault, Refusal, Result, ResultExt as _};
+use crate::{Context, Error, InternalError, Refusal, Result, ResultExt as _};
 
 /// The current state of a log.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -35,7 +35,7 @@ impl Head {
     /// checkpoint has been provided.
     pub fn sign(&self, ctx: &mut Context<'_>, signer: &NoteSigner) -> Result<Note> {
         check_may_sign(ctx, &self.poll)?;
-        Ok(self.checkpoint.sign(signer).or_fault("a checkpoint that cannot be signed")?)
+        Ok(self.checkpoint.sign(signer).or_internal("a checkpoint that cannot be signed")?)
     }
 }
 
@@ -76,7 +76,7 @@ pub fn prove_inclusion(
     let ranges =
         inclusion_ranges(index, size).filter(|_| size <= current_size).ok_or(Refusal::NotInLog)?;
     let leaf =
-        log::leaf(ctx.conn, poll, to_i64(index)?)?.ok_or(Fault::Impossible("a log with a gap"))?;
+        log::leaf(ctx.conn, poll, to_i64(index)?)?.ok_or(InternalError::Impossible("a log with a gap"))?;
     Ok((parse_hash(&leaf.hash)?, range_roots(ctx.conn, poll, ranges)?))
 }
 
@@ -103,7 +103,7 @@ pub(crate) fn root_from_stored_hashes(
 ) -> Result<Digest> {
     let head = head(ctx, poll)?.checkpoint;
     if size > head.size || range_root(ctx.conn, poll, 0..head.size)? != head.root {
-        return Err(Fault::Impossible("a log that does not lead to its head").into());
+        return Err(InternalError::Impossible("a log that does not lead to its head").into());
     }
     range_root(ctx.conn, poll, 0..size)
 }
@@ -151,7 +151,7 @@ pub(super) fn range_root(conn: &mut Connection, poll: &PollId, range: Range<u64>
             to_i64(full_tiles.start)?..to_i64(full_tiles.end)?,
         )?)?;
         if u64::try_from(parts.len()) != Ok(full_tiles.end.saturating_sub(full_tiles.start)) {
-            return Err(Fault::Impossible("a log with a gap").into());
+            return Err(InternalError::Impossible("a log with a gap").into());
         }
     }
 
@@ -164,7 +164,7 @@ pub(super) fn range_root(conn: &mut Connection, poll: &PollId, range: Range<u64>
         if u64::try_from(hashes.len())
             != Ok(remaining_range.end.saturating_sub(remaining_range.start))
         {
-            return Err(Fault::Impossible("a log with a gap").into());
+            return Err(InternalError::Impossible("a log with a gap").into());
         }
         parts.push(root(&hashes));
     }

@@ -23,7 +23,7 @@ use yepiao_store::voting::restoration::{self, RestoredLog};
 use crate::voting::log::lost_receipts::{self, SignedReceipt};
 use crate::voting::log::proof::{contains_checkpoint, size};
 use crate::voting::log::{append, parse_hash, to_i64, to_u64};
-use crate::{Context, Error, Fault, Refusal, Result};
+use crate::{Context, Error, InternalError, Refusal, Result};
 
 /// Fails if the poll's log was restored and is not confirmed yet. Nothing may be signed until then.
 pub fn check_may_sign(ctx: &mut Context<'_>, poll: &PollId) -> Result<()> {
@@ -325,7 +325,7 @@ pub fn losses(ctx: &mut Context<'_>, poll: &PollId) -> Result<Vec<(Loss, Option<
     }
     losses.sort_by_key(|(loss, _)| loss.index);
     if losses.iter().any(|(loss, _)| !loss.is_possible()) {
-        return Err(Fault::Impossible("a loss of nothing").into());
+        return Err(InternalError::Impossible("a loss of nothing").into());
     }
     Ok(losses)
 }

@@ -18,7 +18,7 @@ use yepiao_store::{Connection, Millis};
 use crate::base::{clock, column};
 use crate::voting::log::batch::{BallotKey, Batch, to_standing};
 use crate::voting::log::{parse_hash, to_i64, to_u64};
-use crate::{Context, Error, Fault, Refusal, Result, ResultExt as _};
+use crate::{Context, Error, InternalError, Refusal, Result, ResultExt as _};
 
 /// Number of leaves per tile. The root of each complete tile is stored, so that a proof reads few
 /// rows.
@@ -107,7 +107,7 @@ impl Writer {
     /// Appends an entry other than a ballot.
     pub fn append(&mut self, ctx: &mut Context<'_>, entry: Entry) -> Result<AppendedLeaf> {
         if matches!(entry, Entry::Ballot { .. }) {
-            return Err(Fault::Impossible("a ballot without its bytes").into());
+            return Err(InternalError::Impossible("a ballot without its bytes").into());
         }
 
         let appended = self.push(ctx, entry)?;
@@ -287,7 +287,7 @@ impl Writer {
         let poll = &self.row.poll_id;
         let idx = to_i64(voided_index)?;
         let (credential, _) = ballot::credential_and_void_idx(ctx.conn, poll, idx)?
-            .ok_or(Fault::Impossible("a void of no ballot"))?;
+            .ok_or(InternalError::Impossible("a void of no ballot"))?;
         ballot::void(ctx.conn, poll, idx, to_i64(index)?)?;
 
         let last = ballot::last_valid_index(ctx.conn, poll, &credential)?;
@@ -402,7 +402,7 @@ pub(super) fn parse_tree(row: &Log) -> Result<Frontier> {
     let parse_part = |hex: &[u8; 64]| parse_hash(std::str::from_utf8(hex).unwrap_or_default());
     let parts = parts.iter().map(parse_part).collect::<Result<Vec<Digest>>>()?;
     let tree = Frontier::of_parts(to_u64(row.size)?, parts).filter(|_| rest.is_empty());
-    tree.ok_or_else(|| Fault::Impossible("a log whose tree has other parts than its size").into())
+    tree.ok_or_else(|| InternalError::Impossible("a log whose tree has other parts than its size").into())
 }
 
 /// The head that is stored in a log's row.
@@ -449,14 +449,14 @@ fn problem_to_error(problem: LogProblem) -> Error {
             Refusal::LogOrder.into()
         }
         LogProblem::Words { field, .. } => {
-            Refusal::Field { field, reason: crate::FieldFault::Characters }.into()
+            Refusal::Field { field, reason: crate::FieldError::Characters }.into()
         }
         LogProblem::Json(_)
         | LogProblem::Index(_)
         | LogProblem::NotOpen
         | LogProblem::OpenAgain
         | LogProblem::Earlier => {
-            Fault::Impossible("an entry that cannot stand where it would").into()
+            InternalError::Impossible("an entry that cannot stand where it would").into()
         }
     }
 }

@@ -21,7 +21,7 @@ use yepiao_store::{Millis, text_enum};
 use crate::accounts::roles::Role;
 use crate::voting::polls::Poll;
 use crate::voting::{documents, paper};
-use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result, StorageLocation};
+use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result, StorageLocation};
 
 text_enum! {
     pub enum MandateState { ScanMissing, InForce, Expired, Used, Withdrawn }
@@ -91,7 +91,7 @@ pub struct Mandate {
 impl Mandate {
     fn read(ctx: &mut Context<'_>, poll: &Poll, row: Row) -> Result<Self> {
         let voter = voter::by_number(ctx.conn, &row.poll_id, row.number)?
-            .ok_or(Fault::Impossible("a mandate of nobody"))?;
+            .ok_or(InternalError::Impossible("a mandate of nobody"))?;
         let terms = Terms::open(ctx, &row)?;
         let folder = folder_name(&row);
         let scans = documents::list(ctx, poll, &folder)?;

@@ -21,7 +21,7 @@ use crate::voting::mandates::{
     CommunityAccess, Context, Mandate, Poll, Refusal, Row, StorageLocation, TERMS_COLUMN, Terms,
     check_appointed, load, paper,
 };
-use crate::{FieldFault, Result};
+use crate::{FieldError, Result};
 
 /// The minimum age for acting on behalf of somebody else (民法典 17, 18).
 const ADULT_AGE: i16 = 18;
@@ -50,7 +50,7 @@ pub fn record(
     let id = &poll.row.id;
     voter::find_voter_list(ctx.conn, id)?.ok_or(Refusal::VotersNotFrozen)?;
     let voter = voter::by_number(ctx.conn, id, new.number)?
-        .ok_or(Refusal::Field { field: "number", reason: FieldFault::Unknown })?;
+        .ok_or(Refusal::Field { field: "number", reason: FieldError::Unknown })?;
     if !access.may_work_in(&voter.building) {
         return Err(Refusal::OtherBuilding.into());
     }
@@ -121,8 +121,8 @@ fn check_terms(ctx: &Context<'_>, poll: &Poll, terms: Terms) -> Result<Terms> {
         Terms::Proxy { agent, mut items, instructed, until } => {
             items.sort_unstable();
             items.dedup();
-            let fault = items.last().map_or(Some(FieldFault::Empty), |last| {
-                (*last >= poll.items.len()).then_some(FieldFault::Unknown)
+            let fault = items.last().map_or(Some(FieldError::Empty), |last| {
+                (*last >= poll.items.len()).then_some(FieldError::Unknown)
             });
 
             let agent = fields::line("agent", &agent, fields::MAX_NAME_LEN);

@@ -12,7 +12,7 @@ use yepiao_store::voting::mandate;
 use yepiao_store::voting::mandate::MandateKind;
 
 use crate::voting::mandates::{
-    Context, Fault, Mandate, Poll, Refusal, Terms, documents, folder_name,
+    Context, InternalError, Mandate, Poll, Refusal, Terms, documents, folder_name,
 };
 use crate::voting::paper::{EnvelopeVerdict, list_replacements};
 use crate::{Result, ResultExt as _};
@@ -55,7 +55,7 @@ impl Mandate {
         poll: &Poll,
         note: &mut Note,
     ) -> Result<()> {
-        let parse = |text: &str| text.parse::<Digest>().or_fault("invalid digest");
+        let parse = |text: &str| text.parse::<Digest>().or_internal("invalid digest");
         let scans = self.scans.iter().map(|scan| parse(&scan.digest)).collect::<Result<_, _>>()?;
         let agent = || parse(self.row.agent.as_deref().unwrap_or_default());
 
@@ -113,7 +113,7 @@ pub(crate) fn unauthorised_weights(ctx: &mut Context<'_>, poll: &Poll) -> Result
         for (_, sum) in sums.iter_mut().enumerate().filter(|(item, _)| !items.contains(item)) {
             *sum = sum
                 .plus(Weight { people: 1, area })
-                .ok_or(Fault::Impossible("more area than a roll can have"))?;
+                .ok_or(InternalError::Impossible("more area than a roll can have"))?;
         }
     }
     Ok(sums)

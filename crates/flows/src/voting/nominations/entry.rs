@@ -22,7 +22,7 @@ use crate::voting::nominations::{
     build_circumstances, check_nominations_open, convert_refusal, is_on_roll, load,
 };
 use crate::voting::polls::{self, Poll};
-use crate::{CommunityAccess, Context, FieldFault, Refusal, Result};
+use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
 
 const NOT_ON_ROLL_MESSAGES: Text = [
     "名册上这一户没有找到这个人。请核对姓名和房号；同一户有同名的，请填证件号码",
@@ -103,7 +103,7 @@ pub fn record_nomination(
     let unit = rolls::normalize_address(ctx, community, &unit)?;
     let holder = rolls::find_holder(ctx, community, &unit, &name, number)?;
     let NamedHolder { key: holder, name } = holder.ok_or_else(|| {
-        fields::invalid_field("name", FieldFault::Unknown.code(), NOT_ON_ROLL_MESSAGES)
+        fields::invalid_field("name", FieldError::Unknown.code(), NOT_ON_ROLL_MESSAGES)
     })?;
     let phone = match phone {
         Some(phone) => Some(phone),

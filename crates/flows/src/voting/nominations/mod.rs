@@ -453,7 +453,7 @@ fn build_circumstances<'o>(
     offices: &'o [Office],
 ) -> Result<Circumstances<'o>> {
     let today = poll.rules.rules().calendar.value.date_at(ctx.now);
-    let today = today.or_fault("a time outside of the calendar")?;
+    let today = today.or_internal("a time outside of the calendar")?;
     Ok(Circumstances { phase: phase_for_nominees(poll), today, on_roll, offices })
 }
 

@@ -18,7 +18,7 @@ use crate::voting::nominations::{
     FormCounts, RemovalCause, check_candidates, count_forms, list_doubts,
 };
 use crate::voting::polls::{self, Poll};
-use crate::{CommunityAccess, Context, Error, Explanation, Fault, InvalidField, Refusal, Result};
+use crate::{CommunityAccess, Context, Error, Explanation, InternalError, InvalidField, Refusal, Result};
 
 /// The method for ordering the candidates.
 pub enum OrderMethod<'p> {
@@ -282,7 +282,7 @@ pub fn list(ctx: &mut Context<'_>, id: &PollId) -> Result<PublishedList> {
         .ok_or(Error::NotFound)?;
 
     let order = candidate_order::find(ctx.conn, id)?
-        .ok_or(Fault::Impossible("a published list without its order"))?;
+        .ok_or(InternalError::Impossible("a published list without its order"))?;
     let undecided = column::from_json("candidate_orders.undecided", &order.undecided)?;
     let candidates =
         poll.election().map(|election| election.candidates.clone()).unwrap_or_default();

@@ -29,7 +29,7 @@ use crate::voting::nominations::offices::{
 };
 use crate::voting::nominations::{StoredNomination, convert_refusal, load, load_all};
 use crate::voting::polls;
-use crate::{CommunityAccess, Context, FieldFault, Refusal, Result};
+use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
 
 /// A page of a poll's nominations without personal data, oldest first.
 pub fn page(
@@ -156,7 +156,7 @@ pub fn get_photo(
 
 fn parse_reason(name: &str) -> Result<Reason, Refusal> {
     let parsed = serde_json::from_value(name.into());
-    parsed.map_err(|_| Refusal::Field { field: "reasons", reason: FieldFault::Unknown })
+    parsed.map_err(|_| Refusal::Field { field: "reasons", reason: FieldError::Unknown })
 }
 
 /// One reviewer's decision, before validation.
@@ -208,7 +208,7 @@ pub fn review(
     let verdict = match (accepts, reasons.is_empty()) {
         (true, true) => Verdict::Accept,
         (true, false) => {
-            return Err(Refusal::Field { field: "reasons", reason: FieldFault::Unknown }.into());
+            return Err(Refusal::Field { field: "reasons", reason: FieldError::Unknown }.into());
         }
         (false, _) => Verdict::Reject(reasons),
     };

@@ -136,7 +136,7 @@ impl Notice {
     /// SHA-256 of the frozen text.
     fn digest(&self) -> Result<Option<Digest>> {
         let digest = self.row.digest.as_deref().map(str::parse);
-        Ok(digest.transpose().or_fault("invalid digest")?)
+        Ok(digest.transpose().or_internal("invalid digest")?)
     }
 }
 

@@ -12,7 +12,7 @@ use crate::accounts::audit::{self, Action as Entry};
 use crate::base::files::{self, Kind as FileKind, Owner, SanitisedFile};
 use crate::voting::notices::{CommunityAccess, Context, Digest, Error, Notice, rows};
 use crate::voting::polls;
-use crate::{FieldFault, Refusal, Result, ResultExt as _};
+use crate::{FieldError, Refusal, Result, ResultExt as _};
 
 /// How far the photographer's clock may be ahead of the server's, in milliseconds.
 const MAX_CLOCK_SKEW_MS: Millis = 5 * 60_000;
@@ -43,10 +43,10 @@ pub fn record_posting_check(
         .places
         .iter()
         .find(is_same_place)
-        .ok_or(fault("place", FieldFault::Unknown))?
+        .ok_or(fault("place", FieldError::Unknown))?
         .clone();
     if observation.at < frozen_at || observation.at > ctx.now.saturating_add(MAX_CLOCK_SKEW_MS) {
-        return Err(fault("at", FieldFault::Unknown).into());
+        return Err(fault("at", FieldError::Unknown).into());
     }
 
     let id: PostingId = ctx.new_id();
@@ -128,7 +128,7 @@ pub(super) fn summarize_postings(
     until: Millis,
 ) -> Result<PostingSummary> {
     let to_posting = |row: rows::Posting| {
-        let photo = row.photo_digest.parse().or_fault("invalid digest")?;
+        let photo = row.photo_digest.parse().or_internal("invalid digest")?;
         Ok(posting::Posting {
             notice: digest,
             seen: row.seen,

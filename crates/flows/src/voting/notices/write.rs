@@ -18,7 +18,7 @@ use crate::voting::notices::{
     CommunityAccess, Context, Error, Notice, Poll, disclosed, notice, resets, rows, seats,
 };
 use crate::voting::polls;
-use crate::{Faults, FieldFault, InvalidField, Refusal, Result, ResultExt as _};
+use crate::{Faults, FieldError, InvalidField, Refusal, Result, ResultExt as _};
 
 /// Maximum number of places where a notice is posted.
 const MAX_PLACES: usize = 500;
@@ -64,7 +64,7 @@ fn with_poll_facts<T>(
         package: &package,
         course: &poll.course,
         rules: poll.rules.rules(),
-        masked: masked_digest.or_fault("invalid digest")?,
+        masked: masked_digest.or_internal("invalid digest")?,
         host,
         now: ctx.now,
         corrected: corrected_notice
@@ -87,7 +87,7 @@ fn load_corrected_notice(
     let title = notice.text.parts.first().map(|part| part.text.clone()).unwrap_or_default();
     let frozen_at = notice.row.frozen_at.unwrap_or(ctx.now);
     let day = poll.rules.rules().calendar.value.date_at(frozen_at);
-    Ok((title, day.or_fault("a time that is no date")?))
+    Ok((title, day.or_internal("a time that is no date")?))
 }
 
 /// Drafts a notice of this kind and fills in everything that can be derived from the poll.
@@ -110,7 +110,7 @@ pub fn create(
         corrects = Some(resets::find_notice_to_correct(ctx, poll)?.ok_or(Refusal::NoSuchNotice)?);
     }
     if corrects.is_some() != (kind == Kind::Correction) {
-        return Err(Refusal::Field { field: "corrects", reason: FieldFault::Unknown }.into());
+        return Err(Refusal::Field { field: "corrects", reason: FieldError::Unknown }.into());
     }
     if with_poll_facts(ctx, poll, corrects, host, |facts| names(kind, facts))?.is_none() {
         return Err(Refusal::NoticeTooEarly.into());
@@ -264,7 +264,7 @@ pub fn update(
 ) -> Result<Notice> {
     check_not_frozen(&notice)?;
     if change.places.len() > MAX_PLACES {
-        return Err(Refusal::Field { field: "places", reason: FieldFault::Long }.into());
+        return Err(Refusal::Field { field: "places", reason: FieldError::Long }.into());
     }
 
     let mut places: Vec<String> = Vec::with_capacity(change.places.len());

@@ -24,7 +24,7 @@ use crate::accounts::roles;
 use crate::voting::casting::requests::{self, RequestKind};
 use crate::voting::opening::slips;
 use crate::voting::polls::{self, Poll};
-use crate::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, Permission};
+use crate::{CommunityAccess, Context, Error, InternalError, FieldError, Refusal, Result, Permission};
 
 /// How far the deliverer's clock may be ahead of the server's, in milliseconds.
 const MAX_CLOCK_SKEW_MS: Millis = 5 * 60_000;
@@ -59,7 +59,7 @@ pub fn record_delivery(
     let id = &poll.row.id;
     let slip = slips::load_by_serial(ctx, id, &report.serial)?;
     let voter = voter::by_number(ctx.conn, id, slip.number)?
-        .ok_or(Fault::Impossible("a slip of nobody"))?;
+        .ok_or(InternalError::Impossible("a slip of nobody"))?;
     if !access.may_work_in(&voter.building) {
         return Err(Refusal::OtherBuilding.into());
     }
@@ -74,7 +74,7 @@ pub fn record_delivery(
 
     let at = report.at.unwrap_or(ctx.now);
     if at < slip.issued_at || at > ctx.now.saturating_add(MAX_CLOCK_SKEW_MS) {
-        return Err(Refusal::Field { field: "at", reason: FieldFault::Unknown }.into());
+        return Err(Refusal::Field { field: "at", reason: FieldError::Unknown }.into());
     }
 
     Ok((save_delivery(ctx, access, slip, report.method, handed_by, at)?, voter))
@@ -140,7 +140,7 @@ pub(crate) fn retract(
     let id = &poll.row.id;
     let row = rows::by_id(ctx.conn, id, delivery)?.ok_or(Error::NotFound)?;
     let voter =
-        voter::by_number(ctx.conn, id, row.number)?.ok_or(Fault::Impossible("a slip of nobody"))?;
+        voter::by_number(ctx.conn, id, row.number)?.ok_or(InternalError::Impossible("a slip of nobody"))?;
     if !access.may_work_in(&voter.building) {
         return Err(Refusal::OtherBuilding.into());
     }
@@ -191,7 +191,7 @@ fn check_may_deliver(ctx: &mut Context<'_>, access: &CommunityAccess, account: &
     if is_allowed {
         Ok(())
     } else {
-        Err(Refusal::Field { field: "by", reason: FieldFault::Unknown }.into())
+        Err(Refusal::Field { field: "by", reason: FieldError::Unknown }.into())
     }
 }
 

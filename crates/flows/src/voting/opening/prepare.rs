@@ -28,7 +28,7 @@ use crate::voting::log;
 use crate::voting::opening::service_key;
 use crate::voting::polls::{self, Poll};
 use crate::{
-    CommunityAccess, Context, Error, Explanation, Fault, FieldFault, Refusal, Result,
+    CommunityAccess, Context, Error, Explanation, InternalError, FieldError, Refusal, Result,
     ResultExt as _,
 };
 
@@ -102,7 +102,7 @@ pub(crate) fn load_opened_or_cancelled(
     }
 
     let row = opening::find(ctx.conn, &poll.row.id)?
-        .ok_or(Fault::Impossible("an open poll without an opening"))?;
+        .ok_or(InternalError::Impossible("an open poll without an opening"))?;
     let opening = Opening::parse(row.opening.as_bytes()).or_corrupt("openings.opening")?;
     let election = Election::parse(row.election.as_bytes()).or_corrupt("openings.election")?;
     Ok(ParsedOpening { row, opening, election, rules: poll.rules.clone() })
@@ -141,7 +141,7 @@ fn parse_credential_list(list: &str, column: &'static str) -> Result<CredentialL
     if faults.is_empty() {
         Ok(list)
     } else {
-        Err(Fault::Corrupt { column, cause: "not a valid list of credentials".into() }.into())
+        Err(InternalError::Corrupt { column, cause: "not a valid list of credentials".into() }.into())
     }
 }
 
@@ -151,7 +151,7 @@ fn build_credential_lists(ctx: &mut Context<'_>, poll: &PollId) -> Result<[Vec<u
     let mut entries: Vec<(String, Encoding, u64)> = Vec::new();
     for (point, area) in voter::credentials_and_areas(ctx.conn, poll)? {
         let text = point.ok_or(Refusal::PointsMissing)?;
-        let point = text.parse().or_fault("a credential that is no point")?;
+        let point = text.parse().or_internal("a credential that is no point")?;
         let area = u64::try_from(area)?;
         entries.push((text, point, area));
     }
@@ -168,12 +168,12 @@ fn build_credential_lists(ctx: &mut Context<'_>, poll: &PollId) -> Result<[Vec<u
 fn validate_cosigners(input: &[(String, String)]) -> Result<Vec<Cosigner>> {
     let refuse = |reason| Refusal::Field { field: "cosigners", reason };
     if input.len() > MAX_COSIGNERS {
-        return Err(refuse(FieldFault::Long).into());
+        return Err(refuse(FieldError::Long).into());
     }
 
     let parse_cosigner = |(name, key): &(String, String)| -> Result<Cosigner> {
         let key = serde_json::from_value::<VerifyingKey>(key.clone().into())
-            .map_err(|_| refuse(FieldFault::Unknown))?;
+            .map_err(|_| refuse(FieldError::Unknown))?;
         Ok(Cosigner { name: fields::line("cosigners", name, MAX_NAME_LEN)?, key })
     };
     input.iter().map(parse_cosigner).collect()
@@ -215,7 +215,7 @@ pub fn prepare(
         .list
         .ok_or(Refusal::TrusteesMissing)?;
     let package = opening::package(ctx.conn, id)?
-        .ok_or(Fault::Impossible("an announced poll without a package"))?;
+        .ok_or(InternalError::Impossible("an announced poll without a package"))?;
     let package = Agenda::parse(package.as_bytes()).or_corrupt("announced_packages.package")?;
     let roll = rolls::open_part(ctx, access.community(), &list.roll_version_id, &poll.scope)?;
     let [people, area] = build_credential_lists(ctx, id)?;
@@ -278,7 +278,7 @@ fn build_election(
     let key = trustees
         .joint_key()
         .filter(|_| faults.is_empty())
-        .ok_or(Fault::Impossible("a list of trustees without a valid joint key"))?;
+        .ok_or(InternalError::Impossible("a list of trustees without a valid joint key"))?;
 
     let parameters = Parameters {
         version: 1,
@@ -293,7 +293,7 @@ fn build_election(
         language: None,
     };
     let bytes = json::to_canonical(&parameters).or_corrupt("openings.election")?;
-    Ok(Election::parse(&bytes).or_fault("an announced package that is no election")?)
+    Ok(Election::parse(&bytes).or_internal("an announced package that is no election")?)
 }
 
 /// Builds the error for an invalid `extend_until`. The message states the latest end that the rules
@@ -350,10 +350,10 @@ fn check(
         None => {}
         Some(OpeningFault::Schedule) => return Err(extension_error(poll, package)),
         Some(OpeningFault::CosignerName { .. } | OpeningFault::SameKey) => {
-            return Err(Refusal::Field { field: "cosigners", reason: FieldFault::Unknown }.into());
+            return Err(Refusal::Field { field: "cosigners", reason: FieldError::Unknown }.into());
         }
         Some(OpeningFault::Origin) => return Err(Refusal::NoWebOrigin.into()),
-        Some(_) => return Err(Fault::Impossible("an opening that does not fit its record").into()),
+        Some(_) => return Err(InternalError::Impossible("an opening that does not fit its record").into()),
     }
 
     let rule = poll.rules.rules().extension.value;
@@ -361,7 +361,7 @@ fn check(
         .check_extension(rule, package.has_election())
         .map_err(|_| extension_error(poll, package))?;
     if !package.faults(opening, &poll.rules, election.parameters()).is_empty() {
-        return Err(Fault::Impossible("an opening that does not fit its package").into());
+        return Err(InternalError::Impossible("an opening that does not fit its package").into());
     }
     Ok(())
 }

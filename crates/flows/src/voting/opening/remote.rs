@@ -24,7 +24,7 @@ use crate::voting::casting::{factor, holders, id_digits};
 use crate::voting::opening::slips::{self, SlipChannel, VoidReason};
 use crate::voting::opening::voters;
 use crate::voting::polls::Poll;
-use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result};
+use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result};
 
 /// Replaces a voter's slip with a new one and sends its serial by SMS. Returns the message, so that
 /// its delivery can be tracked.
@@ -75,7 +75,7 @@ pub fn send(
     let details = [("voter", number.into()), ("message", message_id.as_str().into())];
     audit::record_in_community(ctx, access, Action::SlipSent, id, &details)?;
     Ok(message::by_id(ctx.conn, &message_id)?
-        .ok_or(Fault::Impossible("a message that was just queued"))?)
+        .ok_or(InternalError::Impossible("a message that was just queued"))?)
 }
 
 /// Notifies a voter that a slip sent by SMS is void, and cancels any queued messages. Nothing is
@@ -109,7 +109,7 @@ pub(super) fn notify_slip_voided(
     let Some(last) = last.filter(|_| new_channel != Some(SlipChannel::Sent)) else { return Ok(()) };
 
     let row =
-        voter::by_number(ctx.conn, poll, number)?.ok_or(Fault::Impossible("a slip of nobody"))?;
+        voter::by_number(ctx.conn, poll, number)?.ok_or(InternalError::Impossible("a slip of nobody"))?;
     // A failure here must not prevent voiding the slip.
     let phone = voters::phone(ctx, &row).unwrap_or_else(|error| {
         tracing::error!(%error, "a voter's phone number cannot be read");

@@ -22,7 +22,7 @@ use crate::voting::paper::{offline, seals};
 use crate::voting::polls::{self, Poll, WaiverReasons};
 use crate::voting::time_stamps::{self, Subject};
 use crate::voting::{log, nominations};
-use crate::{CommunityAccess, Context, Fault, Refusal, Result, ResultExt as _, reactions};
+use crate::{CommunityAccess, Context, InternalError, Refusal, Result, ResultExt as _, reactions};
 
 /// Maximum number of timers read in one batch.
 pub const BATCH_SIZE: usize = 32;
@@ -89,7 +89,7 @@ const fn next_attempt_at(now: Millis, is_persistent: bool) -> Millis {
 /// Opens the voting (投票开始) when its timer fires.
 fn open(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()> {
     let row = opening::find(ctx.conn, &poll.row.id)?
-        .ok_or(Fault::Impossible("a timer without an opening"))?;
+        .ok_or(InternalError::Impossible("a timer without an opening"))?;
     let action = Action::Open {
         opening: Some(prepare::summary_from_row(&row)?),
         notice_since: polls::notice_posted_since(poll),
@@ -154,7 +154,7 @@ pub fn open_voting(
     let action = Action::Open { opening: summary, notice_since: polls::notice_posted_since(poll) };
     polls::apply(ctx, access, poll, action, reasons)?;
     timer::claim(ctx.conn, &poll.row.id, TimerAction::Open, ctx.now)?;
-    begin_log(ctx, poll, &row.ok_or(Fault::Impossible("an open poll without an opening"))?)
+    begin_log(ctx, poll, &row.ok_or(InternalError::Impossible("an open poll without an opening"))?)
 }
 
 /// Starts the log of a poll that has opened, and sets the timer that ends the voting.
@@ -178,7 +178,7 @@ fn begin_log(ctx: &mut Context<'_>, poll: &Poll, row: &opening::Opening) -> Resu
     )?;
     polls::log_pending_removals(ctx, poll)?;
 
-    let ends = poll.course.ends().ok_or(Fault::Impossible("an open poll without an end"))?;
+    let ends = poll.course.ends().ok_or(InternalError::Impossible("an open poll without an end"))?;
     Ok(timer::set(ctx.conn, &id, TimerAction::Close, ends)?)
 }
 
@@ -208,7 +208,7 @@ pub fn extend_voting(
     if timer::postpone(ctx.conn, &id, TimerAction::Close, until)? {
         Ok(())
     } else {
-        Err(Fault::Impossible("an open poll that never closes").into())
+        Err(InternalError::Impossible("an open poll that never closes").into())
     }
 }
 

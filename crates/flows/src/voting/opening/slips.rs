@@ -153,7 +153,7 @@ pub(super) fn issue_initial_slips(
 
 pub(crate) fn decrypt_serial(ctx: &Context<'_>, slip: &Slip) -> Result<Serial> {
     let text = ctx.vault.open_text(StorageLocation(SERIAL_COLUMN, &slip.id), &slip.serial)?;
-    Ok(text.parse().or_fault("invalid serial of a slip")?)
+    Ok(text.parse().or_internal("invalid serial of a slip")?)
 }
 
 /// The serials of all valid printed slips, by voter.

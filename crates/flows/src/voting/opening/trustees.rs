@@ -25,7 +25,7 @@ use zeroize::Zeroizing;
 use crate::accounts::audit::{self, Action};
 use crate::base::{fields, token};
 use crate::voting::polls::Poll;
-use crate::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, ResultExt as _};
+use crate::{CommunityAccess, Context, Error, InternalError, FieldError, Refusal, Result, ResultExt as _};
 
 /// Maximum number of trustees in a poll. If there were more, some would probably be absent on the
 /// day of the count.
@@ -77,7 +77,7 @@ impl CeremonyState {
         let Some(threshold) = self.ceremony.threshold else { return Ok(None) };
         let members = self.joint_holder_count();
         let threshold = u32::try_from(threshold).unwrap_or(u32::MAX);
-        Ok(Some(Shape::new(members, threshold).or_fault("a joint key without a shape")?))
+        Ok(Some(Shape::new(members, threshold).or_internal("a joint key without a shape")?))
     }
 
     /// How many trustees hold the joint key.
@@ -158,10 +158,10 @@ pub fn appoint(
     let singles = validate_names("singles", &input.single_key_holders)?;
     let members = validate_names("members", &input.members)?;
     if singles.is_empty() && members.is_empty() {
-        return Err(Refusal::Field { field: "singles", reason: FieldFault::Empty }.into());
+        return Err(Refusal::Field { field: "singles", reason: FieldError::Empty }.into());
     }
     if singles.len().saturating_add(members.len()) > MAX_TRUSTEES {
-        return Err(Refusal::Field { field: "members", reason: FieldFault::Long }.into());
+        return Err(Refusal::Field { field: "members", reason: FieldError::Long }.into());
     }
     if singles.iter().any(|name| members.contains(name)) {
         return Err(Refusal::NameTwice.into());
@@ -255,9 +255,9 @@ pub fn find_by_link(ctx: &mut Context<'_>, secret: &str) -> Result<TrusteeCeremo
     let seat = trustee::by_link_digest(ctx.conn, &token::sha256_hex(secret))?
         .ok_or(Refusal::TrusteeLinkWorthless)?;
     let ceremony = trustee::find_ceremony(ctx.conn, &seat.poll_id)?
-        .ok_or(Fault::Impossible("a trustee of nothing"))?;
+        .ok_or(InternalError::Impossible("a trustee of nothing"))?;
     let title = poll::by_id(ctx.conn, &seat.poll_id)?
-        .ok_or(Fault::Impossible("trustees of no poll"))?
+        .ok_or(InternalError::Impossible("trustees of no poll"))?
         .title;
     Ok(TrusteeCeremony { seat, title, state: CeremonyState::load(ctx, ceremony)? })
 }
@@ -279,7 +279,7 @@ pub fn submit_message(
     let ceremony = trustee::lock_and_increment(ctx.conn, &seat.poll_id)?
         .ok_or(Refusal::TrusteeLinkWorthless)?;
     let row =
-        poll::by_id(ctx.conn, &seat.poll_id)?.ok_or(Fault::Impossible("trustees of no poll"))?;
+        poll::by_id(ctx.conn, &seat.poll_id)?.ok_or(InternalError::Impossible("trustees of no poll"))?;
     let mut state = CeremonyState::load(ctx, ceremony)?;
     // Check the link again, because the chair may have appointed other trustees in the meantime.
     if !state.seats.iter().any(|current| current.link_digest == seat.link_digest) {
@@ -337,7 +337,7 @@ fn check(state: &CeremonyState, seat: &TrusteeRow, step: i64, message: &str) -> 
     };
 
     let member = usize::try_from(member)?;
-    let shape = state.shape()?.ok_or(Fault::Impossible("a member of no joint key"))?;
+    let shape = state.shape()?.ok_or(InternalError::Impossible("a member of no joint key"))?;
     let to_error = |fault| message_error(seat, fault);
     let bytes = message.as_bytes();
     if Step::ALL.iter().all(|valid_step| i64::try_from(valid_step.number()) != Ok(step)) {
@@ -396,7 +396,7 @@ fn check_individual_key(state: &CeremonyState, seat: &TrusteeRow, message: &str)
 
 /// The error for a stored message that was valid when submitted but now fails validation.
 fn internal_error(fault: CeremonyFault) -> Error {
-    Fault::Failed {
+    InternalError::Failed {
         context: "a trustee's message that was good when it was taken",
         cause: fault.into(),
     }
@@ -483,7 +483,7 @@ fn build_trustees_json(state: &CeremonyState) -> Result<Option<String>> {
     let (trustees, faults) = Trustees::parse(&bytes);
     if !faults.is_empty() || trustees.joint_key().is_none_or(|key| key.is_identity()) {
         return Err(
-            Fault::Impossible("trustees whose messages were good and whose list is not").into()
+            InternalError::Impossible("trustees whose messages were good and whose list is not").into()
         );
     }
     Ok(Some(String::from_utf8(bytes).or_corrupt("trustee_boards.list")?))

@@ -31,7 +31,7 @@ use crate::voting::late_owners;
 use crate::voting::opening::{slip_origins, slips};
 use crate::voting::polls::Poll;
 use crate::{
-    CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, ResultExt as _,
+    CommunityAccess, Context, Error, InternalError, FieldError, Refusal, Result, ResultExt as _,
     StorageLocation,
 };
 
@@ -73,7 +73,7 @@ impl VoterFilter {
             (None, Some(_)) => "stair",
             (None, None) => "building",
         };
-        Refusal::Field { field, reason: FieldFault::Unknown }
+        Refusal::Field { field, reason: FieldError::Unknown }
     }
 }
 
@@ -162,10 +162,10 @@ pub fn prepare_list(
         .row
         .roll_version_id
         .clone()
-        .ok_or(Fault::Impossible("an announced poll without a roll"))?;
+        .ok_or(InternalError::Impossible("an announced poll without a roll"))?;
     let stored = rolls::open_part(ctx, access.community(), &version, &poll.scope)?;
     if poll.course.roll().is_none_or(|roll| roll.digest != stored.digest) {
-        return Err(Fault::Impossible("an announced poll with another roll").into());
+        return Err(InternalError::Impossible("an announced poll with another roll").into());
     }
 
     let total = stored.roll.total();
@@ -256,7 +256,7 @@ pub fn freeze(
     ];
     audit::record_in_community(ctx, access, Action::VotersFrozen, id, &details)?;
     find_frozen_list(ctx, id)?
-        .ok_or_else(|| Fault::Impossible("a list that was just frozen").into())
+        .ok_or_else(|| InternalError::Impossible("a list that was just frozen").into())
 }
 
 /// Finds a poll whose list was left unfinished because the program was stopped.
@@ -305,7 +305,7 @@ fn build_voter_rows(
 
     for (voter, masked) in stored.roll.voters().iter().zip(&stored.masked.voters) {
         let address =
-            delivery_address(masked).ok_or(Fault::Impossible("a voter without a unit"))?;
+            delivery_address(masked).ok_or(InternalError::Impossible("a voter without a unit"))?;
         let holders: Vec<&OwnerId> =
             voter.holders.iter().filter_map(|index| stored.holder_key(*index)).collect();
         let id: VoterId = ctx.new_id();
@@ -352,7 +352,7 @@ fn build_voter_rows(
 
 /// The voter's phone number as frozen in the list, if it can receive SMS. A number corrected later
 /// cannot be used to vote.
-pub fn phone(ctx: &Context<'_>, voter: &Voter) -> Result<Option<Zeroizing<String>>, Fault> {
+pub fn phone(ctx: &Context<'_>, voter: &Voter) -> Result<Option<Zeroizing<String>>, InternalError> {
     let sealed = voter.phone.as_ref();
     let number = sealed
         .map(|sealed| ctx.vault.open_text(StorageLocation(PHONE_COLUMN, &voter.id), sealed))
@@ -482,7 +482,7 @@ pub fn import(
         id,
         &[("points", points.points.len().into())],
     )?;
-    find_frozen_list(ctx, id)?.ok_or_else(|| Fault::Impossible("a list that is frozen").into())
+    find_frozen_list(ctx, id)?.ok_or_else(|| InternalError::Impossible("a list that is frozen").into())
 }
 
 /// Converts an error in the imported file to a field error with a JSON pointer into the request.

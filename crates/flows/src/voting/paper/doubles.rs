@@ -21,7 +21,7 @@ use crate::voting::opening;
 use crate::voting::paper::receive::Envelope;
 use crate::voting::paper::{MAX_ACTS, check_teller_or_chair, decrypt_serial, load_voter, offline};
 use crate::voting::polls::Poll;
-use crate::{CommunityAccess, Context, Fault, Refusal, Result};
+use crate::{CommunityAccess, Context, InternalError, Refusal, Result};
 
 /// Somebody's statement about which of a voter's envelopes is genuine.
 #[derive(Clone, Serialize, Deserialize)]
@@ -90,7 +90,7 @@ impl Double {
 }
 
 fn read_issue(row: &Paper) -> Result<(&AccountId, Millis)> {
-    Ok(row.issued_by.as_ref().zip(row.issued_at).ok_or(Fault::Impossible("a paper of nobody"))?)
+    Ok(row.issued_by.as_ref().zip(row.issued_at).ok_or(InternalError::Impossible("a paper of nobody"))?)
 }
 
 fn is_second_envelope(row: &Paper) -> bool {
@@ -176,13 +176,13 @@ fn give_leaf_to(
     people: &TwoPeople,
 ) -> Result<()> {
     let logged = double.papers.iter().find(|row| row.log_idx.is_some());
-    let logged = logged.ok_or(Fault::Impossible("a duplicate of no paper"))?;
+    let logged = logged.ok_or(InternalError::Impossible("a duplicate of no paper"))?;
     if logged.id == chosen.row.id {
         return Ok(());
     }
 
     let receipt = chosen.row.returned_by.clone().zip(chosen.row.returned_at);
-    let (returned_by, returned_at) = receipt.ok_or(Fault::Impossible("an unreturned duplicate"))?;
+    let (returned_by, returned_at) = receipt.ok_or(InternalError::Impossible("an unreturned duplicate"))?;
     let change = PaperReturn {
         returned_by,
         returned_at,

@@ -19,7 +19,7 @@ use crate::voting::paper::{
     find,
 };
 use crate::voting::polls::Poll;
-use crate::{CommunityAccess, Context, Error, Fault, FieldFault, Refusal, Result, StorageLocation};
+use crate::{CommunityAccess, Context, Error, InternalError, FieldError, Refusal, Result, StorageLocation};
 
 /// Maximum number of papers that can be printed in one request.
 const MAX_PRINT_COUNT: u32 = 500;
@@ -39,9 +39,9 @@ pub fn create_stock(
     check_can_issue_papers(poll)?;
 
     let id = &poll.row.id;
-    let count_too_large = Refusal::Field { field: "count", reason: FieldFault::Large };
+    let count_too_large = Refusal::Field { field: "count", reason: FieldError::Large };
     if count == 0 {
-        return Err(Refusal::Field { field: "count", reason: FieldFault::Empty }.into());
+        return Err(Refusal::Field { field: "count", reason: FieldError::Empty }.into());
     }
     if count > MAX_PRINT_COUNT
         || paper::count(ctx.conn, id)?.saturating_add(count.into()) > MAX_PAPERS
@@ -257,7 +257,7 @@ fn select_listed_voters(
     reissue: bool,
 ) -> Result<Vec<(Voter, Option<Paper>)>> {
     if list.is_empty() || list.len() > MAX_VOTERS_PER_REQUEST {
-        let reason = if list.is_empty() { FieldFault::Empty } else { FieldFault::Large };
+        let reason = if list.is_empty() { FieldError::Empty } else { FieldError::Large };
         return Err(Refusal::Field { field: "voters", reason }.into());
     }
 
@@ -312,7 +312,7 @@ pub fn record_handover(
     let number = paper.number.ok_or(Refusal::PaperNotIssued)?;
     let id = &poll.row.id;
     let voter =
-        voter::by_number(ctx.conn, id, number)?.ok_or(Fault::Impossible("a paper of nobody"))?;
+        voter::by_number(ctx.conn, id, number)?.ok_or(InternalError::Impossible("a paper of nobody"))?;
     if !access.may_work_in(&voter.building) {
         return Err(Refusal::OtherBuilding.into());
     }

@@ -19,7 +19,7 @@ use crate::voting::documents;
 use crate::voting::memos::{self, MemoContent};
 use crate::voting::paper::{MAX_ACTS, check_appointed, wrong_phase_error};
 use crate::voting::polls::Poll;
-use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
+use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 pub(crate) const FOLDER_PREFIX: &str = "hand-out-";
 const CARRIERS: &[Role] = &[Role::Teller, Role::Canvasser];
@@ -152,7 +152,7 @@ pub fn record(
     let residents = voter::list_by_stairwell(ctx.conn, id, building, stair)?;
     let numbers: Vec<i64> = residents.iter().map(|voter| voter.number).collect();
     if except.iter().any(|number| !numbers.contains(number)) {
-        return Err(Refusal::Field { field: "except", reason: FieldFault::Unknown }.into());
+        return Err(Refusal::Field { field: "except", reason: FieldError::Unknown }.into());
     }
 
     let earlier_lists = list(ctx, poll)?;

@@ -60,7 +60,7 @@ use crate::accounts::roles::Role;
 use crate::accounts::two_people::Person;
 use crate::voting::polls::{Poll, check_no_conflict};
 use crate::{
-    CommunityAccess, Context, Error, Fault, Refusal, Result, ResultExt as _, Permission, StorageLocation,
+    CommunityAccess, Context, Error, InternalError, Refusal, Result, ResultExt as _, Permission, StorageLocation,
 };
 
 const SERIAL_COLUMN: &str = "papers.serial";
@@ -137,12 +137,12 @@ fn find(ctx: &mut Context<'_>, poll: &Poll, serial: &str) -> Result<(Paper, Seri
 
 fn load_voter(ctx: &mut Context<'_>, poll: &Poll, number: i64) -> Result<Voter> {
     let voter = voter::by_number(ctx.conn, &poll.row.id, number)?;
-    Ok(voter.ok_or(Fault::Impossible("a paper of nobody"))?)
+    Ok(voter.ok_or(InternalError::Impossible("a paper of nobody"))?)
 }
 
 fn decrypt_serial(ctx: &Context<'_>, paper: &Paper) -> Result<Serial> {
     let text = ctx.vault.open_text(StorageLocation(SERIAL_COLUMN, &paper.id), &paper.serial)?;
-    Ok(text.parse().or_fault("invalid serial of a paper")?)
+    Ok(text.parse().or_internal("invalid serial of a paper")?)
 }
 
 /// The lines of `ballots.jsonl` for logged papers, in log order. Each line identifies the teller
@@ -156,7 +156,7 @@ pub(crate) fn load_ballot_lines(ctx: &mut Context<'_>, poll: &PollId) -> Result<
             continue;
         };
         let leaf = super::log::leaf(ctx, poll, idx)?;
-        let serial_digest: Digest = serial_digest.parse().or_fault("invalid serial digest")?;
+        let serial_digest: Digest = serial_digest.parse().or_internal("invalid serial digest")?;
         lines.push(Line {
             index: leaf.index,
             channel: Channel::Paper,

@@ -24,7 +24,7 @@ use crate::voting::paper::{
 };
 use crate::voting::polls::Poll;
 use crate::voting::{casting, log, mandates, opening};
-use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result, ResultExt as _};
+use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result, ResultExt as _};
 
 /// Why the envelope is void; `None` if it is valid.
 const fn void_reason(verdict: EnvelopeVerdict) -> Option<InvalidReason> {
@@ -233,8 +233,8 @@ pub(super) fn record_return(
         let credential_text = voter
             .point
             .clone()
-            .ok_or(Fault::Impossible("an open poll with a voter without a credential"))?;
-        let credential = credential_text.parse().or_fault("a credential that is no point")?;
+            .ok_or(InternalError::Impossible("an open poll with a voter without a credential"))?;
+        let credential = credential_text.parse().or_internal("a credential that is no point")?;
 
         // Lock the log first, so that a concurrent electronic ballot is logged entirely before or
         // entirely after this paper.

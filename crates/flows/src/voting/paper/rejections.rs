@@ -22,7 +22,7 @@ use crate::voting::paper::{
 };
 use crate::voting::polls::Poll;
 use crate::voting::{log, opening};
-use crate::{CommunityAccess, Context, FieldFault, Refusal, Result};
+use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
 
 #[derive(Serialize, Deserialize)]
 pub(super) struct Reversal {
@@ -139,7 +139,7 @@ pub fn reverse(
     offline::check_accepts_envelopes(ctx, poll)?;
     let caller = check_teller_or_chair(ctx, access, poll)?;
     if !condition.is_valid() {
-        return Err(Refusal::Field { field: "envelope", reason: FieldFault::Unknown }.into());
+        return Err(Refusal::Field { field: "envelope", reason: FieldError::Unknown }.into());
     }
 
     let paper = Envelope::find(ctx, poll, serial_text)?;

@@ -22,7 +22,7 @@ use crate::voting::paper::receive::{
 };
 use crate::voting::paper::{MAX_ACTS, check_teller_or_chair, offline};
 use crate::voting::polls::Poll;
-use crate::{CommunityAccess, Context, FieldFault, Refusal, Result};
+use crate::{CommunityAccess, Context, FieldError, Refusal, Result};
 
 const MAX_BOXES: usize = 100;
 /// Maximum length of the reason for a correction, in characters.
@@ -145,7 +145,7 @@ pub fn mark_boxes_in_use(
             names.push(name);
         }
         if known.len().saturating_add(names.len()) > MAX_BOXES {
-            return Err(Refusal::Field { field: "box_names", reason: FieldFault::Large }.into());
+            return Err(Refusal::Field { field: "box_names", reason: FieldError::Large }.into());
         }
     }
 

@@ -19,7 +19,7 @@ use crate::voting::paper::state::{count_papers_by_state, to_teller};
 use crate::voting::paper::{drafts, recount, wrong_phase_error};
 use crate::voting::polls::Poll;
 use crate::voting::{disclosure, log, opening, rulings};
-use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result, ResultExt as _};
+use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result, ResultExt as _};
 
 /// The count on which both tellers agree, and their entries.
 fn load_agreed_count(ctx: &mut Context<'_>, poll: &Poll) -> Result<(Count, Vec<paper::Tally>)> {
@@ -80,7 +80,7 @@ fn build_sheet_data(
     poll: &Poll,
     tallies: &[paper::Tally],
 ) -> Result<SheetData> {
-    let first = tallies.first().ok_or(Fault::Impossible("a counting without tallies"))?;
+    let first = tallies.first().ok_or(InternalError::Impossible("a counting without tallies"))?;
     let opened = opening::load_active_opening(ctx, poll)?;
     Ok(SheetData {
         ballot_questions: opened.election.parameters().questions.clone(),
@@ -174,7 +174,7 @@ fn seal_reviewed_sheet(
 ) -> Result<Digest> {
     let (mut count, tallies) = load_agreed_count(ctx, poll)?;
     let [first, second] = tallies.as_slice() else {
-        return Err(Fault::Impossible("not two tallies").into());
+        return Err(InternalError::Impossible("not two tallies").into());
     };
 
     let opened = opening::load_active_opening(ctx, poll)?;
@@ -183,7 +183,7 @@ fn seal_reviewed_sheet(
         serials: count_papers_by_state(ctx, &poll.row.id)?,
         counting: Some(Counting {
             tellers: [to_teller(first)?, to_teller(second)?],
-            scan: scan.parse().or_fault("invalid digest")?,
+            scan: scan.parse().or_internal("invalid digest")?,
         }),
         questions: parse_totals(&first.content)?,
     };
@@ -249,7 +249,7 @@ pub fn is_ready(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
 /// Loads `paper.json` exactly as it was logged.
 pub(crate) fn load_logged_sheet(ctx: &mut Context<'_>, id: &PollId) -> Result<String> {
     let sheet = paper::find_count(ctx.conn, id)?.and_then(|count| count.sheet);
-    Ok(sheet.ok_or(Fault::Impossible("a sheet in the log that nobody has"))?)
+    Ok(sheet.ok_or(InternalError::Impossible("a sheet in the log that nobody has"))?)
 }
 
 /// Returns `paper.json` of a closed poll. It is logged before the electronic count, so that nobody

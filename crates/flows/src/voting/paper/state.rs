@@ -16,7 +16,7 @@ use crate::voting::paper::count::{CountRestart, parse_restarts};
 use crate::voting::paper::{check_teller, decrypt_serial};
 use crate::voting::polls::Poll;
 use crate::voting::rulings;
-use crate::{CommunityAccess, Context, Fault, Result};
+use crate::{CommunityAccess, Context, InternalError, Result};
 
 text_enum! {
     pub enum PaperState { Unused, Issued, HandedOver, Valid, Void, Duplicate }
@@ -165,7 +165,7 @@ fn summarize_paper(ctx: &mut Context<'_>, row: paper::Paper) -> Result<PaperSumm
         None => None,
         Some(number) => {
             let voter = voter::by_number(ctx.conn, &row.poll_id, number)?
-                .ok_or(Fault::Impossible("a paper of nobody"))?;
+                .ok_or(InternalError::Impossible("a paper of nobody"))?;
             Some((
                 number,
                 UnitAddress { building: voter.building, stair: voter.stair, room: voter.room },

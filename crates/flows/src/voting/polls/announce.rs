@@ -12,7 +12,7 @@ use crate::owners::rolls::{StoredRoll, complete};
 use crate::owners::sms_signature;
 use crate::voting::nominations;
 use crate::voting::polls::{
-    Action, CommunityAccess, Context, Error, Fault, Poll, Refusal, WaiverReasons, apply, offers,
+    Action, CommunityAccess, Context, Error, InternalError, Poll, Refusal, WaiverReasons, apply, offers,
     roll, steps,
 };
 use crate::{Result, ResultExt as _};
@@ -104,7 +104,7 @@ fn build_package(
 /// must be in data added later.
 fn package_error(fault: &AgendaFault) -> Error {
     let AgendaFault::At { problem, .. } = fault else {
-        return Fault::Impossible("a package of ours that is no JSON").into();
+        return InternalError::Impossible("a package of ours that is no JSON").into();
     };
     match problem {
         // The election has no candidates.

@@ -18,7 +18,7 @@ use crate::accounts::{committee, communities, community_rules, rehearsal};
 use crate::base::column;
 use crate::voting::annexes;
 use crate::voting::polls::{
-    CommunityAccess, Context, Error, Fault, Poll, Refusal, save, term_guards,
+    CommunityAccess, Context, Error, InternalError, Poll, Refusal, save, term_guards,
 };
 
 /// Maximum length of a title in a package, in characters.
@@ -302,7 +302,7 @@ fn differ_only_in_wording(new_items: &[AgendaItem], old_items: &[AgendaItem]) ->
 /// Converts a package fault to a field error with a JSON pointer into the request.
 pub(super) fn to_field_error(fault: AgendaFault) -> Error {
     let AgendaFault::At { path, problem } = fault else {
-        return Fault::Impossible("a package of ours that is no JSON").into();
+        return InternalError::Impossible("a package of ours that is no JSON").into();
     };
     let pointer = if path == "." {
         String::new()

@@ -13,7 +13,7 @@ use yepiao_store::voting::poll_contact::{self, PollContact};
 use crate::accounts::audit::{self, Action as Entry};
 use crate::base::{column, fields};
 use crate::voting::polls::{CommunityAccess, Context, Poll, Refusal, save};
-use crate::{FieldFault, Result};
+use crate::{FieldError, Result};
 
 /// Maximum number of ballot boxes; a slip has no room for more.
 const MAX_BOXES: usize = 4;
@@ -65,7 +65,7 @@ fn validate_phone(text: &str) -> Result<String, Refusal> {
     if digits < MIN_PHONE_DIGITS
         || !phone.bytes().all(|byte| byte.is_ascii_digit() || matches!(byte, b' ' | b'-' | b'+'))
     {
-        return Err(Refusal::Field { field: "phone", reason: FieldFault::Characters });
+        return Err(Refusal::Field { field: "phone", reason: FieldError::Characters });
     }
     Ok(phone)
 }
@@ -73,7 +73,7 @@ fn validate_phone(text: &str) -> Result<String, Refusal> {
 /// Validates the locations of the ballot boxes. They must all fit on a slip.
 pub fn validate_box_places(boxes: &[String]) -> Result<Vec<String>, Refusal> {
     if boxes.len() > MAX_BOXES {
-        return Err(Refusal::Field { field: "boxes", reason: FieldFault::Large });
+        return Err(Refusal::Field { field: "boxes", reason: FieldError::Large });
     }
     boxes.iter().map(|place| fields::line("boxes", place, MAX_LINE_LEN)).collect()
 }

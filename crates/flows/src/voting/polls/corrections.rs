@@ -14,7 +14,7 @@ use yepiao_store::voting::published;
 use crate::owners::masked_lists::{self, MaskedList};
 use crate::owners::rolls::version::Version;
 use crate::owners::rolls::{self, unknown};
-use crate::voting::polls::{Context, Fault, Poll, Refusal, load_public};
+use crate::voting::polls::{Context, InternalError, Poll, Refusal, load_public};
 use crate::{Result, ResultExt as _};
 
 /// The published version of a roll and a later version that differs only by corrections.
@@ -32,7 +32,7 @@ impl Corrections {
             return Ok(None);
         };
         let current = roll::by_id(ctx.conn, community, id)?
-            .ok_or(Fault::Impossible("a poll of a roll that is gone"))?;
+            .ok_or(InternalError::Impossible("a poll of a roll that is gone"))?;
 
         if poll.phase() < Phase::Announced {
             let Some(latest) =

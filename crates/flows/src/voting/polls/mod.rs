@@ -122,7 +122,7 @@ use crate::accounts::{community_rules, community_search, rehearsal};
 use crate::base::{column, expiry};
 use crate::voting::notices::CurrentNotice;
 use crate::voting::{disclosure, log};
-use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result};
+use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result};
 
 /// A poll with its parsed columns. When polls are listed, the only related data loaded is the
 /// agenda and the decisions.
@@ -416,7 +416,7 @@ pub fn load_public(ctx: &mut Context<'_>, id: &PollId) -> Result<(Poll, Communit
         .filter(|row| row.public_since.is_some())
         .ok_or(Error::NotFound)?;
     let community = community::by_id(ctx.conn, &row.community_id)?
-        .ok_or(Fault::Impossible("a poll of no community"))?;
+        .ok_or(InternalError::Impossible("a poll of no community"))?;
     Ok((Poll::read(ctx, row)?, community))
 }
 
@@ -433,7 +433,7 @@ pub fn find_public_titles(ctx: &mut Context<'_>, id: &PollId) -> Result<Option<(
 /// this is the announced package.
 pub fn package(ctx: &mut Context<'_>, poll: &Poll) -> Result<Agenda> {
     let community = community::by_id(ctx.conn, &poll.row.community_id)?;
-    Ok(poll.draft_package(&community.ok_or(Fault::Impossible("a poll of no community"))?))
+    Ok(poll.draft_package(&community.ok_or(InternalError::Impossible("a poll of no community"))?))
 }
 
 /// Returns a page of a community's polls, oldest first.

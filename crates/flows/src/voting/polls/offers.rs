@@ -37,7 +37,7 @@ pub(super) fn draw_offer_order(poll: &mut Poll, announced_at: Millis) -> Result<
     for item in stored_items.iter_mut().chain(&mut poll.items) {
         let AgendaItem::Choice(choice) = item else { continue };
         let names: Vec<String> = choice.offers.iter().map(|offer| offer.name.clone()).collect();
-        let order = draw(&seed, &names).or_fault("checked offers that cannot be drawn")?;
+        let order = draw(&seed, &names).or_internal("checked offers that cannot be drawn")?;
         choice.offers =
             order.into_iter().filter_map(|position| choice.offers.get(position).cloned()).collect();
     }

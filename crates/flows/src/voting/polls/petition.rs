@@ -8,7 +8,7 @@ use yepiao_store::voting::poll_origin;
 
 use crate::base::column;
 use crate::voting::polls::{Context, Poll, local_day};
-use crate::{FieldFault, Refusal, Result};
+use crate::{FieldError, Refusal, Result};
 
 /// Links a stored poll to a petition. `None` leaves the link unchanged.
 pub(crate) fn link_petition(
@@ -19,7 +19,7 @@ pub(crate) fn link_petition(
     let Some(id) = id else { return Ok(()) };
     // The staff must not learn of a petition that is still collecting signatures.
     if !petition::list_handed_in(ctx.conn, &poll.row.community_id)?.iter().any(|row| row.id == id) {
-        return Err(Refusal::Field { field: "petition", reason: FieldFault::Unknown }.into());
+        return Err(Refusal::Field { field: "petition", reason: FieldError::Unknown }.into());
     }
 
     poll.origin.petition_id = Some(id);

@@ -14,7 +14,7 @@ use crate::accounts::{communities, community_rules};
 use crate::base::law;
 use crate::owners::rolls;
 use crate::voting::notices;
-use crate::voting::polls::{Context, Fault, Poll};
+use crate::voting::polls::{Context, InternalError, Poll};
 use crate::{Result, ResultExt as _};
 
 /// Maximum number of steps to load. No real poll has this many.
@@ -22,7 +22,7 @@ const MAX_STEPS: i64 = 10_000;
 
 /// Converts a timestamp recorded by the service to a date in the poll's time zone.
 pub(crate) fn local_day(poll: &Poll, at: Millis) -> Result<Date> {
-    Ok(poll.rules.rules().calendar.value.date_at(at).or_fault("a time beyond the calendar")?)
+    Ok(poll.rules.rules().calendar.value.date_at(at).or_internal("a time beyond the calendar")?)
 }
 
 fn group_formation_date(community: &Community) -> Option<Date> {
@@ -33,7 +33,7 @@ fn group_formation_date(community: &Community) -> Option<Date> {
 /// cancelled ones and rehearsals.
 pub(crate) fn read_history(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<History>> {
     let community = community::by_id(ctx.conn, &poll.row.community_id)?
-        .ok_or(Fault::Impossible("a poll of no community"))?;
+        .ok_or(InternalError::Impossible("a poll of no community"))?;
     if poll.phase() == Phase::Cancelled || community.rehearsal_of.is_some() {
         return Ok(None);
     }
@@ -144,7 +144,7 @@ pub fn plan_calendar(ctx: &mut Context<'_>, poll: &Poll) -> Result<CalendarPlan>
 /// filing stage. This keeps the plan consistent with [`Duty::ReportDecision`].
 fn set_filing_deadline(ctx: &mut Context<'_>, poll: &Poll, stages: &mut [Stage]) -> Result<()> {
     let community = community::by_id(ctx.conn, &poll.row.community_id)?
-        .ok_or(Fault::Impossible("a poll of no community"))?;
+        .ok_or(InternalError::Impossible("a poll of no community"))?;
     let law = law::of_community(&community)?;
     let due = stages
         .iter()

@@ -176,7 +176,7 @@ pub(crate) fn is_finality_overdue(ctx: &mut Context<'_>, poll: &Poll) -> Result<
     let rules = poll.rules.rules();
     let last_day = Planner::new(rules)
         .last_day(local_day(poll, since)?, rules.result_comment_days.value)
-        .or_fault("a day beyond the calendar")?;
+        .or_internal("a day beyond the calendar")?;
     Ok(last_day < local_day(poll, ctx.now)? && steps::count_open_objections(ctx, poll)? == 0)
 }
 

@@ -20,10 +20,10 @@ use crate::voting::polls::corrections::Corrections;
 use crate::voting::polls::scope::check_parts_on_roll;
 use crate::voting::polls::holidays::add_missing_holidays;
 use crate::voting::polls::{
-    Action, CommunityAccess, Context, Error, Fault, Poll, Refusal, WaiverReasons, apply,
+    Action, CommunityAccess, Context, Error, InternalError, Poll, Refusal, WaiverReasons, apply,
     load_public,
 };
-use crate::{Explanation, Faults, FieldFault, InvalidField, Result, ResultExt as _};
+use crate::{Explanation, Faults, FieldError, InvalidField, Result, ResultExt as _};
 
 /// Publishes a version of the community's roll. Replaces a version published before.
 pub fn publish_roll(
@@ -35,7 +35,7 @@ pub fn publish_roll(
     let stored = match rolls::open_part(ctx, access.community(), version, &poll.scope) {
         Err(Error::NotFound) => {
             return Err(
-                Refusal::Field { field: "roll_version", reason: FieldFault::Unknown }.into()
+                Refusal::Field { field: "roll_version", reason: FieldError::Unknown }.into()
             );
         }
         stored => stored?,
@@ -74,7 +74,7 @@ fn add_new_holidays(
     }
 
     poll.rules =
-        RuleSet::parse(text.as_bytes()).map_err(Faults).or_fault("rules that take no holidays")?;
+        RuleSet::parse(text.as_bytes()).map_err(Faults).or_internal("rules that take no holidays")?;
     poll.row.rules = text;
 
     let details =
@@ -222,7 +222,7 @@ pub(super) fn open(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<StoredRo
 /// `roll_published`.
 pub(super) fn republish_roll(ctx: &mut Context<'_>, poll: &Poll) -> Result<()> {
     let stored = open(ctx, poll)?
-        .ok_or(Fault::Impossible("a poll that went back to a roll it does not have"))?;
+        .ok_or(InternalError::Impossible("a poll that went back to a roll it does not have"))?;
     publish_masked_roll(ctx, poll, &stored)
 }
 

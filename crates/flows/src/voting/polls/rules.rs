@@ -9,7 +9,7 @@ use crate::Result;
 use crate::accounts::audit::{self, Action as Entry};
 use crate::accounts::communities;
 use crate::accounts::community_rules::{apply_changes, rules_for_region};
-use crate::voting::polls::{CommunityAccess, Context, Error, Fault, Poll, Refusal, save};
+use crate::voting::polls::{CommunityAccess, Context, Error, InternalError, Poll, Refusal, save};
 
 /// Sets the poll's rule variants, replacing any earlier choice. All other rules are reset to the
 /// region's defaults.
@@ -33,7 +33,7 @@ pub fn choose_variants(
         AgendaFault::At { problem, .. } => {
             Error::field("/changes", problem.code(), problem.words())
         }
-        AgendaFault::Json(_) => Fault::Impossible("a package of ours that is no JSON").into(),
+        AgendaFault::Json(_) => InternalError::Impossible("a package of ours that is no JSON").into(),
     })?;
 
     save(ctx, poll)?;

@@ -10,7 +10,7 @@ use yepiao_election::outcome::Majority;
 use yepiao_election::package::Part;
 use yepiao_election::weight::Weight;
 
-use crate::{Fault, Result, ResultExt as _};
+use crate::{InternalError, Result, ResultExt as _};
 
 #[derive(Debug, Deserialize)]
 pub struct SignedResult {
@@ -51,9 +51,9 @@ pub fn parse_payload<T: DeserializeOwned>(certificate: &str) -> Result<T> {
     let payload = certificate
         .split('.')
         .nth(1)
-        .ok_or(Fault::Impossible("a certificate without a payload"))?;
+        .ok_or(InternalError::Impossible("a certificate without a payload"))?;
     let payload =
-        URL_SAFE_NO_PAD.decode(payload).or_fault("a certificate that is not base64url")?;
+        URL_SAFE_NO_PAD.decode(payload).or_internal("a certificate that is not base64url")?;
     Ok(serde_json::from_slice(&payload).or_corrupt("results.certificate")?)
 }
 

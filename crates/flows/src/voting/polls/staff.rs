@@ -17,7 +17,7 @@ use crate::accounts::two_people::Person;
 use crate::voting::nominations::{self, NomineeNames};
 use crate::voting::polls::{CommunityAccess, Context, Error, Poll, Refusal, term_guards};
 use crate::voting::team;
-use crate::{FieldFault, Result};
+use crate::{FieldError, Result};
 
 /// A page of a poll's tellers and canvassers with their names, ordered by account and role.
 pub fn list_staff(
@@ -50,7 +50,7 @@ pub fn appoint(
         return Err(Error::NotFound);
     }
     if !memberships.iter().any(|membership| membership.role == role) {
-        return Err(Refusal::Field { field: "role", reason: FieldFault::Unknown }.into());
+        return Err(Refusal::Field { field: "role", reason: FieldError::Unknown }.into());
     }
 
     add_appointment(ctx, poll, account, role, &access.caller().account)

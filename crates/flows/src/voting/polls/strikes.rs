@@ -15,7 +15,7 @@ use crate::voting::log;
 use crate::voting::polls::{
     Agenda, AgendaItem, CommunityAccess, Context, Error, LogEntry, Phase, Poll, Refusal,
 };
-use crate::{FieldFault, Result, ResultExt as _};
+use crate::{FieldError, Result, ResultExt as _};
 
 /// A candidate who was removed from the ballot.
 #[derive(Debug)]
@@ -103,7 +103,7 @@ pub(crate) fn remove_candidate(
 
     let reason = new.reason.map(|reason| fields::line("reason", reason, MAX_REASON)).transpose()?;
     if reason.is_none() && new.cause != StrikeCause::Withdrew {
-        return Err(Refusal::Field { field: "reason", reason: FieldFault::Empty }.into());
+        return Err(Refusal::Field { field: "reason", reason: FieldError::Empty }.into());
     }
 
     let account = new.recorded_by.as_ref().map(|(account, _)| *account);

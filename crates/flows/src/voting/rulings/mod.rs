@@ -40,7 +40,7 @@ use yepiao_store::{Millis, text_enum};
 use crate::accounts::two_people::{Person, TwoPeople};
 use crate::base::column;
 use crate::voting::polls::Poll;
-use crate::{Context, Error, Fault, Result};
+use crate::{Context, Error, InternalError, Result};
 
 const CONTENT_COLUMN: &str = "rulings.content";
 
@@ -137,7 +137,7 @@ impl Ruling {
         let confirmation = self
             .confirmation
             .as_ref()
-            .ok_or(Fault::Impossible("a ruling that nobody confirmed"))?;
+            .ok_or(InternalError::Impossible("a ruling that nobody confirmed"))?;
         Ok(TwoPeople::for_ruling(self.proposed_by.clone(), confirmation.by.clone())?)
     }
 

@@ -20,7 +20,7 @@ use crate::voting::rulings::panel::{Panel, Requirement};
 use crate::voting::rulings::{
     Confirmation, Order, Proposal, Ruling, RulingKind, RulingState, effects, find, list,
 };
-use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
+use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 const MAX_REASON_LEN: usize = 400;
 /// The record format's limit for an order's issuer and number, in characters.
@@ -73,12 +73,12 @@ fn validate(mut proposal: Proposal) -> Result<Proposal> {
     ];
     for (field, is_given, is_needed) in presence {
         if is_given != is_needed {
-            let reason = if is_needed { FieldFault::Empty } else { FieldFault::Unknown };
+            let reason = if is_needed { FieldError::Empty } else { FieldError::Unknown };
             return Err(Refusal::Field { field, reason }.into());
         }
     }
     if proposal.seals_broken && kind != RulingKind::Annul {
-        return Err(Refusal::Field { field: "seals_broken", reason: FieldFault::Unknown }.into());
+        return Err(Refusal::Field { field: "seals_broken", reason: FieldError::Unknown }.into());
     }
 
     proposal.reason = fields::line("reason", &proposal.reason, MAX_REASON_LEN)?;

@@ -26,7 +26,7 @@ use crate::base::{column, fields};
 use crate::voting::polls::signed_result::Tie;
 use crate::voting::polls::{Poll, lock};
 use crate::voting::{counting, log, polls};
-use crate::{CommunityAccess, Context, Error, Fault, Refusal, Result, reactions};
+use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result, reactions};
 
 /// The announcement of a tie-breaking draw. The log records the digest of its canonical JSON.
 #[derive(Serialize, Deserialize)]
@@ -95,7 +95,7 @@ fn load_unresolved_ties(ctx: &mut Context<'_>, id: &PollId) -> Result<Unresolved
             let first = entrants.len();
             for candidate in &tie.candidates {
                 let option =
-                    election.options.get(*candidate).ok_or(Fault::Impossible("a tie of nobody"))?;
+                    election.options.get(*candidate).ok_or(InternalError::Impossible("a tie of nobody"))?;
                 entrants.push(option.name.clone());
             }
             ties.push((tie.clone(), first..entrants.len()));

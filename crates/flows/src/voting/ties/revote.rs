@@ -14,7 +14,7 @@ use crate::voting::polls::Poll;
 use crate::voting::polls::signed_result::{SignedResult, Tie};
 use crate::voting::ties::second_round::{SecondRound, check_result_published};
 use crate::voting::{counting, nominations};
-use crate::{CommunityAccess, Context, Fault, Refusal, Result};
+use crate::{CommunityAccess, Context, InternalError, Refusal, Result};
 
 /// Finds the tie that leaves seats unfilled. A tie that affects only the order of alternates does
 /// not need a re-vote.
@@ -38,7 +38,7 @@ pub fn create_revote(
     }
     for revote_id in revotes::list(ctx.conn, &tied_poll.row.id)? {
         let revote = poll::by_id(ctx.conn, &revote_id)?
-            .ok_or(Fault::Impossible("a re-vote that is no poll"))?;
+            .ok_or(InternalError::Impossible("a re-vote that is no poll"))?;
         if revote.state != Phase::Cancelled {
             return Err(Refusal::RevoteBegun.into());
         }

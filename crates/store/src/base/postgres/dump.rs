@@ -8,11 +8,11 @@ use std::sync::Arc;
 use crate::base::postgres::connect_server;
 use crate::base::postgres::tunnel::{Encryption, Tunnel, TunnelError};
 use crate::base::postgres::url::PostgresUrl;
-use crate::{MigrationFault, StoreError};
+use crate::{MigrationError, StoreError};
 
 /// Why a dump could not be created, verified or loaded.
 #[derive(Debug, thiserror::Error)]
-pub enum DumpFault {
+pub enum DumpError {
     #[error("{0}")]
     NoConnection(String),
     #[error("{program}: {cause}")]
@@ -29,7 +29,7 @@ pub enum DumpFault {
     #[error("the dump has several installations in different schemas")]
     SeveralSchemas,
     #[error(transparent)]
-    Migration(#[from] MigrationFault),
+    Migration(#[from] MigrationError),
     #[error(transparent)]
     Store(#[from] StoreError),
 }
@@ -38,8 +38,8 @@ pub enum DumpFault {
 ///
 /// `pg_dump` connects through a tunnel, as the service does, so that `sslmode` means the same for
 /// both. The password is passed in the environment, because other users can read a command line.
-pub fn dump_to(url: &str, file: &Path) -> Result<(), DumpFault> {
-    let url = Arc::new(PostgresUrl::parse(url).map_err(DumpFault::NoConnection)?);
+pub fn dump_to(url: &str, file: &Path) -> Result<(), DumpError> {
+    let url = Arc::new(PostgresUrl::parse(url).map_err(DumpError::NoConnection)?);
     let mut errors = Vec::new();
     let reachable = url.servers.iter().find_map(|server| match connect_server(&url, server) {
         Ok((_, link)) => Some((server, link.0.map(|tunnel| tunnel.is_encrypted))),
@@ -49,7 +49,7 @@ pub fn dump_to(url: &str, file: &Path) -> Result<(), DumpFault> {
         }
     });
     let (server, is_encrypted) =
-        reachable.ok_or_else(|| DumpFault::NoConnection(errors.join("; ")))?;
+        reachable.ok_or_else(|| DumpError::NoConnection(errors.join("; ")))?;
 
     let encryption = is_encrypted
         .map(|is_encrypted| if is_encrypted { Encryption::Required } else { Encryption::Off });
@@ -57,8 +57,8 @@ pub fn dump_to(url: &str, file: &Path) -> Result<(), DumpFault> {
         .map(|encryption| Tunnel::open(url.clone(), server.clone(), encryption))
         .transpose();
     let tunnel = tunnel.map_err(|error| match error {
-        TunnelError::Unreachable(error) => DumpFault::NoConnection(error.to_string()),
-        TunnelError::Tls(error) => DumpFault::NoConnection(error),
+        TunnelError::Unreachable(error) => DumpError::NoConnection(error.to_string()),
+        TunnelError::Tls(error) => DumpError::NoConnection(error),
     })?;
     if let Some(tunnel) = &tunnel {
         // A dump may wait long for a lock. Keepalives still end it if the server is gone.
@@ -89,22 +89,22 @@ pub fn dump_to(url: &str, file: &Path) -> Result<(), DumpFault> {
     })
 }
 
-fn run(program: &'static str, configure: impl FnOnce(&mut Command)) -> Result<(), DumpFault> {
+fn run(program: &'static str, configure: impl FnOnce(&mut Command)) -> Result<(), DumpError> {
     let mut command = Command::new(program);
     configure(&mut command);
 
     let output = command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::piped()).output();
-    let output = output.map_err(|cause| DumpFault::CannotRun { program, cause })?;
+    let output = output.map_err(|cause| DumpError::CannotRun { program, cause })?;
     check_status(program, &output)
 }
 
-pub(super) fn check_status(program: &str, output: &Output) -> Result<(), DumpFault> {
+pub(super) fn check_status(program: &str, output: &Output) -> Result<(), DumpError> {
     if output.status.success() {
         return Ok(());
     }
 
     let message = String::from_utf8_lossy(&output.stderr);
-    Err(DumpFault::Failed(format!(
+    Err(DumpError::Failed(format!(
         "{program} ({}): {}",
         output.status,
         message.trim().replace('\n', " ")

@@ -10,7 +10,7 @@ use std::process::{Command, Stdio};
 
 use serde_json::{Map, Value};
 
-use crate::base::postgres::dump::{DumpFault, check_status};
+use crate::base::postgres::dump::{DumpError, check_status};
 
 const PROGRAM: &str = "pg_restore";
 /// Rows are passed on in batches of about this size, because a table may not fit into memory.
@@ -26,12 +26,12 @@ pub(crate) struct Batch<'b> {
 
 impl Batch<'_> {
     /// Converts the rows to a JSON array of objects, whose values are strings or null.
-    pub(crate) fn to_json(&self) -> Result<String, DumpFault> {
+    pub(crate) fn to_json(&self) -> Result<String, DumpError> {
         let mut rows = Vec::new();
         for line in self.lines {
             let values: Vec<Value> = line.split('\t').map(parse_value).collect();
             if values.len() != self.columns.len() {
-                return Err(DumpFault::Malformed(self.table.to_owned()));
+                return Err(DumpError::Malformed(self.table.to_owned()));
             }
 
             let names = self.columns.iter().map(|name| (*name).to_owned());
@@ -46,9 +46,9 @@ impl Batch<'_> {
 /// caller must discard the rows if this fails.
 pub(crate) fn read_rows(
     file: &Path,
-    visit: &mut dyn FnMut(&Batch<'_>) -> Result<(), DumpFault>,
-) -> Result<(), DumpFault> {
-    let cannot_run = |cause| DumpFault::CannotRun { program: PROGRAM, cause };
+    visit: &mut dyn FnMut(&Batch<'_>) -> Result<(), DumpError>,
+) -> Result<(), DumpError> {
+    let cannot_run = |cause| DumpError::CannotRun { program: PROGRAM, cause };
     let mut command = Command::new(PROGRAM);
     command.args(["--data-only", "--file=-", "--"]).arg(file);
     command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::piped());
@@ -71,18 +71,18 @@ pub(crate) fn read_rows(
 
 fn parse_script(
     script: impl BufRead,
-    visit: &mut dyn FnMut(&Batch<'_>) -> Result<(), DumpFault>,
-) -> Result<(), DumpFault> {
+    visit: &mut dyn FnMut(&Batch<'_>) -> Result<(), DumpError>,
+) -> Result<(), DumpError> {
     let mut script = script.lines();
     while let Some(header) = script.next() {
-        let header = header.map_err(DumpFault::Unreadable)?.replace('"', "");
+        let header = header.map_err(DumpError::Unreadable)?.replace('"', "");
         let Some((schema, table, columns)) = parse_header(&header) else { continue };
 
         let mut lines = Vec::new();
         let mut bytes = 0_usize;
         loop {
-            let line = script.next().ok_or_else(|| DumpFault::Malformed(table.to_owned()))?;
-            let line = line.map_err(DumpFault::Unreadable)?;
+            let line = script.next().ok_or_else(|| DumpError::Malformed(table.to_owned()))?;
+            let line = line.map_err(DumpError::Unreadable)?;
             if line == "\\." {
                 break;
             }
@@ -142,7 +142,7 @@ fn parse_value(field: &str) -> Value {
 mod tests {
     use super::*;
 
-    fn parse(rows: &str) -> Result<Vec<String>, DumpFault> {
+    fn parse(rows: &str) -> Result<Vec<String>, DumpError> {
         let script = format!("SET a = 0;\nCOPY \"my.schema\".t (a, \"end\") FROM stdin;\n{rows}");
         let mut batches = Vec::new();
         parse_script(script.as_bytes(), &mut |batch| {
@@ -162,7 +162,7 @@ mod tests {
     #[test]
     fn short_rows_and_unfinished_tables_are_rejected() {
         for rows in ["1\n\\.\n", "1\t2\t3\n\\.\n", "1\t2\n"] {
-            assert!(matches!(parse(rows), Err(DumpFault::Malformed(_))), "{rows}");
+            assert!(matches!(parse(rows), Err(DumpError::Malformed(_))), "{rows}");
         }
     }
 

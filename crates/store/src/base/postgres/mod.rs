@@ -21,7 +21,7 @@ use diesel::sql_types::{Bool, Text};
 use diesel::{Connection as _, PgConnection, RunQueryDsl as _};
 
 pub use self::certificate::read_validity;
-pub use self::dump::{DumpFault, dump_to};
+pub use self::dump::{DumpError, dump_to};
 use self::tunnel::{Encryption, Tunnel, TunnelError};
 use self::url::{PostgresUrl, Server, SslMode};
 use crate::{Connection, Result, StoreError};

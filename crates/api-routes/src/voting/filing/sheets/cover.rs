@@ -7,7 +7,7 @@ use yepiao_assembly::notice::draft::spoken;
 use yepiao_flows::upkeep::tasks;
 use yepiao_flows::voting::filing::{self, ChecklistItem, OfficeEvent, OfficeExchange, figures};
 use yepiao_flows::voting::{counting, documents};
-use yepiao_flows::{Context, Error, Fault};
+use yepiao_flows::{Context, Error, InternalError};
 
 use crate::voting::filing::sheets::result::{SECRECY_CAVEAT, format_weight};
 use crate::voting::filing::sheets::{Report, SheetContext};
@@ -103,7 +103,7 @@ pub(super) fn build_ballot_location_sheet(
     let electronic = participation
         .electronic
         .plus(participation.assisted)
-        .ok_or(Fault::Impossible("more area than a roll can have"))?;
+        .ok_or(InternalError::Impossible("more area than a roll can have"))?;
     sheet.add_text(format!("参加表决的业主共 {}。", format_weight(participation.took_part)));
 
     sheet.add_heading(format!("一、纸质选票：{}", format_weight(participation.paper)));

@@ -9,7 +9,7 @@ use yepiao_flows::owners::sms_signature::{self, CarrierFault};
 use crate::outside::gateway::provider::{
     ErrorClass, Provider, ProviderError, ProviderGateway, RegisteredTemplate, SignatureStatus,
 };
-use crate::outside::gateway::{GatewayMessage, SmsFault, SmsSender};
+use crate::outside::gateway::{GatewayMessage, SmsError, SmsSender};
 
 /// The severity of a finding.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -87,19 +87,19 @@ fn tolerate_missing<T>(result: Result<T, ProviderError>, missing: T) -> Result<T
 }
 
 impl ProviderGateway {
-    pub(in crate::outside::gateway) fn check_has_id(&self, name: &str) -> Result<(), SmsFault> {
+    pub(in crate::outside::gateway) fn check_has_id(&self, name: &str) -> Result<(), SmsError> {
         if self.templates.get(name).is_some_and(|template| template.id.is_some()) {
             return Ok(());
         }
-        Err(SmsFault(SmsFinding::about_templates(&[name], HoldReason::NoTemplateId).words))
+        Err(SmsError(SmsFinding::about_templates(&[name], HoldReason::NoTemplateId).words))
     }
 
     /// Sends a message that is not queued, and explains a failure.
     pub(in crate::outside::gateway) fn send_once(
         &self,
         message: &GatewayMessage<'_>,
-    ) -> Result<(), SmsFault> {
-        self.submit(message).map(drop).map_err(|error| SmsFault(error.explain()))
+    ) -> Result<(), SmsError> {
+        self.submit(message).map(drop).map_err(|error| SmsError(error.explain()))
     }
 
     /// Whether the provider might refuse to register this template.

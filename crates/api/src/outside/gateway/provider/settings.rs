@@ -13,7 +13,7 @@ use crate::outside::gateway::provider::{
     Endpoint, ProviderApi, ProviderGateway, RegisteredTemplate,
 };
 use crate::outside::gateway::webhook::Webhook;
-use crate::outside::gateway::{DEFAULT_CALLS, MAX_CALLS, SmsFault, SmsSender, Way, http};
+use crate::outside::gateway::{DEFAULT_CALLS, MAX_CALLS, SmsError, SmsSender, Way, http};
 use crate::state::urls;
 
 const DEFAULT_REGION: &str = "ap-guangzhou";
@@ -129,11 +129,11 @@ pub struct ProviderSettings {
 }
 
 impl ProviderSettings {
-    fn parse_calls(&self) -> Result<usize, SmsFault> {
+    fn parse_calls(&self) -> Result<usize, SmsError> {
         let calls =
             if self.calls.is_empty() { Some(DEFAULT_CALLS) } else { self.calls.parse().ok() };
         calls.filter(|calls| (1..=MAX_CALLS).contains(calls)).ok_or_else(|| {
-            SmsFault::new(
+            SmsError::new(
                 format!("--sms-calls 要写 1 到 {MAX_CALLS} 之间的整数；不写就是 {DEFAULT_CALLS}"),
                 format!(
                     "--sms-calls has to be a whole number from 1 to {MAX_CALLS}; the default is {DEFAULT_CALLS}"
@@ -142,10 +142,10 @@ impl ProviderSettings {
         })
     }
 
-    pub fn parse_provider(&self) -> Result<Provider, SmsFault> {
+    pub fn parse_provider(&self) -> Result<Provider, SmsError> {
         let word = self.provider.as_str();
         Provider::parse(if word.is_empty() { "webhook" } else { word }).ok_or_else(|| {
-            SmsFault::new(
+            SmsError::new(
                 format!(
                     "--sms-provider：没有“{word}”，请写 aliyun、aliyun-verify、tencent 或 webhook"
                 ),
@@ -171,9 +171,9 @@ fn parse_template_ids<'t>(
     text: &'t str,
     provider: Provider,
     names: &[&str],
-) -> Result<BTreeMap<&'t str, &'t str>, SmsFault> {
+) -> Result<BTreeMap<&'t str, &'t str>, SmsError> {
     let fault = |zh: String, en: String| {
-        SmsFault::new(format!("--sms-template-ids：{zh}"), format!("--sms-template-ids: {en}"))
+        SmsError::new(format!("--sms-template-ids：{zh}"), format!("--sms-template-ids: {en}"))
     };
 
     let mut ids = BTreeMap::new();
@@ -217,7 +217,7 @@ fn parse_template_ids<'t>(
 impl SmsSender {
     /// Checks a provider's settings and sends through it from now on. Call it after the set of
     /// templates is chosen.
-    pub fn set_provider(&mut self, settings: &ProviderSettings) -> Result<(), SmsFault> {
+    pub fn set_provider(&mut self, settings: &ProviderSettings) -> Result<(), SmsError> {
         let provider = settings.parse_provider()?;
         self.calls = settings.parse_calls()?;
         let agent = http::build_agent(http::read_authorities(&settings.ca_file)?);
@@ -270,16 +270,16 @@ impl SmsSender {
         self.provider().is_codes_only()
     }
 
-    fn choose_origin(&self, endpoint: &str, default_origin: &str) -> Result<String, SmsFault> {
+    fn choose_origin(&self, endpoint: &str, default_origin: &str) -> Result<String, SmsError> {
         let endpoint = endpoint.trim_end_matches('/');
         if endpoint.is_empty() && self.is_test {
-            return Err(SmsFault::new(
+            return Err(SmsError::new(
                 "测试用的密钥文件不会连接真的短信公司：请用 --sms-endpoint 指定模拟的地址，或者换用正式的密钥文件",
                 "with secrets for tests no real provider is called: name a mock with --sms-endpoint, or use real secrets",
             ));
         }
         if !endpoint.is_empty() && !urls::is_origin(endpoint, false) {
-            return Err(SmsFault::new(
+            return Err(SmsError::new(
                 "--sms-endpoint 要写成 https://主机名，后面不带路径；只有本机可以用 http://",
                 "--sms-endpoint has to be https://HOST, without a path; http:// is only for this machine",
             ));
@@ -288,14 +288,14 @@ impl SmsSender {
         Ok(if endpoint.is_empty() { default_origin } else { endpoint }.to_owned())
     }
 
-    fn checked_keys(&self) -> Result<SmsKeys, SmsFault> {
+    fn checked_keys(&self) -> Result<SmsKeys, SmsError> {
         let is_key =
             |text: &str| !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_graphic());
         self.provider_keys
             .clone()
             .filter(|keys| is_key(&keys.key_id) && is_key(&keys.key_secret))
             .ok_or_else(|| {
-                SmsFault::new(
+                SmsError::new(
                     "密钥文件里要有 [sms]，下面两行是短信公司给的 key_id = \"…\" 和 key_secret = \"…\"，里面不能有空格或汉字",
                     "the secrets file needs [sms] with the provider's key_id = \"…\" and key_secret = \"…\", both without spaces",
                 )
@@ -307,7 +307,7 @@ impl SmsSender {
         &self,
         provider: Provider,
         ids: &str,
-    ) -> Result<BTreeMap<&'static str, RegisteredTemplate>, SmsFault> {
+    ) -> Result<BTreeMap<&'static str, RegisteredTemplate>, SmsError> {
         let templates = self.templates.registrations(&self.signature, &self.host);
         let mut names: Vec<&str> = templates.iter().map(|template| template.name).collect();
         if provider.is_codes_only() && !names.contains(&SHARED_CODE_TEMPLATE) {
@@ -340,9 +340,9 @@ impl SmsSender {
     }
 }
 
-fn build_tencent(endpoint: Endpoint, settings: &ProviderSettings) -> Result<Tencent, SmsFault> {
+fn build_tencent(endpoint: Endpoint, settings: &ProviderSettings) -> Result<Tencent, SmsError> {
     if !is_number(&settings.app_id) {
-        return Err(SmsFault::new(
+        return Err(SmsError::new(
             "腾讯云短信要有 --sms-app-id：控制台“应用管理”里的 SDKAppID，是一串数字，像 1400006666",
             "Tencent Cloud SMS needs --sms-app-id: the SDKAppID of the console's application, digits like 1400006666",
         ));
@@ -350,7 +350,7 @@ fn build_tencent(endpoint: Endpoint, settings: &ProviderSettings) -> Result<Tenc
 
     let region = if settings.region.is_empty() { DEFAULT_REGION } else { settings.region.as_str() };
     if !is_identifier(region) {
-        return Err(SmsFault::new(
+        return Err(SmsError::new(
             "--sms-region 不对，应当像 ap-guangzhou",
             "--sms-region is wrong; a region looks like ap-guangzhou",
         ));

@@ -16,7 +16,7 @@ use crate::owners::rolls::content::Unit;
 use crate::owners::rolls::create::{NewVersion, RemovalLimit, create_version};
 use crate::owners::rolls::namesakes::{Namesake, Question, StoredAnswers, search};
 use crate::owners::rolls::version::{self, Version};
-use crate::{CommunityAccess, Context, Error, FieldFault, Refusal, Result};
+use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result};
 
 const MAX_ANSWERS: usize = 200;
 
@@ -113,7 +113,7 @@ pub fn save_answers(
     answers: &[Answer],
 ) -> Result<RollId> {
     if answers.is_empty() || answers.len() > MAX_ANSWERS {
-        let reason = if answers.is_empty() { FieldFault::Empty } else { FieldFault::Large };
+        let reason = if answers.is_empty() { FieldError::Empty } else { FieldError::Large };
         return Err(Refusal::Field { field: "answers", reason }.into());
     }
 

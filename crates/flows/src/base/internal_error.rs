@@ -10,17 +10,17 @@ use yepiao_election::json::JsonFault;
 use yepiao_store::StoreError;
 
 use crate::Error;
-use crate::base::vault::VaultFault;
+use crate::base::vault::VaultError;
 
 /// An internal error, caused by the program or the machine.
 #[derive(Debug, thiserror::Error)]
-pub enum Fault {
+pub enum InternalError {
     /// The database failed.
     #[error(transparent)]
     Store(#[from] StoreError),
     /// A value could not be encrypted or decrypted.
     #[error(transparent)]
-    Vault(#[from] VaultFault),
+    Vault(#[from] VaultError),
     /// A column's value, or a file built from columns, cannot be read or written. `cause` contains
     /// only the error's kind and position, because the value may be personal data.
     #[error("{column} is corrupt: {cause}")]
@@ -38,12 +38,12 @@ pub enum Fault {
 
 /// Builds the error that is returned when a file for a record or a filing cannot be written.
 pub fn write_error(cause: impl Into<Box<dyn StdError + Send + Sync>>) -> Error {
-    Fault::Failed { context: "a record could not be written", cause: cause.into() }.into()
+    InternalError::Failed { context: "a record could not be written", cause: cause.into() }.into()
 }
 
 /// This conversion is needed because the databases have only signed integers, while the election
 /// code uses unsigned ones.
-impl From<TryFromIntError> for Fault {
+impl From<TryFromIntError> for InternalError {
     #[track_caller]
     fn from(_: TryFromIntError) -> Self {
         Self::OutOfRange(Location::caller())
@@ -66,22 +66,22 @@ impl<E: StdError + 'static> StdError for Faults<E> {
     }
 }
 
-/// Turns any error into a [`Fault`] that keeps it as its cause.
+/// Turns any error into an [`InternalError`] that keeps it as its cause.
 pub trait ResultExt<T> {
     /// Converts an error that may contain the value of `column`. Only the error's kind and position
     /// are kept.
-    fn or_corrupt(self, column: &'static str) -> Result<T, Fault>;
+    fn or_corrupt(self, column: &'static str) -> Result<T, InternalError>;
     /// Converts an error that contains no personal or secret data. The full error is kept.
-    fn or_fault(self, context: &'static str) -> Result<T, Fault>;
+    fn or_internal(self, context: &'static str) -> Result<T, InternalError>;
 }
 
 impl<T, E: StdError + Send + Sync + 'static> ResultExt<T> for Result<T, E> {
-    fn or_corrupt(self, column: &'static str) -> Result<T, Fault> {
-        self.map_err(|error| Fault::Corrupt { column, cause: describe_without_values(&error) })
+    fn or_corrupt(self, column: &'static str) -> Result<T, InternalError> {
+        self.map_err(|error| InternalError::Corrupt { column, cause: describe_without_values(&error) })
     }
 
-    fn or_fault(self, context: &'static str) -> Result<T, Fault> {
-        self.map_err(|cause| Fault::Failed { context, cause: cause.into() })
+    fn or_internal(self, context: &'static str) -> Result<T, InternalError> {
+        self.map_err(|cause| InternalError::Failed { context, cause: cause.into() })
     }
 }
 
@@ -146,7 +146,7 @@ mod tests {
                 "not canonical from byte 3 on",
             ),
             (
-                Err::<Vec<u8>, _>(Faults(vec![VaultFault::NoKey("Wang Fang".into())]))
+                Err::<Vec<u8>, _>(Faults(vec![VaultError::NoKey("Wang Fang".into())]))
                     .or_corrupt("t.c"),
                 "Faults: NoKey",
             ),
@@ -162,7 +162,7 @@ mod tests {
     #[test]
     fn internal_errors_include_their_cause_or_source_location() {
         let failed =
-            Err::<(), _>(std::io::Error::other("no room")).or_fault("cannot write").unwrap_err();
+            Err::<(), _>(std::io::Error::other("no room")).or_internal("cannot write").unwrap_err();
         assert_eq!(Error::from(failed).to_string(), "cannot write: no room");
 
         let convert = |number: i64| -> Result<u64, Error> { Ok(u64::try_from(number)?) };

@@ -1,7 +1,7 @@
 //! The error type of route handlers. It also wraps the errors of flows.
 
 use yepiao_election::language::Text;
-use yepiao_flows::{Error, Fault, InvalidField, Refusal};
+use yepiao_flows::{Error, InternalError, InvalidField, Refusal};
 use yepiao_store::StoreError;
 
 use crate::http::body_errors;
@@ -10,7 +10,7 @@ use crate::state::transaction::Retryable;
 
 /// Why a handler fails. [`Call::problem`](super::call::Call::problem) converts it to a response.
 #[derive(Debug)]
-pub enum Failure {
+pub enum HandlerError {
     /// A flow failed.
     Flow(Error),
     /// The API itself refuses the request.
@@ -19,7 +19,7 @@ pub enum Failure {
     Body(Vec<InvalidField>),
 }
 
-impl Failure {
+impl HandlerError {
     /// Rejects the field at a JSON pointer. `expected` says what it should hold, and must not
     /// repeat its value.
     pub fn malformed(pointer: &str, expected: Text<impl Into<String>>) -> Self {
@@ -27,37 +27,37 @@ impl Failure {
     }
 }
 
-impl Retryable for Failure {
+impl Retryable for HandlerError {
     fn is_contention(&self) -> bool {
         matches!(self, Self::Flow(error) if error.is_contention())
     }
 }
 
-impl From<Error> for Failure {
+impl From<Error> for HandlerError {
     fn from(error: Error) -> Self {
         Self::Flow(error)
     }
 }
 
-impl From<Fault> for Failure {
-    fn from(fault: Fault) -> Self {
-        Self::Flow(fault.into())
+impl From<InternalError> for HandlerError {
+    fn from(error: InternalError) -> Self {
+        Self::Flow(error.into())
     }
 }
 
-impl From<Code> for Failure {
+impl From<Code> for HandlerError {
     fn from(code: Code) -> Self {
         Self::Code(code)
     }
 }
 
-impl From<StoreError> for Failure {
+impl From<StoreError> for HandlerError {
     fn from(error: StoreError) -> Self {
         Self::Flow(error.into())
     }
 }
 
-impl From<Refusal> for Failure {
+impl From<Refusal> for HandlerError {
     fn from(refusal: Refusal) -> Self {
         Self::Code(Code::Refused(refusal))
     }

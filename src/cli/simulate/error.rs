@@ -14,7 +14,7 @@ use crate::cli::text::Chinese;
 
 /// Why the simulation failed.
 #[derive(Debug, thiserror::Error)]
-pub(super) enum Failure {
+pub(super) enum SimulationError {
     #[error("{0}")]
     Json(#[from] JsonFault),
     #[error("{0}")]
@@ -40,19 +40,19 @@ pub(super) enum Failure {
     Own(String),
 }
 
-impl Failure {
+impl SimulationError {
     pub(super) fn own(fault: impl Display) -> Self {
         Self::Own(fault.to_string())
     }
 }
 
-impl From<CeremonyFault> for Failure {
+impl From<CeremonyFault> for SimulationError {
     fn from(fault: CeremonyFault) -> Self {
         Self::own(fault)
     }
 }
 
-impl Chinese for Failure {
+impl Chinese for SimulationError {
     fn zh(&self) -> String {
         match self {
             Self::Json(fault) => fault.zh(),
