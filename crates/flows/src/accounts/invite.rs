@@ -214,7 +214,7 @@ pub fn create_for_office(
     let link = create_link(ctx, draft)?;
 
     let details = [("role", Role::Supervisor.as_str().into()), ("office", office.as_str().into())];
-    audit::record(ctx, audit::SERVICE_CHAIN, by, Action::Invited, &link.id, &details)?;
+    audit::record_in_service(ctx, by, Action::Invited, &link.id, &details)?;
     Ok(link)
 }
 
@@ -234,9 +234,7 @@ pub fn withdraw_from_office(ctx: &mut Context<'_>, access: &OfficeAccess, id: &I
         return Err(Error::NotFound);
     }
 
-    audit::record(
-        ctx,
-        audit::SERVICE_CHAIN,
+    audit::record_in_service(ctx,
         Some(&access.caller().account),
         Action::InvitationWithdrawn,
         id,
@@ -260,9 +258,7 @@ pub fn create_office_reset(
     }
 
     let link = create_reset_link(ctx, account_id, Some(access.caller()))?;
-    audit::record(
-        ctx,
-        audit::SERVICE_CHAIN,
+    audit::record_in_service(ctx,
         Some(&access.caller().account),
         Action::ResetMade,
         account_id,
@@ -328,7 +324,7 @@ pub fn create_from_cli(
             let link = create_link(ctx, draft)?;
 
             let details = [("role", Grant::Operator.as_str().into())];
-            audit::record(ctx, audit::SERVICE_CHAIN, None, Action::Invited, &link.id, &details)?;
+            audit::record_in_service(ctx, None, Action::Invited, &link.id, &details)?;
             Ok(link)
         }
         (Some(community), Some(role)) => {
@@ -390,7 +386,7 @@ pub fn create_cli_reset_link(ctx: &mut Context<'_>, login: &str) -> Result<Invit
     let login = fields::login(login)?;
     let account = account::by_login(ctx.conn, &login)?.ok_or(Error::NotFound)?;
     let link = create_reset_link(ctx, &account.id, None)?;
-    audit::record(ctx, audit::SERVICE_CHAIN, None, Action::ResetMade, &account.id, &[])?;
+    audit::record_in_service(ctx, None, Action::ResetMade, &account.id, &[])?;
     Ok(link)
 }
 

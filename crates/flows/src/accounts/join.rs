@@ -161,7 +161,6 @@ fn refuse_duplicate(error: StoreError) -> Error {
 }
 
 fn grant_role(ctx: &mut Context<'_>, invitation: &Invitation, account: &AccountId) -> Result<()> {
-    let chain = invitation.community_id.as_deref().unwrap_or(audit::SERVICE_CHAIN);
     let details =
         [("role", invitation.role.as_str().into()), ("invitation", invitation.id.as_str().into())];
 
@@ -207,7 +206,8 @@ fn grant_role(ctx: &mut Context<'_>, invitation: &Invitation, account: &AccountI
         }
     }
 
-    audit::record(ctx, chain, Some(account), Action::Joined, account, &details)
+    let community = invitation.community_id.as_ref();
+    audit::append(ctx, community, Some(account), Action::Joined, account, &details)
 }
 
 /// Creates an account with the link's role. `password` is a hash in PHC format. Returns the
@@ -276,5 +276,5 @@ pub fn reset_password(ctx: &mut Context<'_>, secret: &str, password: &str) -> Re
     history::record_reset(ctx, &invitation, account)?;
     program_token::revoke_all(ctx.conn, account, ctx.now)?;
     session::end_all(ctx, account, SessionEndReason::PasswordChanged)?;
-    audit::record(ctx, audit::SERVICE_CHAIN, Some(account), Action::PasswordReset, account, &[])
+    audit::record_in_service(ctx, Some(account), Action::PasswordReset, account, &[])
 }

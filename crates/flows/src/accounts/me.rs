@@ -126,20 +126,20 @@ fn save_profile(
     } else {
         Vec::new()
     };
-    let mut communities: BTreeSet<&str> = memberships
-        .iter()
-        .map(|row| &row.community_id)
-        .chain(&companies)
-        .map(CommunityId::as_str).chain(visited.iter().map(String::as_str))
+    let mut communities: BTreeSet<CommunityId> = memberships
+        .into_iter()
+        .map(|row| row.community_id)
+        .chain(companies)
+        .chain(visited.into_iter().map(CommunityId::new))
         .collect();
     communities.remove(audit::SERVICE_CHAIN);
 
     let phone_action = if by.is_some() { Action::PhoneChanged } else { Action::PhoneReplaced };
     let changes =
         [(Action::NameChanged, *name != before.name), (phone_action, *phone != before.phone)];
-    for chain in communities.into_iter().chain([audit::SERVICE_CHAIN]) {
+    for community in communities.iter().map(Some).chain([None]) {
         for (action, _) in changes.into_iter().filter(|(_, is_changed)| *is_changed) {
-            audit::record(ctx, chain, by, action, id, &[])?;
+            audit::append(ctx, community, by, action, id, &[])?;
         }
     }
     Ok(())

@@ -71,9 +71,7 @@ pub fn create(
     office::add(ctx.conn, &row)?;
 
     let details = [("district", row.district_id.as_deref().into())];
-    audit::record(
-        ctx,
-        audit::SERVICE_CHAIN,
+    audit::record_in_service(ctx,
         Some(&caller.account),
         Action::OfficeCreated,
         &row.id,
@@ -107,9 +105,7 @@ pub fn update(
     }
 
     let details = [("district", row.district_id.as_deref().into())];
-    audit::record(
-        ctx,
-        audit::SERVICE_CHAIN,
+    audit::record_in_service(ctx,
         Some(&access.caller().account),
         Action::OfficeChanged,
         &row.id,
@@ -165,9 +161,7 @@ pub fn remove_staff(ctx: &mut Context<'_>, access: &OfficeAccess, account: &Acco
     }
 
     let by = Some(&access.caller().account);
-    audit::record(
-        ctx,
-        audit::SERVICE_CHAIN,
+    audit::record_in_service(ctx,
         by,
         Action::RoleRemoved,
         account,

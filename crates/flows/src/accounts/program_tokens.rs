@@ -87,9 +87,7 @@ pub fn create(
     };
     program_token::add(ctx.conn, &row)?;
 
-    audit::record(
-        ctx,
-        audit::SERVICE_CHAIN,
+    audit::record_in_service(ctx,
         Some(&caller.account),
         Action::TokenCreated,
         &row.id,
@@ -232,5 +230,5 @@ pub fn revoke(ctx: &mut Context<'_>, caller: &Caller, id: &ProgramTokenId) -> Re
     }
 
     store::accounts::session::end_by_credential(ctx.conn, &row.account_id, id)?;
-    audit::record(ctx, audit::SERVICE_CHAIN, Some(&caller.account), Action::TokenRevoked, id, &[])
+    audit::record_in_service(ctx, Some(&caller.account), Action::TokenRevoked, id, &[])
 }

@@ -304,7 +304,7 @@ pub fn save_switch(ctx: &mut Context<'_>, by: Option<&AccountId>, turns_on: bool
         accounts::second_factor::turn_off(ctx.conn)?;
         Action::SecondFactorOff
     };
-    audit::record(ctx, audit::SERVICE_CHAIN, by, action, audit::SERVICE_CHAIN, &[])
+    audit::record_in_service(ctx, by, action, audit::SERVICE_CHAIN, &[])
 }
 
 /// Replaces an account's phone number from the command line. All sessions end, because somebody

@@ -127,9 +127,7 @@ pub fn refresh(
         && session::end(ctx.conn, &id, SessionEndReason::TokenReused)?
     {
         let account = session::by_id(ctx.conn, &id)?.map(|session| session.account_id);
-        audit::record(
-            ctx,
-            audit::SERVICE_CHAIN,
+        audit::record_in_service(ctx,
             account.as_ref(),
             Action::TokenReused,
             &id,
@@ -157,9 +155,7 @@ pub fn end_others(ctx: &mut Context<'_>, caller: &Caller) -> Result<()> {
     // Sign-in takes the same lock, so it cannot open a session for a browser that is being removed.
     account::lock(ctx.conn, &caller.account)?;
     end_all_but_own(ctx, caller, SessionEndReason::SignedOut)?;
-    audit::record(
-        ctx,
-        audit::SERVICE_CHAIN,
+    audit::record_in_service(ctx,
         Some(&caller.account),
         Action::OtherSessionsEnded,
         &caller.account,
@@ -204,9 +200,7 @@ pub fn change_password(
 
     account::set_password_hash(ctx.conn, &caller.account, password)?;
     end_all_but_own(ctx, caller, SessionEndReason::PasswordChanged)?;
-    audit::record(
-        ctx,
-        audit::SERVICE_CHAIN,
+    audit::record_in_service(ctx,
         Some(&caller.account),
         Action::PasswordChanged,
         &caller.account,

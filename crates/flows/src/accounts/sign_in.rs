@@ -163,9 +163,7 @@ fn record_failure(ctx: &mut Context<'_>, sign_in: &SignInAttempt) -> Result<()> 
         attempt::lock(ctx.conn, &sign_in.login_digest, until)?;
         if let Some(account) = &sign_in.account {
             let details = [("failures", sign_in.failures.into())];
-            audit::record(
-                ctx,
-                audit::SERVICE_CHAIN,
+            audit::record_in_service(ctx,
                 None,
                 Action::SignInLocked,
                 account,

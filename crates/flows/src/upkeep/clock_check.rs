@@ -44,5 +44,5 @@ pub fn confirm(ctx: &mut Context<'_>, caller: &Caller, read_time: Millis) -> Res
     clock::confirm(ctx)?;
 
     let account = &caller.account;
-    audit::record(ctx, audit::SERVICE_CHAIN, Some(account), Action::ClockConfirmed, account, &[])
+    audit::record_in_service(ctx, Some(account), Action::ClockConfirmed, account, &[])
 }

@@ -220,9 +220,7 @@ pub fn set_limit(
     }
 
     let details = [("limit", name.as_str().into()), ("amount", amount.into())];
-    audit::record(
-        ctx,
-        audit::SERVICE_CHAIN,
+    audit::record_in_service(ctx,
         Some(&caller.account),
         Action::LimitSet,
         scope,

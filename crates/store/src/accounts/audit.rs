@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use crate::ids::AccountId;
+use crate::ids::{AccountId, CommunityId};
 use crate::base::prelude::*;
 use crate::base::schema::{audit_entries, chains};
 use crate::{BATCH_SIZE, Connection, Millis, Result, plus_one, write};
@@ -63,15 +63,15 @@ pub fn page(conn: &mut Connection, chain: &str, from: i64, limit: i64) -> Result
     Ok(rows.order(audit_entries::seq).limit(limit).select(Entry::as_select()).load(conn)?)
 }
 
-/// The entries of a chain with this action on this object.
+/// The entries of a community's chain with this action on this object.
 pub fn list_actions_on(
     conn: &mut Connection,
-    chain: &str,
+    community: &CommunityId,
     action: &str,
     object: &str,
 ) -> Result<Vec<Entry>> {
     let rows = audit_entries::table
-        .filter(audit_entries::chain.eq(chain))
+        .filter(audit_entries::chain.eq(community))
         .filter(audit_entries::action.eq(action));
     Ok(rows.filter(audit_entries::object.eq(object)).select(Entry::as_select()).load(conn)?)
 }

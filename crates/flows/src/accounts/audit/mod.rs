@@ -16,7 +16,7 @@ pub use actions::Action;
 
 use ring::digest::{SHA256, digest};
 use serde_json::{Map, Value};
-use yepiao_store::ids::AccountId;
+use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_store::accounts::audit::{self, Entry};
 use yepiao_store::{self as store, Connection, StoreError, text_enum};
 
@@ -53,16 +53,41 @@ fn entry_digest(entry: &Entry) -> String {
     hex::encode(digest(&SHA256, text.as_bytes()))
 }
 
-/// Appends an entry to a chain. Allocating its sequence number locks the chain until this
-/// transaction ends, so entries are written one after another.
+/// Appends an entry to a community's chain.
 pub fn record(
     ctx: &mut Context<'_>,
-    chain: &str,
+    community: &CommunityId,
     account: Option<&AccountId>,
     action: Action,
     object: &str,
     details: &[(&str, Value)],
 ) -> Result<()> {
+    append(ctx, Some(community), account, action, object, details)
+}
+
+/// Appends an entry to the service's chain.
+pub fn record_in_service(
+    ctx: &mut Context<'_>,
+    account: Option<&AccountId>,
+    action: Action,
+    object: &str,
+    details: &[(&str, Value)],
+) -> Result<()> {
+    append(ctx, None, account, action, object, details)
+}
+
+/// Appends an entry to the community's chain, or to the service's if there is no community.
+/// Allocating its sequence number locks the chain until this transaction ends, so entries are
+/// written one after another.
+pub(super) fn append(
+    ctx: &mut Context<'_>,
+    community: Option<&CommunityId>,
+    account: Option<&AccountId>,
+    action: Action,
+    object: &str,
+    details: &[(&str, Value)],
+) -> Result<()> {
+    let chain = community.map_or(SERVICE_CHAIN, CommunityId::as_str);
     let (seq, previous) = audit::reserve_next_number(ctx.conn, chain)?
         .ok_or(InternalError::Impossible("a community without an audit chain"))?;
 

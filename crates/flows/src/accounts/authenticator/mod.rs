@@ -199,5 +199,5 @@ pub fn remove_lost(ctx: &mut Context<'_>, account: &AccountId) -> Result<bool> {
 }
 
 fn log(ctx: &mut Context<'_>, by: Option<&AccountId>, action: Action, account: &AccountId) -> Result<()> {
-    audit::record(ctx, audit::SERVICE_CHAIN, by, action, account, &[])
+    audit::record_in_service(ctx, by, action, account, &[])
 }

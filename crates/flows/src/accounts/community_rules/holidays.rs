@@ -192,9 +192,7 @@ pub fn enter_year(
 
     let days = column::to_json(DAYS_COLUMN, &check_days(year, input)?)?;
     // The entry locks the service's log, so that two operators do not write at once.
-    audit::record(
-        ctx,
-        audit::SERVICE_CHAIN,
+    audit::record_in_service(ctx,
         Some(&caller.account),
         Action::HolidaysEntered,
         &year.to_string(),

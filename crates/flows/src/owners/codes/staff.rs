@@ -168,7 +168,7 @@ pub fn create_from_cli(ctx: &mut Context<'_>, account: &AccountId) -> Result<Zer
     let recipient_digest = digest_recipient(ctx, account, OPERATOR);
     let expires_at = ctx.now.saturating_add(OPERATOR_CODE_MINUTES.saturating_mul(60_000));
     let (_, code) = store_code(ctx, recipient_digest, expires_at)?;
-    audit::record(ctx, audit::SERVICE_CHAIN, None, Action::SignInCodeMade, account, &[])?;
+    audit::record_in_service(ctx, None, Action::SignInCodeMade, account, &[])?;
     Ok(code)
 }
 

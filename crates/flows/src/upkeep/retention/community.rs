@@ -83,6 +83,6 @@ pub fn erase(
         }
     }
 
-    audit::record(ctx, audit::SERVICE_CHAIN, None, Action::CommunityErased, id, &[])?;
+    audit::record_in_service(ctx, None, Action::CommunityErased, id, &[])?;
     Ok(EraseOutcome::Erased { name, accounts })
 }
