@@ -4,7 +4,7 @@
 use clap::{Arg, ArgMatches, Command};
 use yepiao_election::language::Language;
 
-use super::{Exit, CommandError};
+use super::{CommandError, Exit};
 
 /// The commands of the service.
 const NAMES: [&str; 16] = [
@@ -39,7 +39,11 @@ pub(super) fn commands(_: Language) -> [Command; 16] {
 }
 
 /// Rejects the command `name`. Returns `None` if it is not a service command.
-pub(super) fn run(name: &str, _: &ArgMatches, lang: Language) -> Option<Result<Exit, CommandError>> {
+pub(super) fn run(
+    name: &str,
+    _: &ArgMatches,
+    lang: Language,
+) -> Option<Result<Exit, CommandError>> {
     NAMES.contains(&name).then(|| Err(full_binary_required(&format!("yepiao {name}"), lang)))
 }
 

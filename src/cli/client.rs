@@ -154,7 +154,10 @@ impl Client {
         RequestError { code: String::new(), text: format!("{what}: {}", printable(why, 200)) }
     }
 
-    fn answer(&self, answer: Result<Response<ureq::Body>, ureq::Error>) -> Result<Answer, RequestError> {
+    fn answer(
+        &self,
+        answer: Result<Response<ureq::Body>, ureq::Error>,
+    ) -> Result<Answer, RequestError> {
         let mut answer = answer.map_err(|error| self.transport_error(&error.to_string()))?;
         let status = answer.status();
         let etag = answer
@@ -174,7 +177,10 @@ impl Client {
         if field("code").is_empty() {
             return Err(self.transport_error(status.as_str()));
         }
-        Err(RequestError { code: field("code").to_owned(), text: describe_problem(&problem, self.lang) })
+        Err(RequestError {
+            code: field("code").to_owned(),
+            text: describe_problem(&problem, self.lang),
+        })
     }
 }
 

@@ -50,7 +50,11 @@ pub(super) fn read_text(
 ) -> Result<zeroize::Zeroizing<String>, CommandError> {
     let bytes = as_utf8(read(path, lang)?);
     let text = std::str::from_utf8(&bytes).map_err(|_| {
-        CommandError(format!("{}: {}", shown(path), lang.pick("不是 UTF-8 文本", "is not UTF-8 text")))
+        CommandError(format!(
+            "{}: {}",
+            shown(path),
+            lang.pick("不是 UTF-8 文本", "is not UTF-8 text")
+        ))
     })?;
     Ok(zeroize::Zeroizing::new(text.trim_end_matches(['\n', '\r']).to_owned()))
 }

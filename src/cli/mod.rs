@@ -215,7 +215,8 @@ fn language(arguments: &[OsString]) -> Language {
 fn random(lang: Language) -> Result<ChaCha20Rng, CommandError> {
     let mut seed = zeroize::Zeroizing::new([0; 32]);
     let text = lang.pick("系统没有给出随机数", "the system gives no random numbers");
-    getrandom::fill(seed.as_mut_slice()).map_err(|error| CommandError(format!("{text}（{error}）")))?;
+    getrandom::fill(seed.as_mut_slice())
+        .map_err(|error| CommandError(format!("{text}（{error}）")))?;
     Ok(ChaCha20Rng::from_seed(*seed))
 }
 

@@ -213,7 +213,11 @@ pub(super) fn ensure_absent(path: &Path, lang: Language) -> Result<(), CommandEr
 }
 
 /// Reads a regular file of at most `max_bytes` bytes.
-pub(super) fn read_small(path: &Path, max_bytes: u64, lang: Language) -> Result<Vec<u8>, CommandError> {
+pub(super) fn read_small(
+    path: &Path,
+    max_bytes: u64,
+    lang: Language,
+) -> Result<Vec<u8>, CommandError> {
     let to_error =
         |error: &io::Error| fault(path, lang.pick("不能读取", "cannot be read"), error, lang);
     // Check the file type first, because opening a pipe would block.
@@ -251,7 +255,9 @@ mod tests {
 
     fn open<'p>(path: &'p Path, passphrase: &str) -> Result<(Vault<'p>, Vec<u8>), String> {
         let opened = Vault::open(path, Zeroizing::new(passphrase.into()), LANG);
-        opened.map(|(vault, plaintext)| (vault, plaintext.to_vec())).map_err(|CommandError(text)| text)
+        opened
+            .map(|(vault, plaintext)| (vault, plaintext.to_vec()))
+            .map_err(|CommandError(text)| text)
     }
 
     #[test]

@@ -16,9 +16,9 @@
 #[path = "../service/support/cluster.rs"]
 #[expect(dead_code, reason = "other tests disturb the database")]
 mod cluster;
+mod community;
 mod content;
 mod erasure;
-mod community;
 mod exports;
 mod interface;
 mod old_client;

@@ -56,9 +56,6 @@ pub mod english;
 mod enums;
 #[cfg(feature = "service")]
 #[doc(hidden)]
-pub mod scope;
-#[cfg(feature = "service")]
-#[doc(hidden)]
 pub mod filing;
 #[cfg(feature = "service")]
 #[doc(hidden)]
@@ -91,6 +88,9 @@ pub mod plan;
 pub mod relay;
 pub mod role;
 pub mod roll_import;
+#[cfg(feature = "service")]
+#[doc(hidden)]
+pub mod scope;
 pub mod search;
 #[cfg(feature = "service")]
 #[doc(hidden)]

@@ -43,9 +43,9 @@ pub(crate) use base::vault::StorageLocation;
 use base::vault::{Vault, VaultError};
 use chacha20::ChaCha20Rng;
 use rand_core::Rng as _;
-use yepiao_store::ids::ProgramTokenId;
 use yepiao_election::language::Text;
 use yepiao_election::rules::HolidayTable;
+use yepiao_store::ids::ProgramTokenId;
 use yepiao_store::{Connection, Millis, StoreError};
 
 /// The result of a flow.
@@ -90,7 +90,10 @@ impl Error {
     /// Whether this error was caused by a concurrent transaction, in which case a retry can
     /// succeed.
     pub const fn is_conflict(&self) -> bool {
-        matches!(self, Self::Internal(InternalError::Store(StoreError::Duplicate | StoreError::Conflict)))
+        matches!(
+            self,
+            Self::Internal(InternalError::Store(StoreError::Duplicate | StoreError::Conflict))
+        )
     }
 }
 

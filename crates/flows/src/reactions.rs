@@ -4,9 +4,9 @@
 //! Each function runs inside its caller's transaction, at the place of the call, so the caller
 //! decides the order of the locks.
 
-use yepiao_store::ids::{AccountId, CommunityId, OwnerId, PollId};
 use yepiao_election::roll::Roll;
 use yepiao_store::accounts::invitation::Invitation;
+use yepiao_store::ids::{AccountId, CommunityId, OwnerId, PollId};
 use yepiao_store::owners::claim::Claim;
 use yepiao_store::voting::objection::ObjectionTopic;
 
@@ -53,7 +53,11 @@ pub(super) fn before_role_removed(
 }
 
 /// Checks nominees, voters and committee members against the roll version that `by` added.
-pub(super) fn after_roll_changed(ctx: &mut Context<'_>, community: &CommunityId, by: &AccountId) -> Result<()> {
+pub(super) fn after_roll_changed(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    by: &AccountId,
+) -> Result<()> {
     nominations::follow_roll(ctx, community)?;
     crate::voting::late_owners::follow_roll(ctx, community, by)?;
     terms::compare_with_roll(ctx, community, by)

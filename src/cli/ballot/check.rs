@@ -12,7 +12,7 @@ use yepiao_election::language::Language;
 use super::{election, election_argument, file, path};
 use crate::cli::terminal::{print, print_error, shown};
 use crate::cli::text::Chinese as _;
-use crate::cli::{Exit, CommandError, files};
+use crate::cli::{CommandError, Exit, files};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("check")

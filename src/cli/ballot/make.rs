@@ -18,7 +18,7 @@ use zeroize::Zeroizing;
 use super::{election, election_argument, file, path};
 use crate::cli::terminal::{print_error, shown};
 use crate::cli::text::Chinese as _;
-use crate::cli::{Exit, CommandError, files};
+use crate::cli::{CommandError, Exit, files};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("make")

@@ -15,8 +15,8 @@ use yepiao_election::parameters::Election;
 
 use super::terminal::shown;
 use super::text::Chinese as _;
-use super::verify::{Input, FileError};
-use super::{Exit, CommandError, files};
+use super::verify::{FileError, Input};
+use super::{CommandError, Exit, files};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("ballot")

@@ -14,7 +14,7 @@ use super::files::{as_argument, as_utf8, fault};
 use super::terminal::{print, printable, shown, wrap_prose};
 use super::text::Chinese as _;
 use super::vault::{self, NewVault, Vault};
-use super::{Exit, CommandError, passphrase, random};
+use super::{CommandError, Exit, passphrase, random};
 
 /// The size limit for `voters.json`, enough for 200,000 voters.
 const MAX_VOTERS_BYTES: u64 = 64 << 20;

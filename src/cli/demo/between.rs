@@ -139,7 +139,11 @@ fn post_accounts(
 }
 
 /// Opens a survey that lasts beyond the end of the tour.
-fn open_survey(chair: &Person<'_>, community: &str, convener: &str) -> Result<String, CommandError> {
+fn open_survey(
+    chair: &Person<'_>,
+    community: &str,
+    convener: &str,
+) -> Result<String, CommandError> {
     let survey = json!({
         "purpose": "opinion", "title": "电动车充电棚建在哪里", "convener": convener, "days": 30,
         "text": "不少业主反映电动车没有地方充电。动工以前，先听听大家的意见。",
@@ -210,7 +214,11 @@ fn answer_issue(
 }
 
 /// Submits a petition. The first owner starts it and collects the others' signatures on paper.
-fn submit_petition(stage: &Stage<'_>, community: &str, owners: &[Owner]) -> Result<(), CommandError> {
+fn submit_petition(
+    stage: &Stage<'_>,
+    community: &str,
+    owners: &[Owner],
+) -> Result<(), CommandError> {
     let Some((initiator, signers)) = owners.split_first() else {
         return Err(CommandError("demo: nobody there".into()));
     };
@@ -244,7 +252,10 @@ fn submit_petition(stage: &Stage<'_>, community: &str, owners: &[Owner]) -> Resu
 }
 
 /// Assigns both communities to a subdistrict office, and adds the supervisor to its staff.
-fn create_subdistrict_office(stage: &Stage<'_>, communities: [&str; 2]) -> Result<(), CommandError> {
+fn create_subdistrict_office(
+    stage: &Stage<'_>,
+    communities: [&str; 2],
+) -> Result<(), CommandError> {
     let operator = stage.operator()?;
     let office = text(
         &operator.post("api/v1/offices", &json!({ "kind": "street", "name": "湖滨示范街道" }))?,

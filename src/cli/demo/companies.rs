@@ -6,8 +6,8 @@ use yepiao_election::time::DAY_MS;
 
 use super::days::Days;
 use super::people::text;
-use super::timeline::notice;
 use super::stage::{Stage, day, rfc3339};
+use super::timeline::notice;
 use crate::cli::CommandError;
 
 /// The days between the end of the first voting period and the start of this one.

@@ -11,7 +11,6 @@ mod count;
 mod days;
 mod deliveries;
 mod empty;
-mod voting_period;
 mod folder;
 mod neighbour;
 mod objections;
@@ -21,13 +20,14 @@ mod paper;
 mod paperwork;
 mod people;
 mod progress;
-mod timeline;
 mod roll;
 mod show;
 mod stage;
+mod timeline;
 mod trustees;
 mod turnout;
 mod voting;
+mod voting_period;
 
 use std::io::IsTerminal as _;
 use std::net::TcpListener;
@@ -54,7 +54,7 @@ use yepiao_flows::voting::log::continuity::Replication;
 use super::client::Client;
 use super::service::describe_start_fault;
 use super::terminal::{print, print_error};
-use super::{Exit, CommandError, random};
+use super::{CommandError, Exit, random};
 use crate::pages::PAGES;
 
 /// The default port.

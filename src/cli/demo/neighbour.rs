@@ -7,9 +7,9 @@ use serde_json::{Value, json};
 use super::between::today;
 use super::folder::Neighbour;
 use super::people::{DEPUTY, NEIGHBOUR, Person, STAFF, list, text};
-use super::timeline::{self, create_community, import_roll};
 use super::roll::FILE;
 use super::stage::Stage;
+use super::timeline::{self, create_community, import_roll};
 use crate::cli::CommandError;
 
 /// The committee, whose members own the first flats on the roll.
@@ -93,7 +93,10 @@ pub(super) fn staff<'c>(main: &Stage<'c>, neighbour: &Neighbour) -> Stage<'c> {
 }
 
 /// Creates the community and publishes the roll for its next election.
-pub(super) fn set_up_community(main: &Stage<'_>, password: &str) -> Result<Neighbour, CommandError> {
+pub(super) fn set_up_community(
+    main: &Stage<'_>,
+    password: &str,
+) -> Result<Neighbour, CommandError> {
     let community = create_community(main, "南湖示范小区", "吉林省长春市朝阳区南湖大路")?;
     let mut stage = staff(main, &Neighbour { community, poll: String::new() });
     for office in [&NEIGHBOUR, &DEPUTY] {

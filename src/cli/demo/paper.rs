@@ -90,7 +90,11 @@ pub(super) fn hand_out(stage: &Stage<'_>, voters: &[&Slip]) -> Result<Vec<String
 
 /// Issues and collects these voters' paper ballots. `envelope` is the condition that the teller
 /// records.
-pub(super) fn vote(stage: &Stage<'_>, voters: &[&Slip], envelope: &str) -> Result<(), CommandError> {
+pub(super) fn vote(
+    stage: &Stage<'_>,
+    voters: &[&Slip],
+    envelope: &str,
+) -> Result<(), CommandError> {
     let [_, collector] = stage.tellers()?;
     for serial in hand_out(stage, voters)? {
         collector.post(

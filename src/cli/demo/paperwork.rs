@@ -5,8 +5,8 @@ use serde_json::{Value, json};
 use yepiao_assembly::course::Phase;
 
 use super::people::{list, text};
-use super::timeline;
 use super::stage::Stage;
+use super::timeline;
 use crate::cli::CommandError;
 
 pub(super) fn catch_up(stage: &Stage<'_>) -> Result<(), CommandError> {

@@ -208,7 +208,8 @@ impl<'c> Person<'c> {
         body: &Value,
     ) -> Result<Value, RequestError> {
         let body = body.to_string();
-        let answer = self.request(method, path, etag, Some(("application/json", body.as_bytes())))?;
+        let answer =
+            self.request(method, path, etag, Some(("application/json", body.as_bytes())))?;
         self.client.json(&answer)
     }
 }

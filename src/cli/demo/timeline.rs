@@ -143,7 +143,11 @@ fn package() -> Value {
 
 /// Drafts a notice, fills in its blanks, freezes it and posts it on every board. `gaps` pairs each
 /// part's name with its text.
-pub(super) fn notice(stage: &Stage<'_>, kind: &str, gaps: &[(&str, &str)]) -> Result<(), CommandError> {
+pub(super) fn notice(
+    stage: &Stage<'_>,
+    kind: &str,
+    gaps: &[(&str, &str)],
+) -> Result<(), CommandError> {
     let chair = stage.chair()?;
     let notices = stage.path("notices");
     let mut draft = chair.post(&notices, &json!({ "kind": kind }))?;
@@ -265,7 +269,10 @@ pub(super) fn set_contact(stage: &Stage<'_>) -> Result<(), CommandError> {
 }
 
 /// Runs every step up to the announcement.
-pub(super) fn run_until_announcement(stage: &mut Stage<'_>, days: &Days) -> Result<(), CommandError> {
+pub(super) fn run_until_announcement(
+    stage: &mut Stage<'_>,
+    days: &Days,
+) -> Result<(), CommandError> {
     let version = import_demo_roll(stage)?;
     let created = stage.chair()?.post(&format!("{}/polls", stage.community), &package())?;
     stage.poll = text(&created, "id");

@@ -22,7 +22,10 @@ pub(super) fn to_error(what: &dyn std::fmt::Display) -> CommandError {
 }
 
 /// Appoints the trustees and runs the key ceremony.
-pub(super) fn make_key(stage: &Stage<'_>, rng: &mut ChaCha20Rng) -> Result<Vec<Trustee>, CommandError> {
+pub(super) fn make_key(
+    stage: &Stage<'_>,
+    rng: &mut ChaCha20Rng,
+) -> Result<Vec<Trustee>, CommandError> {
     let named = json!({ "members": NAMES, "threshold": NEEDED });
     let created = stage.chair()?.post(&stage.path("trustees"), &named)?;
 

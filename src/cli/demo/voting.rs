@@ -85,7 +85,8 @@ pub(super) fn slips(stage: &Stage<'_>) -> Result<Vec<Slip>, CommandError> {
 /// Fetches the poll's election parameters, as the web app does.
 pub(super) fn election(stage: &Stage<'_>) -> Result<Election, CommandError> {
     let file = stage.client.get(&stage.public("opening/election.json"))?;
-    Election::parse(file.as_bytes()).map_err(|fault| CommandError(format!("election.json: {fault}")))
+    Election::parse(file.as_bytes())
+        .map_err(|fault| CommandError(format!("election.json: {fault}")))
 }
 
 /// Returns a random number from 0 to 99.
@@ -156,8 +157,8 @@ pub(super) fn seal(
     let sealer = Sealer::new(election);
     let seal_one = |slip: &&Slip| {
         let mut rng = ChaCha20Rng::from_rng(rng);
-        let link =
-            Link::parse(&slip.link).ok_or_else(|| CommandError(format!("slip: {}", slip.serial)))?;
+        let link = Link::parse(&slip.link)
+            .ok_or_else(|| CommandError(format!("slip: {}", slip.serial)))?;
         let secret = link.credential.secret(&link.poll);
 
         let selections = choice(&election.parameters().questions, &mut rng);

@@ -41,7 +41,7 @@ use super::verify::{
     BAD, GOOD, OTHER_POLL, ReceiptAudit, audit_receipt, check, names_other_poll, paint,
     parse_saved_note, read_note,
 };
-use super::{Exit, CommandError};
+use super::{CommandError, Exit};
 
 /// The size limit for an opening, election or proof file.
 const MAX_FILE_BYTES: u64 = 16 << 20;
@@ -214,7 +214,11 @@ impl Inputs<'_> {
     }
 
     /// Checks the receipt's format and signature.
-    fn check_signature(&self, findings: &mut Findings, anchor: &Anchor) -> Result<(), CommandError> {
+    fn check_signature(
+        &self,
+        findings: &mut Findings,
+        anchor: &Anchor,
+    ) -> Result<(), CommandError> {
         let note = read_note(self.file, self.lang)?;
         findings.is_other_poll = names_other_poll(&note, anchor.receipts.name());
         let outcome = if findings.is_other_poll {

@@ -17,7 +17,7 @@ use yepiao_election::tally::PartialDecryption;
 use super::terminal::{print, printable, shown};
 use super::text::Chinese as _;
 use super::verify::audited;
-use super::{Exit, CommandError, files, vault};
+use super::{CommandError, Exit, files, vault};
 
 /// The size limits for a signature and for a partial decryption.
 const MAX_SIGNATURE_BYTES: u64 = 4096;

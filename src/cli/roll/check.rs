@@ -18,7 +18,7 @@ use yepiao_election::rules::{RuleSet, find_place};
 use super::{human, json};
 use crate::cli::terminal::{print, printable, shown};
 use crate::cli::text::Chinese as _;
-use crate::cli::{Exit, CommandError, files, unix_seconds};
+use crate::cli::{CommandError, Exit, files, unix_seconds};
 
 /// China's UTC offset. The local date determines who is a minor.
 const UTC_OFFSET_HOURS: i8 = 8;
@@ -203,7 +203,8 @@ fn load_decisions(matches: &ArgMatches, lang: Language) -> Result<Vec<Decision>,
 }
 
 fn today(lang: Language) -> Result<jiff::civil::Date, CommandError> {
-    let clock_error = || CommandError(lang.pick("系统时间不对", "the system's clock is wrong").into());
+    let clock_error =
+        || CommandError(lang.pick("系统时间不对", "the system's clock is wrong").into());
     let seconds = i64::try_from(unix_seconds(lang)?).map_err(|_| clock_error())?;
     let time = jiff::Timestamp::from_second(seconds).map_err(|_| clock_error())?;
     Ok(time.to_zoned(jiff::tz::TimeZone::fixed(jiff::tz::offset(UTC_OFFSET_HOURS))).date())

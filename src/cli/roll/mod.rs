@@ -8,7 +8,7 @@ mod template;
 use clap::{ArgMatches, Command};
 use yepiao_election::language::Language;
 
-use super::{Exit, CommandError};
+use super::{CommandError, Exit};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("roll")

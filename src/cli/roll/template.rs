@@ -8,7 +8,7 @@ use yepiao_election::language::Language;
 
 use crate::cli::files::NewFile;
 use crate::cli::terminal::{print, shown};
-use crate::cli::{Exit, CommandError};
+use crate::cli::{CommandError, Exit};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("template")

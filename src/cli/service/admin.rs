@@ -3,19 +3,19 @@
 use std::path::PathBuf;
 
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::{Provider, Service};
 use yepiao_assembly::message::set::TemplateSet;
 use yepiao_election::language::Language;
 use yepiao_election::log::note::Note;
 use yepiao_flows::voting::log::RestoreVerdict;
+use yepiao_store::ids::{CommunityId, PollId};
 
 use super::backup::{cannot_read, describe_store_error};
 use super::restore::{LostPolls, check_complete, describe_undone_changes};
 use super::{describe_start_fault, erase, options, sms};
 use crate::cli::terminal::{print, print_error, printable, shown};
 use crate::cli::verify::parse_saved_note;
-use crate::cli::{Exit, CommandError, files};
+use crate::cli::{CommandError, Exit, files};
 
 pub(super) fn command(lang: Language) -> Command {
     let invite = options::with_service(Command::new("invite"), lang)
@@ -271,7 +271,11 @@ fn describe_set(set: TemplateSet, lang: Language) -> &'static str {
 
 /// Runs `yepiao admin resume`: checks each poll's log against the given checkpoints, and resumes
 /// the logs that pass. Exits with a failure while any log still needs a checkpoint.
-fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
+fn run_resume(
+    service: &Service,
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<Exit, CommandError> {
     service.check_keys().map_err(|fault| describe_start_fault(&fault, lang))?;
 
     let accept_loss = matches.get_flag("accept-loss");
@@ -320,9 +324,7 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
         let poll = PollId::new(poll);
         answers.push((
             printable(&poll, 60),
-            service
-                .resume_without_checkpoint(&poll, accept_loss)
-                .map(|verdict| (poll, verdict)),
+            service.resume_without_checkpoint(&poll, accept_loss).map(|verdict| (poll, verdict)),
         ));
     }
 
@@ -399,7 +401,11 @@ fn run_resume(service: &Service, matches: &ArgMatches, lang: Language) -> Result
 }
 
 /// The message for a log that resumes with no known loss. It warns that a loss cannot be ruled out.
-fn describe_possible_loss(poll: &PollId, verdict: Option<&RestoreVerdict>, lang: Language) -> String {
+fn describe_possible_loss(
+    poll: &PollId,
+    verdict: Option<&RestoreVerdict>,
+    lang: Language,
+) -> String {
     let what = match verdict {
         None => lang.pick("没有检查点，继续。注意：", "resumed without a checkpoint. Warning: "),
         Some(RestoreVerdict::Stale) => lang.pick(
@@ -452,7 +458,12 @@ fn describe_unaccepted_loss(
 }
 
 /// The message for a log that resumes although entries are lost. It says who must vote again.
-fn describe_accepted_loss(poll: &PollId, entries: u64, since: Option<i64>, lang: Language) -> String {
+fn describe_accepted_loss(
+    poll: &PollId,
+    entries: u64,
+    since: Option<i64>,
+    lang: Language,
+) -> String {
     let since = format_last_entry_time(since, lang);
     match lang {
         Language::Chinese => format!(

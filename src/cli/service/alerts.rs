@@ -6,7 +6,7 @@ use yepiao_election::language::{Language, Text};
 
 use crate::cli::service::options;
 use crate::cli::terminal::print;
-use crate::cli::{Exit, CommandError};
+use crate::cli::{CommandError, Exit};
 
 pub(super) fn url_arg(lang: Language) -> Arg {
     Arg::new("alert-url")

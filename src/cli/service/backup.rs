@@ -18,7 +18,7 @@ use yepiao_store::{self as store, BackupError, Connection, Millis, StoreError};
 use super::{describe_start_fault, options, rotate};
 use crate::cli::files::{fault, folder_of};
 use crate::cli::terminal::{print, print_error, shown};
-use crate::cli::{Exit, CommandError, unix_seconds};
+use crate::cli::{CommandError, Exit, unix_seconds};
 
 /// The name prefix of the temporary files and folders that backups and restores create.
 pub(super) const UNFINISHED_PREFIX: &str = ".yepiao-unfinished-";

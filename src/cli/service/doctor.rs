@@ -13,7 +13,7 @@ use yepiao_store::base::public_url;
 
 use crate::cli::service::{options, sms};
 use crate::cli::terminal::{print, printable};
-use crate::cli::{Exit, CommandError};
+use crate::cli::{CommandError, Exit};
 
 pub(super) fn command(lang: Language) -> Command {
     options::with_service(Command::new("doctor"), lang)

@@ -30,7 +30,7 @@ use clap::{ArgMatches, Command};
 use yepiao_api::StartFault;
 use yepiao_election::language::{Language, Text};
 
-use super::{Exit, CommandError, demo, vote};
+use super::{CommandError, Exit, demo, vote};
 
 const INVALID_PUBLIC_URL: Text = [
     "公开网址（--public-url）不对：请写成 https://vote.example.cn 这样，域名后面不要再加别的。只有 localhost 可以用 http://",

@@ -8,7 +8,7 @@ use yepiao_store::{self as store, Connection};
 
 use super::{describe_start_fault, options};
 use crate::cli::terminal::{print, printable};
-use crate::cli::{Exit, CommandError, random};
+use crate::cli::{CommandError, Exit, random};
 
 pub(super) fn command(lang: Language) -> Command {
     let to = Arg::new("to")

@@ -4,7 +4,7 @@ use clap::Command;
 use yepiao_election::language::Language;
 
 use crate::cli::terminal::print;
-use crate::cli::{Exit, CommandError};
+use crate::cli::{CommandError, Exit};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("openapi").about(

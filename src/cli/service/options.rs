@@ -16,7 +16,7 @@ use zeroize::Zeroizing;
 
 use crate::cli::service::first_start;
 use crate::cli::terminal::{print, print_error, printable, shown};
-use crate::cli::{Exit, CommandError, files};
+use crate::cli::{CommandError, Exit, files};
 use crate::pages::PAGES;
 
 /// Adds the option `--database`.
@@ -611,7 +611,10 @@ pub(super) fn connect_with_link(
     open_connection(matches, lang)
 }
 
-fn open_connection(matches: &ArgMatches, lang: Language) -> Result<(Connection, Link), CommandError> {
+fn open_connection(
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<(Connection, Link), CommandError> {
     Connection::open_with_timeout(database(matches), None)
         .map_err(|error| super::describe_start_fault(&error.into(), lang))
 }

@@ -9,7 +9,7 @@ use yepiao_election::language::Language;
 
 use crate::cli::files::{NewFile, create_folder};
 use crate::cli::terminal::print;
-use crate::cli::{Exit, CommandError, version};
+use crate::cli::{CommandError, Exit, version};
 use crate::pages::PAGES;
 
 pub(super) fn command(lang: Language) -> Command {

@@ -14,7 +14,7 @@ use yepiao_store::{self as store, Connection, DumpError, Millis};
 use crate::cli::files::fault;
 use crate::cli::service::{backup, options, restore};
 use crate::cli::terminal::{print, printable, shown};
-use crate::cli::{Exit, CommandError};
+use crate::cli::{CommandError, Exit};
 
 const DEFAULT_KEEP_COUNT: usize = 14;
 
@@ -49,10 +49,11 @@ pub(in crate::cli) fn back_up(
 ) -> Result<Rotation, CommandError> {
     let folder_error = |error: io::Error| describe_folder_error(folder, &error, lang);
     let mut connection = backup::connect(url, lang)?;
-    let contents = check_database(&mut connection, folder, lang).map_err(|CommandError(cause)| {
-        let heading = lang.pick("没有备份，也没有删除", "nothing was backed up or deleted");
-        CommandError(format!("{heading}: {cause}"))
-    })?;
+    let contents =
+        check_database(&mut connection, folder, lang).map_err(|CommandError(cause)| {
+            let heading = lang.pick("没有备份，也没有删除", "nothing was backed up or deleted");
+            CommandError(format!("{heading}: {cause}"))
+        })?;
 
     let is_sqlite = store::sqlite_path(url).is_some();
     let now = backup::read_clock(lang)?;

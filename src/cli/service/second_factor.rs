@@ -2,16 +2,16 @@
 //! sign-in codes on or off, and help staff who cannot get a code.
 
 use clap::{Arg, ArgMatches, Command};
-use yepiao_store::ids::AccountId;
 use yepiao_api::{Service, SmsError};
 use yepiao_assembly::message::set::StaffText;
 use yepiao_election::language::Language;
 use yepiao_flows::accounts::second_factor::Readiness;
 use yepiao_flows::owners::codes::staff::OPERATOR_CODE_MINUTES;
+use yepiao_store::ids::AccountId;
 
 use super::{describe_start_fault, options, sms};
 use crate::cli::terminal::{print, printable};
-use crate::cli::{Exit, CommandError};
+use crate::cli::{CommandError, Exit};
 
 pub(super) fn commands(lang: Language) -> [Command; 4] {
     let command = |name: &'static str, zh, en| {
@@ -175,7 +175,11 @@ fn describe_state(readiness: &Readiness, obstacle: Option<String>, lang: Languag
     lines.join("\n")
 }
 
-fn make_code(service: Service, matches: &ArgMatches, lang: Language) -> Result<String, CommandError> {
+fn make_code(
+    service: Service,
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<String, CommandError> {
     service.check_keys().map_err(|fault| describe_start_fault(&fault, lang))?;
     let account = find_account(&service, matches, lang)?;
     let code =
@@ -193,7 +197,11 @@ fn make_code(service: Service, matches: &ArgMatches, lang: Language) -> Result<S
     Ok(format!("{}\n{advice}", code.as_str()))
 }
 
-fn set_phone(service: Service, matches: &ArgMatches, lang: Language) -> Result<String, CommandError> {
+fn set_phone(
+    service: Service,
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<String, CommandError> {
     service.check_keys().map_err(|fault| describe_start_fault(&fault, lang))?;
     let account = find_account(&service, matches, lang)?;
     let phone = sms::read_phone(lang)?;

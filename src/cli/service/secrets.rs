@@ -10,7 +10,7 @@ use zeroize::Zeroizing;
 
 use crate::cli::files::{fault, folder_of};
 use crate::cli::terminal::{print, shown};
-use crate::cli::{Exit, CommandError, random};
+use crate::cli::{CommandError, Exit, random};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("secrets")

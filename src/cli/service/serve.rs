@@ -13,7 +13,7 @@ use yepiao_flows::base::cache::DEFAULT_CACHE_BYTES;
 
 use super::{describe_start_fault, first_account, first_start, options};
 use crate::cli::terminal::print_error;
-use crate::cli::{Exit, CommandError};
+use crate::cli::{CommandError, Exit};
 
 pub(super) fn command(lang: Language) -> Command {
     options::with_service(Command::new("serve"), lang)

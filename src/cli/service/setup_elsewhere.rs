@@ -3,7 +3,7 @@
 use clap::{Arg, ArgMatches, Command};
 use yepiao_election::language::Language;
 
-use crate::cli::{Exit, CommandError};
+use crate::cli::{CommandError, Exit};
 
 pub(super) fn command(lang: Language) -> Command {
     // Accept any options, so that a command copied from the manual gets the explanation too.

@@ -8,7 +8,7 @@ use yepiao_election::language::Language;
 
 use crate::cli::files::fault;
 use crate::cli::terminal::print;
-use crate::cli::{self, Exit, CommandError};
+use crate::cli::{self, CommandError, Exit};
 
 pub(super) fn completions_command(lang: Language) -> Command {
     let shell =
@@ -30,7 +30,10 @@ pub(super) fn man_command(lang: Language) -> Command {
     Command::new("man").about(lang.pick("生成 man 手册", "write the man pages")).arg(out)
 }
 
-pub(super) fn print_completions(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandError> {
+pub(super) fn print_completions(
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<Exit, CommandError> {
     let shell = matches.get_one::<Shell>("shell").copied().unwrap_or(Shell::Bash);
 
     let mut command = remove_colons(cli::command(lang));

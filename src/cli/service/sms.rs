@@ -9,7 +9,7 @@ use zeroize::Zeroizing;
 
 use super::{describe_start_fault, options};
 use crate::cli::terminal::{print, print_error, printable};
-use crate::cli::{Exit, CommandError};
+use crate::cli::{CommandError, Exit};
 
 /// The longest line that is read as a phone number, in bytes.
 const MAX_LINE_BYTES: u64 = 200;
@@ -96,7 +96,10 @@ fn to_settings_error(error: &SmsError, lang: Language) -> CommandError {
 }
 
 /// Parses the provider selected by `--sms-provider`.
-pub(super) fn parse_provider(matches: &ArgMatches, lang: Language) -> Result<Provider, CommandError> {
+pub(super) fn parse_provider(
+    matches: &ArgMatches,
+    lang: Language,
+) -> Result<Provider, CommandError> {
     provider_settings(matches).parse_provider().map_err(|fault| to_settings_error(&fault, lang))
 }
 
@@ -163,7 +166,8 @@ pub(super) fn run_test(
         matches,
         lang,
     )?;
-    let not_sent = |why: &str| CommandError(format!("{}{why}", lang.pick("没有发出：", "not sent: ")));
+    let not_sent =
+        |why: &str| CommandError(format!("{}{why}", lang.pick("没有发出：", "not sent: ")));
     if service.sms().way() == Way::Outbox {
         return Err(not_sent(lang.pick(
             "这是测试用的密钥文件，也没有设置短信（--sms-provider 或 --sms-url）",

@@ -4,8 +4,8 @@
 //! One process holds the keys of all trustees and voters, so this must never be used for a real
 //! vote. The votes are also counted in plaintext and compared with the decrypted totals.
 
-mod election;
 mod community;
+mod election;
 mod error;
 mod progress;
 mod schedule;
@@ -28,7 +28,7 @@ use yepiao_election::trustees::Item;
 use super::files::{NewFile, create_folder, fault};
 use super::terminal::{print, shown};
 use super::text::Chinese as _;
-use super::{Exit, CommandError, files};
+use super::{CommandError, Exit, files};
 
 /// The parameters of a simulation.
 #[derive(Default)]
@@ -239,12 +239,14 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
         ),
         None => (super::random(lang)?, super::unix_seconds(lang)?),
     };
-    let time = Timestamp::new(time)
-        .ok_or_else(|| CommandError(lang.pick("系统时间不对", "the system's clock is wrong").into()))?;
+    let time = Timestamp::new(time).ok_or_else(|| {
+        CommandError(lang.pick("系统时间不对", "the system's clock is wrong").into())
+    })?;
 
     let folder = matches.get_one::<PathBuf>("out").map_or(Path::new("."), |path| path.as_path());
-    let failed =
-        |fault: error::SimulationError| CommandError(format!("{}: {}", shown(folder), fault.say(lang)));
+    let failed = |fault: error::SimulationError| {
+        CommandError(format!("{}: {}", shown(folder), fault.say(lang)))
+    };
     check_record_size(&plan).map_err(failed)?;
     create_folder(folder, lang)?;
 

@@ -75,7 +75,8 @@ fn generate_joint_key(plan: &Plan, source: &Source) -> Result<TrusteeKeys, Simul
         .zip(&assembled.shares)
         .take(usize::try_from(plan.threshold).unwrap_or(usize::MAX));
     let open = |(number, (member, share)): (u32, (&Member, &String))| {
-        let opened = member.open(share.as_bytes(), &assembled.joint).map_err(SimulationError::own)?;
+        let opened =
+            member.open(share.as_bytes(), &assembled.joint).map_err(SimulationError::own)?;
         Ok((number, opened.secret))
     };
     let quorum = (1..).zip(needed).map(open).collect::<Result<Vec<_>, SimulationError>>()?;

@@ -14,7 +14,7 @@ use super::{key_argument, path_argument, required};
 use crate::cli::files::NewFile;
 use crate::cli::terminal::{print, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
-use crate::cli::{Exit, CommandError, passphrase, random, vault};
+use crate::cli::{CommandError, Exit, passphrase, random, vault};
 
 /// The size limit for a message. A polynomial for 255 members takes 400 kB.
 const MAX_MESSAGE_BYTES: u64 = 1 << 20;
@@ -154,7 +154,8 @@ fn begin<'p>(
     let shape = Shape::new(count(number("members")), number("threshold"))
         .map_err(|fault| CommandError(format!("--members, --threshold: {}", fault.say(lang))))?;
     let custody = Custody::member("", shape, count(member), &mut random(lang)?);
-    let custody = custody.map_err(|fault| CommandError(format!("--member: {}", fault.say(lang))))?;
+    let custody =
+        custody.map_err(|fault| CommandError(format!("--member: {}", fault.say(lang))))?;
     Key::begin(key_path, &custody, matches, lang)
 }
 
@@ -171,7 +172,11 @@ fn file_name(step: Step, member: usize) -> String {
 
 /// Reads the messages in the folder, ignoring any trailing newline added by an editor or mail
 /// client.
-fn read_message_table(folder: &Path, members: usize, lang: Language) -> Result<Table, CommandError> {
+fn read_message_table(
+    folder: &Path,
+    members: usize,
+    lang: Language,
+) -> Result<Table, CommandError> {
     let mut table = Table::default();
     for step in Step::ALL {
         for member in 1..=members {

@@ -4,7 +4,7 @@ use clap::{ArgMatches, Command};
 use yepiao_election::language::Language;
 
 use super::material::{arguments, with_checked_record};
-use crate::cli::{Exit, CommandError};
+use crate::cli::{CommandError, Exit};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("check")

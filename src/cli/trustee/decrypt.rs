@@ -16,7 +16,7 @@ use super::{backup_warning, key_argument, path_argument, required};
 use crate::cli::files::NewFile;
 use crate::cli::terminal::{print, print_error, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
-use crate::cli::{Exit, CommandError, passphrase, vault};
+use crate::cli::{CommandError, Exit, passphrase, vault};
 
 /// The size limit for a signature file.
 const MAX_SIGNATURE_BYTES: u64 = 4096;
@@ -102,7 +102,11 @@ fn decrypt(
 }
 
 /// Collects the signatures from the record and from files, one for each trustee.
-fn closing(matches: &ArgMatches, request: &ToDecrypt, lang: Language) -> Result<Closing, CommandError> {
+fn closing(
+    matches: &ArgMatches,
+    request: &ToDecrypt,
+    lang: Language,
+) -> Result<Closing, CommandError> {
     let mut signatures: Vec<ClosingSignature> =
         request.closing.iter().flat_map(|closing| closing.signatures.clone()).collect();
     for path in matches.get_many::<PathBuf>("signature").into_iter().flatten() {

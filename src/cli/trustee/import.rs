@@ -8,7 +8,7 @@ use zeroize::Zeroizing;
 use super::{key, key_argument, name_argument, optional, path_argument, required};
 use crate::cli::terminal::{print, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
-use crate::cli::{Exit, CommandError, passphrase, vault};
+use crate::cli::{CommandError, Exit, passphrase, vault};
 
 /// The size limit for a `belenios-tool` private file. A share takes about a kilobyte.
 const MAX_KEY_BYTES: u64 = 1 << 16;

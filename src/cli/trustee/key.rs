@@ -74,8 +74,8 @@ impl<'p> Key<'p> {
     ) -> Result<Self, CommandError> {
         let (vault, plaintext) = Vault::open(path, passphrase, lang)?;
         let custody = Custody::parse(&plaintext);
-        let custody =
-            custody.map_err(|fault| CommandError(format!("{}: {}", shown(path), fault.say(lang))))?;
+        let custody = custody
+            .map_err(|fault| CommandError(format!("{}: {}", shown(path), fault.say(lang))))?;
         Ok(Self { path, vault, custody, lang })
     }
 
@@ -128,7 +128,8 @@ impl Locked<'_> {
             .custody
             .sign(request, &mut random(key.lang)?)
             .map_err(|fault| key.refused(&fault.say(key.lang)))?;
-        yepiao_election::json::to_canonical(&signed).map_err(|fault| CommandError(fault.say(key.lang)))
+        yepiao_election::json::to_canonical(&signed)
+            .map_err(|fault| CommandError(fault.say(key.lang)))
     }
 
     /// Returns the partial decryptions of both archives with the strong proof, after saving them in

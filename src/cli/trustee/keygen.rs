@@ -10,7 +10,7 @@ use super::{key, key_argument, name_argument, path_argument, required};
 use crate::cli::files::NewFile;
 use crate::cli::terminal::{print, printable, shown, wrap_prose};
 use crate::cli::text::Chinese as _;
-use crate::cli::{Exit, CommandError, passphrase, random, vault};
+use crate::cli::{CommandError, Exit, passphrase, random, vault};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("keygen")

@@ -18,7 +18,7 @@ use crate::cli::text::Chinese as _;
 use crate::cli::verify::{
     address, audited, describe_exposure, describe_losses, entries, parse_saved_note,
 };
-use crate::cli::{Exit, CommandError, vault};
+use crate::cli::{CommandError, Exit, vault};
 
 /// The size limit for a checkpoint, which allows for many cosigners.
 const MAX_CHECKPOINT_BYTES: u64 = 256 << 10;
@@ -71,7 +71,8 @@ impl KnownLog {
         let mut since = Vec::new();
         let mut grown = false;
         for path in matches.get_many::<PathBuf>("later").into_iter().flatten() {
-            since.extend(entries(path).map_err(|obstacle| CommandError(obstacle.line(path, lang)))?);
+            since
+                .extend(entries(path).map_err(|obstacle| CommandError(obstacle.line(path, lang)))?);
             grown = true;
         }
 

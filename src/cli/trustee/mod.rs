@@ -17,7 +17,7 @@ use std::path::{Path, PathBuf};
 use clap::{Arg, ArgMatches, Command, value_parser};
 use yepiao_election::language::Language;
 
-use super::{Exit, CommandError};
+use super::{CommandError, Exit};
 
 pub(super) fn command(lang: Language) -> Command {
     let about = lang.pick(

@@ -16,7 +16,7 @@ use super::{backup_warning, key_argument, path_argument, required};
 use crate::cli::confirm::{Confirmation, confirm_value, find_digit_mismatch};
 use crate::cli::files::NewFile;
 use crate::cli::terminal::{print, print_error, shown, wrap_prose};
-use crate::cli::{Exit, CommandError, passphrase, vault};
+use crate::cli::{CommandError, Exit, passphrase, vault};
 
 pub(super) fn command(lang: Language) -> Command {
     Command::new("sign")

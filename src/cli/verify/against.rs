@@ -3,7 +3,7 @@
 use yepiao_election::archive::{Comparison, is_prefix};
 use yepiao_election::language::Language;
 
-use super::input::{ErrorTracker, Input, FileError};
+use super::input::{ErrorTracker, FileError, Input};
 
 /// The result of comparing the file with an older copy.
 pub(super) struct Against {

@@ -36,7 +36,7 @@ use against::{Against, ComparisonError};
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 pub(super) use human::{BAD, GOOD, check, paint};
 use input::ErrorTracker;
-pub(super) use input::{Input, FileError};
+pub(super) use input::{FileError, Input};
 use progress::Line;
 pub(super) use record::{
     OTHER_POLL, ReceiptAudit, address, audit_receipt, audited, describe_exposure, describe_losses,
@@ -49,7 +49,7 @@ use yepiao_election::language::Language;
 use super::files::as_link;
 use super::terminal::{print, shown};
 use super::vault::ensure_absent;
-use super::{Exit, CommandError};
+use super::{CommandError, Exit};
 
 /// The format of the report on standard output.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -286,7 +286,11 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
 
 /// Rejects options that do not apply to this kind of file. Ignoring one would make its check appear
 /// to pass.
-fn refuse_options(matches: &ArgMatches, names: &[&str], lang: Language) -> Result<(), CommandError> {
+fn refuse_options(
+    matches: &ArgMatches,
+    names: &[&str],
+    lang: Language,
+) -> Result<(), CommandError> {
     let Some(name) = names.iter().find(|name| matches.contains_id(name)) else { return Ok(()) };
     Err(CommandError(lang.select([
         format!("--{name}：不能用于这种文件；请去掉它，或改为检查选举档案 record.zip"),

@@ -14,7 +14,7 @@ use yepiao_election::record::container::{Container, Limit, NotAContainer};
 use yepiao_election::record::{Record, files};
 
 use super::folder::Folder;
-use super::input::{ErrorTracker, Input, FileError};
+use super::input::{ErrorTracker, FileError, Input};
 use super::{link, parse_saved_note};
 use crate::cli::files::as_link;
 

@@ -27,7 +27,10 @@ pub(super) fn line(lang: Language) -> Result<Zeroizing<String>, CommandError> {
 }
 
 /// Asks each question until the voter gives a valid answer.
-pub(super) fn choices(questions: &[Question], lang: Language) -> Result<Vec<Selection>, CommandError> {
+pub(super) fn choices(
+    questions: &[Question],
+    lang: Language,
+) -> Result<Vec<Selection>, CommandError> {
     questions.iter().map(|question| prompt_for_selection(question, lang)).collect()
 }
 

@@ -23,10 +23,7 @@ const RETRY_DELAYS: [u64; 7] = [1, 2, 4, 8, 15, 30, 30];
 
 /// Whether a retry may succeed, because the service was unreachable or temporarily unavailable.
 fn is_transient(error: &RequestError) -> bool {
-    matches!(
-        error.code.as_str(),
-        "" | "busy" | "cast_in_flight" | "too_many_requests" | "internal"
-    )
+    matches!(error.code.as_str(), "" | "busy" | "cast_in_flight" | "too_many_requests" | "internal")
 }
 
 /// Fetches the receipt for a tracker. Returns `None` if the ballot is not in the log.

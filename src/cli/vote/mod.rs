@@ -16,7 +16,7 @@ use std::path::{Path, PathBuf};
 use chacha20::ChaCha20Rng;
 use clap::{Arg, ArgAction, ArgMatches, Command, value_parser};
 use link::Link;
-use report::{VoteError, Outcome, Status};
+use report::{Outcome, Status, VoteError};
 use serde_json::{Value, json};
 use session::Slip;
 use yepiao_crypto::group::{Point, Scalar};
@@ -37,7 +37,7 @@ use super::client::Client;
 use super::files::{self, NewFile};
 use super::terminal::{print, print_error, printable};
 use super::text::Chinese as _;
-use super::{Exit, CommandError, random};
+use super::{CommandError, Exit, random};
 
 pub(super) fn command(lang: Language) -> Command {
     let file = |name: &'static str, zh, en| {

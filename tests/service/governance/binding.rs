@@ -14,7 +14,8 @@ fn post_empty(person: &Person<'_>, path: &str) -> Answer {
 
 /// Drafts the director's recall, and returns the poll's path.
 fn draft_recall(working: &Working<'_>, by: &Person<'_>) -> String {
-    let recall = json!({ "member": working.community.member_id("张三"), "grounds": "一年内缺席会议过半。" });
+    let recall =
+        json!({ "member": working.community.member_id("张三"), "grounds": "一年内缺席会议过半。" });
     let draft =
         working.community.begin(by, &json!({ "purpose": "recall", "recalls": [recall] })).ok(201);
     format!("{}/polls/{}", working.community.path, draft["id"].as_str().unwrap())
@@ -121,8 +122,7 @@ fn a_recall_restricts_a_staff_account_with_the_members_name_even_if_unlinked(ser
     let link = working.director.invite(&working.community.id, "member");
     let unlinked = server.accept_invitation_as(&link, "王小明");
 
-    let recall =
-        json!({ "member": working.community.member_id("王小明"), "grounds": "一年内缺席会议过半。" });
+    let recall = json!({ "member": working.community.member_id("王小明"), "grounds": "一年内缺席会议过半。" });
     let draft = working
         .community
         .begin(&working.member, &json!({ "purpose": "recall", "recalls": [recall] }))
@@ -132,9 +132,9 @@ fn a_recall_restricts_a_staff_account_with_the_members_name_even_if_unlinked(ser
         .ok(200);
 
     let notice = json!({ "kind": "notice", "title": "罢免的理由", "text": "缺席会议。" });
-    let entry =
-        working.member.post(&format!("{}/board", working.community.path), &notice).ok(201)["id"]
-            .take();
+    let entry = working.member.post(&format!("{}/board", working.community.path), &notice).ok(201)
+        ["id"]
+        .take();
     let take_down = |by: &Person<'_>| {
         by.post(
             &format!("{}/take-downs", working.community.path),
@@ -164,8 +164,7 @@ fn renaming_the_chair_does_not_avoid_the_thirty_day_recall_restrictions(server: 
     let unlinked = server.accept_invitation_as(&link, "王小明");
     rename(&unlinked, "老王");
 
-    let recall =
-        json!({ "member": working.community.member_id("王小明"), "grounds": "一年内缺席会议过半。" });
+    let recall = json!({ "member": working.community.member_id("王小明"), "grounds": "一年内缺席会议过半。" });
     let draft = working
         .community
         .begin(&working.member, &json!({ "purpose": "recall", "recalls": [recall] }))
@@ -180,7 +179,8 @@ fn renaming_the_chair_does_not_avoid_the_thirty_day_recall_restrictions(server: 
 
 fn a_recall_draft_restricts_the_member_for_thirty_days_at_most_once_a_year(server: &Server) {
     let mut working = Working::new(server, 900);
-    let colleague = server.accept_invitation(&working.community.invite(&working.director, "王小明"));
+    let colleague =
+        server.accept_invitation(&working.community.invite(&working.director, "王小明"));
     let poll = draft_recall(&working, &working.member);
 
     working.wait(29);
@@ -235,12 +235,8 @@ fn an_expired_committee_cannot_put_matters_to_a_vote_under_any_convener_name(ser
         publish_poll(director, convener).problem(409, "term_ended");
     }
     // The director cannot bypass the restriction by inviting another account.
-    publish_list(
-        &director.add_staff(&community.id, "member"),
-        "residents_committee",
-        json!([]),
-    )
-    .problem(409, "term_ended");
+    publish_list(&director.add_staff(&community.id, "member"), "residents_committee", json!([]))
+        .problem(409, "term_ended");
 
     // Adding the matter to an election does not bypass the restriction either.
     let items = json!([{
@@ -267,12 +263,8 @@ fn an_expired_committee_cannot_put_matters_to_a_vote_under_any_convener_name(ser
     let caretaker = working.bring_caretaker();
     publish_poll(&caretaker, "owners_committee").problem(409, "term_ended");
     publish_poll(&caretaker, "residents_committee").ok(200);
-    publish_list(
-        &caretaker.add_staff(&community.id, "member"),
-        "residents_committee",
-        json!([]),
-    )
-    .ok(200);
+    publish_list(&caretaker.add_staff(&community.id, "member"), "residents_committee", json!([]))
+        .ok(200);
 }
 
 /// Creates a committee of 张三, 李四, 王小明, 欧阳春 and 丁一, and a poll that is open for nominations. None of
@@ -285,7 +277,8 @@ fn open_nominations<'s>(
     let operator = server.operator();
     let community_id = operator.create_community("湖光小区");
     let chair = operator.add_staff(&community_id, "chair");
-    let members = [chair.add_staff(&community_id, "member"), chair.add_staff(&community_id, "member")];
+    let members =
+        [chair.add_staff(&community_id, "member"), chair.add_staff(&community_id, "member")];
     let version = chair.import_roll(&community_id, roll().as_bytes())["id"].clone();
 
     let community = Community::new(
@@ -361,7 +354,10 @@ fn a_staff_member_is_recognised_as_a_candidate_despite_a_different_phone_number(
     // The director rejoins the staff after being nominated.
     let link = election
         .chair
-        .post(&format!("{}/invitations", community.term), &json!({ "member": community.member_id("张三") }))
+        .post(
+            &format!("{}/invitations", community.term),
+            &json!({ "member": community.member_id("张三") }),
+        )
         .ok(201);
     let joined = director.post(
         "/api/v1/invitations/join",

@@ -248,7 +248,8 @@ fn the_chair_appoints_and_removes_the_company(server: &Server) {
 
     // Once the account also serves another community, a password reset link would let the chair
     // read that community's issues.
-    let reset = || chair.request("POST", &format!("{community_path}/staff/{}/reset", company.id)).send();
+    let reset =
+        || chair.request("POST", &format!("{community_path}/staff/{}/reset", company.id)).send();
     let earlier = secret(reset().ok(201)["link"].as_str().unwrap());
     join(&company, operator.invite(&other, "property_company")).ok(204);
     reset().problem(403, "not_superior");
@@ -267,7 +268,10 @@ fn the_chair_appoints_and_removes_the_company(server: &Server) {
     };
     look().ok(200);
 
-    chair.request("DELETE", &format!("{community_path}/company-staff/{}", company.id)).send().ok(204);
+    chair
+        .request("DELETE", &format!("{community_path}/company-staff/{}", company.id))
+        .send()
+        .ok(204);
     look().problem(404, "not_found");
     company.get(&format!("{community_path}/issues")).problem(404, "not_found");
 }
@@ -288,8 +292,10 @@ fn an_issue_can_link_to_a_survey_that_anyone_can_object_to(server: &Server) {
         "title": "屋顶怎么修",
         "questions": [{ "text": "怎么修", "options": ["补", "翻新"] }]
     });
-    let list =
-        chair.post(&format!("{community_path}/lists"), &survey).ok(201)["id"].as_str().unwrap().to_owned();
+    let list = chair.post(&format!("{community_path}/lists"), &survey).ok(201)["id"]
+        .as_str()
+        .unwrap()
+        .to_owned();
 
     let link = |kind: &str| {
         chair.post(&format!("{}/links", issue.path), &json!({ "kind": kind, "id": list }))

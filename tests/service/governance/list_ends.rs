@@ -106,8 +106,11 @@ impl<'s> Vote<'s> {
     }
 
     pub(super) fn correct(&self, room: u32, change: &Value) {
-        let card =
-            self.community.chair.get(&self.community.path(&format!("roll/card?unit=3-1-{room}"))).ok(200);
+        let card = self
+            .community
+            .chair
+            .get(&self.community.path(&format!("roll/card?unit=3-1-{room}")))
+            .ok(200);
         let path = self
             .community
             .path(&format!("roll/units/{}/correct", card["unit"]["id"].as_str().unwrap()));
@@ -310,7 +313,8 @@ fn a_response_stays_valid_while_its_signer_owns_the_flat(server: &Server) {
     let vote = Vote::new(server, &roll);
     vote.answer(101, FAVOUR);
     vote.enter_all(&ROOMS[1..11], FAVOUR);
-    let queued_response = vote.community.line(&vote.list, "3", 304, &json!({ "answers": [FAVOUR] }));
+    let queued_response =
+        vote.community.line(&vote.list, "3", 304, &json!({ "answers": [FAVOUR] }));
 
     let spouses: String = [(101, 501), (102, 502), (103, 503), (104, 504), (304, 601)]
         .map(|(room, spouse)| write_row(room, spouse))
@@ -504,7 +508,8 @@ fn a_closed_objection_is_printed_as_answered(server: &Server) {
         "contact": "0431-00000002",
         "text": "电梯挡了我家的窗。"
     });
-    let number = server.post(&vote.community.public("issues"), &objection).ok(201)["number"].clone();
+    let number =
+        server.post(&vote.community.public("issues"), &objection).ok(201)["number"].clone();
 
     let chair = &vote.community.chair;
     let issue = vote.community.path(&format!("issues/{number}"));

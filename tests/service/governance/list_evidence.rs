@@ -190,8 +190,7 @@ fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &
     };
     assert_eq!(is_replaced(&first), Some(false));
 
-    let by_proxy =
-        json!({ "answers": [0], "way": "mandate", "scan": community.scan(&list), "agent": "司马代" });
+    let by_proxy = json!({ "answers": [0], "way": "mandate", "scan": community.scan(&list), "agent": "司马代" });
     let entered = enter(&community, &list, 101, &by_proxy);
     assert!(entered.get("line").is_none());
     assert_eq!([is_replaced(&first), is_replaced(&entered)], [Some(true), Some(false)]);
@@ -231,7 +230,9 @@ fn every_response_has_a_receipt_and_the_full_evidence_can_be_recounted(server: &
         json!({ "digest": found["list"]["digest"], "proved_from": shown["published_at"] })
     );
     assert_eq!(found["board"]["kind"], "decision");
-    assert!(community.chair.get(&community.path("audit?limit=200")).text.contains("looked.list_lines"));
+    assert!(
+        community.chair.get(&community.path("audit?limit=200")).text.contains("looked.list_lines")
+    );
 
     // The hashes in the public evidence use salts that appear only in the full evidence.
     let public_text = json!(unpack(&public)).to_string();
@@ -273,8 +274,7 @@ fn a_saved_receipt_reveals_a_tampered_response(server: &Server) {
     let list = publish(&community, &survey());
     let receipts = [101, 102, 103, 104, 201, 202, 203]
         .map(|room| enter(&community, &list, room, &json!({ "answers": [0] })));
-    let check_all =
-        || receipts.each_ref().map(|receipt| is_intact(server, &community.id, receipt));
+    let check_all = || receipts.each_ref().map(|receipt| is_intact(server, &community.id, receipt));
     assert_eq!(check_all(), [true; 7]);
     let forged = text(&receipts[0]["note"]).replace("\n1\n", "\n2\n");
     fetch_receipt_status(server, &community.id, &forged).problem(422, "receipt_unknown");
@@ -327,9 +327,10 @@ fn a_take_down_and_a_cancellation_leave_receipts_valid(server: &Server) {
 
     let pass = community.pass("3", 101, 101);
     community.answer(&list, &pass, &json!({ "comment": { "text": "太贵" } })).ok(200);
-    let receipts =
-        community.answer(&list, &pass, &json!({ "comment": { "text": "太慢" } })).ok(200)["receipts"]
-            .take();
+    let receipts = community
+        .answer(&list, &pass, &json!({ "comment": { "text": "太慢" } }))
+        .ok(200)["receipts"]
+        .take();
     assert!(
         text(&receipts[0]["line"]).contains("太贵") && text(&receipts[1]["line"]).contains("太慢"),
         "{receipts}"
@@ -386,7 +387,9 @@ fn only_the_initiator_and_supervisors_can_download_petition_evidence(server: &Se
     let pass = community.pass(&petition, &petitions::owner(102), &petitions::phone_of(102));
     let receipt = community.signature("PUT", &petition, &pass).ok(200)["receipt"].take();
     assert!(is_intact(server, &community.id, &receipt));
-    community.as_initiator("GET", &petition, "/evidence.zip").problem(409, "petition_not_handed_in");
+    community
+        .as_initiator("GET", &petition, "/evidence.zip")
+        .problem(409, "petition_not_handed_in");
 
     for room in [103, 104] {
         community.enter(&petition, &petitions::owner(room)).ok(200);
@@ -502,7 +505,8 @@ fn a_response_lost_in_a_restore_is_not_reported_as_tampering() {
 
     let later = chair.post(&format!("{path}/lines"), &next_line).ok(200)["receipt"].take();
     assert_eq!(
-        fetch_receipt_status(&server, &community_id, text(&lost[0]["note"])).ok(200)["restores"][0]["kept"],
+        fetch_receipt_status(&server, &community_id, text(&lost[0]["note"])).ok(200)["restores"][0]
+            ["kept"],
         2
     );
 

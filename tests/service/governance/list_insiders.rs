@@ -97,7 +97,8 @@ impl Insider<'_, '_> {
                     "id": vote.list.trim_start_matches("lists/"),
                     "reason": "有个人信息"
                 });
-                let answer = vote.community.chair.post(&vote.community.path("take-downs"), &take_down);
+                let answer =
+                    vote.community.chair.post(&vote.community.path("take-downs"), &take_down);
                 assert!(vote.read_public()["taken_down"].is_object(), "{}", answer.text);
             }
         }

@@ -30,7 +30,10 @@ fn a_recorded_vote_in_an_unsupported_place_has_a_warning(server: &Server) {
         "rules": "national",
         "unsupported_place": "sichuan"
     });
-    community.chair.put(&community_path, &community.chair.get(&community_path).etag(), &details).ok(200);
+    community
+        .chair
+        .put(&community_path, &community.chair.get(&community_path).etag(), &details)
+        .ok(200);
 
     let list = community.draft(&json!({
         "purpose": "signed_vote",

@@ -207,8 +207,11 @@ impl Fixture<'_> {
     /// Returns the Chinese text of a poll's warning.
     fn find_warning(&self, poll: &str, code: &str) -> Option<String> {
         let timeline = self.chair.get(&format!("{poll}/road")).ok(200);
-        let warning =
-            timeline["warnings"].as_array().unwrap().iter().find(|warning| warning["code"] == code)?;
+        let warning = timeline["warnings"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .find(|warning| warning["code"] == code)?;
         Some(warning["words"]["zh"].as_str().unwrap().to_owned())
     }
 }
@@ -522,8 +525,12 @@ fn a_poll_requested_by_petition_inherits_the_petitions_duty_and_deadline(server:
     };
     let read_first_day = |chair: &Person<'_>, poll: &str| {
         let timeline = chair.get(&format!("{poll}/road")).ok(200);
-        let voting =
-            timeline["plan"].as_array().unwrap().iter().find(|stage| stage["state"] == "open").unwrap();
+        let voting = timeline["plan"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .find(|stage| stage["state"] == "open")
+            .unwrap();
         (
             voting["from"].as_str().unwrap().to_owned(),
             timeline["warnings"].to_string().contains("petition_limit"),

@@ -126,7 +126,11 @@ fn a_developers_response_is_found_after_an_id_number_is_corrected(server: &Serve
     let earlier = community.read(&list, "households")["now"].clone();
     server.wait(60);
     community
-        .enter(&community.chair, &list, &community.line(&list, "1", 201, &json!({ "answers": [0] })))
+        .enter(
+            &community.chair,
+            &list,
+            &community.line(&list, "1", 201, &json!({ "answers": [0] })),
+        )
         .ok(200);
 
     // This flat is not marked as developer-held, so a new ID number makes it a separate voter.
@@ -138,7 +142,8 @@ fn a_developers_response_is_found_after_an_id_number_is_corrected(server: &Serve
     community
         .chair
         .post(
-            &community.path(&format!("roll/units/{}/correct", card["unit"]["id"].as_str().unwrap())),
+            &community
+                .path(&format!("roll/units/{}/correct", card["unit"]["id"].as_str().unwrap())),
             &correction,
         )
         .ok(200);
@@ -201,7 +206,8 @@ fn signing_a_petition_does_not_read_other_flats_or_signatures(server: &Server) {
     };
     let petition = community.open(&who(101), &phone_of(101), &json!({ "kind": "first_meeting" }));
     let count_signers = || {
-        server.get(&community.public(&format!("petitions/{}", petition.id))).ok(200)["signers"].clone()
+        server.get(&community.public(&format!("petitions/{}", petition.id))).ok(200)["signers"]
+            .clone()
     };
 
     // Older releases did not store totals.
@@ -222,7 +228,10 @@ fn reading_the_board_loads_only_the_requested_page(server: &Server) {
     let community = Community::new(server);
     let post = |title: u32| {
         let entry = json!({ "kind": "notice", "title": title.to_string(), "text": "明天停水" });
-        community.chair.post(&community.path("board"), &entry).ok(201)["id"].as_str().unwrap().to_owned()
+        community.chair.post(&community.path("board"), &entry).ok(201)["id"]
+            .as_str()
+            .unwrap()
+            .to_owned()
     };
     let ids: Vec<String> = (1..=6).map(post).collect();
 
@@ -235,7 +244,9 @@ fn reading_the_board_loads_only_the_requested_page(server: &Server) {
     post(7);
     let first = server.get(&community.public("board?limit=2")).ok(200);
     let second = server
-        .get(&community.public(&format!("board?limit=2&cursor={}", first["next"].as_str().unwrap())))
+        .get(
+            &community.public(&format!("board?limit=2&cursor={}", first["next"].as_str().unwrap())),
+        )
         .ok(200);
     let titles = [first, second]
         .map(|page| [0, 1].map(|index| page["items"][index]["title"].as_str().unwrap().to_owned()));

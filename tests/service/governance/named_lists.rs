@@ -238,7 +238,10 @@ fn a_survey_counts_each_owners_latest_response_and_has_no_verdict(server: &Serve
     let community = Community::new(server);
     let chair = &community.chair;
     let invitation = chair
-        .post(&community.path("invitations"), &json!({ "role": "canvasser", "buildings": ["5号楼"] }))
+        .post(
+            &community.path("invitations"),
+            &json!({ "role": "canvasser", "buildings": ["5号楼"] }),
+        )
         .ok(201);
     let canvasser = server
         .accept_invitation(&crate::support::server::secret(invitation["link"].as_str().unwrap()));
@@ -361,8 +364,10 @@ fn a_survey_counts_each_owners_latest_response_and_has_no_verdict(server: &Serve
 
     community.answer(&list, &pass, &json!({ "withdraw": true })).problem(409, "list_ended");
     community.enter(&canvasser, &list, &at_the_door).ok(200);
-    let entry =
-        server.get(&community.public("board")).ok(200)["items"][0]["id"].as_str().unwrap().to_owned();
+    let entry = server.get(&community.public("board")).ok(200)["items"][0]["id"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     let posted = server.get(&community.public(&format!("board/{entry}"))).text;
     assert!(
         posted.contains("没有答复的 22 人")
@@ -383,8 +388,12 @@ fn a_survey_counts_each_owners_latest_response_and_has_no_verdict(server: &Serve
 
 fn a_recorded_vote_opens_after_its_notice_period_and_excludes_a_sellers_response(server: &Server) {
     let mut community = Community::new(server);
-    let annex =
-        attach(&community.chair, community.path("").trim_end_matches('/'), "方案", PAPER.as_bytes());
+    let annex = attach(
+        &community.chair,
+        community.path("").trim_end_matches('/'),
+        "方案",
+        PAPER.as_bytes(),
+    );
     let scope = json!([{ "building": "3", "stair": "1" }]);
     let lift = json!({
         "purpose": "signed_vote",
@@ -415,7 +424,11 @@ fn a_recorded_vote_opens_after_its_notice_period_and_excludes_a_sellers_response
     let during_notice = server.now().to_string();
     community.wait_days(15);
     community
-        .enter(&community.chair, &list, &community.line(&list, "3", 101, &json!({ "answers": [0] })))
+        .enter(
+            &community.chair,
+            &list,
+            &community.line(&list, "3", 101, &json!({ "answers": [0] })),
+        )
         .problem(409, "list_not_open");
     community.wait_days(12);
     let annex_path =
@@ -467,7 +480,11 @@ fn a_recorded_vote_opens_after_its_notice_period_and_excludes_a_sellers_response
     community.wait_days(19);
     assert_eq!(community.count_task("lists_to_close"), 1);
     community
-        .enter(&community.chair, &list, &community.line(&list, "3", 501, &json!({ "answers": [0] })))
+        .enter(
+            &community.chair,
+            &list,
+            &community.line(&list, "3", 501, &json!({ "answers": [0] })),
+        )
         .problem(409, "list_ended");
     let closed_before = community.read(&list, "progress");
     assert_eq!(
@@ -582,7 +599,8 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
 
     community.wait_days(27);
     for room in rooms() {
-        let line = community.line(&passed, "3", room, &json!({ "answers": [u8::from(room < 202)] }));
+        let line =
+            community.line(&passed, "3", room, &json!({ "answers": [u8::from(room < 202)] }));
         community.enter(&community.chair, &passed, &line).ok(200);
     }
 
@@ -636,8 +654,9 @@ fn the_cost_of_a_lift_is_shared_by_weights_and_published_by_floor(server: &Serve
         })
     );
 
-    let saved =
-        crate::base::lists::rows(&community.chair.get(&community.path(&format!("{passed}/table.xlsx"))));
+    let saved = crate::base::lists::rows(
+        &community.chair.get(&community.path(&format!("{passed}/table.xlsx"))),
+    );
     assert_eq!(saved[1][..4], ["3栋1单元101", "欧阳一一", "58.1", "反对"]);
     assert_eq!(saved.last().unwrap()[..4], ["3栋1单元602", "欧阳六二", "1.5", "4.28"]);
     let teller = community.chair.add_staff(&community.id, "teller");
@@ -715,7 +734,11 @@ fn each_comment_on_a_draft_is_answered_and_then_published_without_a_name(server:
         .ok(200);
     let cancelled = server.get(&community.public(&list)).ok(200);
     assert_eq!(
-        json!([cancelled["state"], cancelled["cancel_reason"], community.count_task("list_comments")]),
+        json!([
+            cancelled["state"],
+            cancelled["cancel_reason"],
+            community.count_task("list_comments")
+        ]),
         json!(["cancelled", "草案重写", 0])
     );
 }
@@ -732,7 +755,8 @@ fn staff_can_correct_a_mistyped_paper_form_but_not_an_owners_own_response(server
     let paper = |room, more: Value| {
         community.line(&list, "3", room, &merge(json!({ "way": "paper", "scan": scan }), &more))
     };
-    let counts = |line: &Value| community.enter(&community.chair, &list, line).ok(200)["counts"] == true;
+    let counts =
+        |line: &Value| community.enter(&community.chair, &list, line).ok(200)["counts"] == true;
 
     assert!(counts(&paper(101, json!({ "answers": [0] }))));
     assert!(!counts(&paper(101, json!({ "answers": [1], "at": earlier }))));
@@ -765,16 +789,23 @@ fn a_comments_author_is_notified_only_of_the_first_reply() {
     let server = Server::spawn_with(None, &["--sms-templates", "4", "--sms-signature", "湖光社区"]);
     server.wait_until(12);
     let community = Community::new(&server);
-    let list =
-        community.draft(&json!({ "purpose": "comments", "title": "停车办法", "text": "先到先停。" }));
+    let list = community
+        .draft(&json!({ "purpose": "comments", "title": "停车办法", "text": "先到先停。" }));
     community.step(&list, "publish").ok(200);
     community
-        .answer(&list, &community.pass("3", 101, 101), &json!({ "comment": { "text": "车位太少" } }))
+        .answer(
+            &list,
+            &community.pass("3", 101, 101),
+            &json!({ "comment": { "text": "车位太少" } }),
+        )
         .ok(200);
 
     for reason in ["加两排", "加三排"] {
         let answer = json!({ "adopted": true, "reason": reason });
-        community.chair.post(&community.path(&format!("{list}/comments/1/answer")), &answer).ok(200);
+        community
+            .chair
+            .post(&community.path(&format!("{list}/comments/1/answer")), &answer)
+            .ok(200);
     }
 
     let listed =
@@ -809,7 +840,10 @@ fn an_owner_is_notified_of_a_staff_entered_response_if_the_templates_support_it(
             [0, 1].map(|_| community.enter(&community.chair, &list, &line).ok(200)["told"].clone()),
             [is_notified, false]
         );
-        assert_eq!(community.own(&list, &community.pass("3", 101, 101)).ok(200)["line"]["way"], "door");
+        assert_eq!(
+            community.own(&list, &community.pass("3", 101, 101)).ok(200)["line"]["way"],
+            "door"
+        );
         wait_for("the message", || {
             received_messages(&server, &phone_of(101), "line_entered").len()
                 == usize::from(is_notified)

@@ -110,7 +110,11 @@ fn the_my_home_page_shows_flats_and_survey_answers_but_hides_recorded_vote_choic
     community.answer(&survey, &pass, &json!({ "answers": [1] })).ok(200);
     community.answer(&lift, &pass, &json!({ "answers": [1] })).ok(200);
     community
-        .enter(&community.chair, &survey, &community.line(&survey, "3", 102, &json!({ "answers": [0] })))
+        .enter(
+            &community.chair,
+            &survey,
+            &community.line(&survey, "3", 102, &json!({ "answers": [0] })),
+        )
         .ok(200);
     community.step(&survey, "close").ok(200);
 
@@ -121,7 +125,8 @@ fn the_my_home_page_shows_flats_and_survey_answers_but_hides_recorded_vote_choic
 
     // A co-owner's phone gives access only to the shared flat.
     let home =
-        get_home(&community, &community.pass_by_phone("3", 102, &name_of(103), &phone_of(102))).ok(200);
+        get_home(&community, &community.pass_by_phone("3", 102, &name_of(103), &phone_of(102)))
+            .ok(200);
     assert_eq!(
         (pick(&home["units"], "/address/room"), &home["phone"]),
         (json!(["102"]), &Value::Null)
@@ -143,9 +148,13 @@ fn a_seller_loses_access_to_my_home_and_the_buyer_sees_none_of_their_history(ser
     }
     community.step(&ended, "close").ok(200);
 
-    let raise = server.request("POST", &community.public("issues")).header("Yepiao-Secret", &seller);
+    let raise =
+        server.request("POST", &community.public("issues")).header("Yepiao-Secret", &seller);
     raise.json(&json!({ "text": "楼道渗水" })).send().ok(201);
-    assert_eq!(pick(&get_home(&community, &seller).ok(200)["issues"], "/text"), json!(["楼道渗水"]));
+    assert_eq!(
+        pick(&get_home(&community, &seller).ok(200)["issues"], "/text"),
+        json!(["楼道渗水"])
+    );
 
     community.chair.import_roll(&community.id, write_roll(105).as_bytes());
     get_home(&community, &seller).problem(403, "former_owner");
@@ -189,7 +198,8 @@ fn removing_ones_own_phone_number_requires_a_fresh_code(server: &Server) {
     );
     server.wait(61);
     let home =
-        get_home(&community, &community.pass_by_phone("3", 101, &name_of(101), "13904319876")).ok(200);
+        get_home(&community, &community.pass_by_phone("3", 101, &name_of(101), "13904319876"))
+            .ok(200);
     assert!(home["phone"] == "139****9876" && home["phone_changed_at"].is_string(), "{home}");
 }
 
@@ -218,7 +228,10 @@ fn a_co_owners_phone_gives_no_access_to_the_other_owners_issues_or_claims(server
     };
     assert_eq!(count_own(&pass), [1, 1]);
     request_as_owner(server, "DELETE", &community.id, "phone", &pass).ok(204);
-    assert_eq!(count_own(&community.pass_by_phone("3", 102, &name_of(103), &phone_of(102))), [0, 0]);
+    assert_eq!(
+        count_own(&community.pass_by_phone("3", 102, &name_of(103), &phone_of(102))),
+        [0, 0]
+    );
 }
 
 fn the_my_home_page_is_unchanged_after_opening_and_signing_petitions(server: &Server) {

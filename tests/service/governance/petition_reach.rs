@@ -4,7 +4,9 @@
 use serde_json::{Value, json};
 
 use crate::governance::named_lists::{counted, id_number, merge};
-use crate::governance::petitions::{CHAIRS_PHONE, Community, Opened, name_of, owner, phone_of, roll};
+use crate::governance::petitions::{
+    CHAIRS_PHONE, Community, Opened, name_of, owner, phone_of, roll,
+};
 use crate::stories;
 use crate::support::server::{Person, Server};
 use crate::support::wait::wait_for;
@@ -223,7 +225,9 @@ fn submitting_a_petition_that_needs_no_support_reveals_nothing_of_the_roll(serve
         community.enter(&petition, &owner(102)).ok(200);
         community.as_initiator("POST", &petition, "/hand-in").ok(204);
         assert_withheld(&community, &petition);
-        assert!(read_as_supervisor(&community, &petition)["csv"].as_str().unwrap().contains(CO_OWNER));
+        assert!(
+            read_as_supervisor(&community, &petition)["csv"].as_str().unwrap().contains(CO_OWNER)
+        );
         community.wait_days(1);
     }
 
@@ -231,7 +235,9 @@ fn submitting_a_petition_that_needs_no_support_reveals_nothing_of_the_roll(serve
         server.get(&community.public("petitions")).ok(200)["items"][0]["signed"],
         counted(2, 0)
     );
-    community.try_open(&owner(101), &phone_of(101), &first_meeting).problem(409, "too_many_petitions");
+    community
+        .try_open(&owner(101), &phone_of(101), &first_meeting)
+        .problem(409, "too_many_petitions");
 }
 
 fn an_initiator_can_try_only_a_limited_number_of_names(server: &Server) {

@@ -225,8 +225,9 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
         .problem(422, "petitioner_unknown");
     for is_new in [true, false] {
         assert_eq!(
-            community.enter(&petition, &merge(owner(104), &json!({ "signature": SIGNATURE }))).ok(200)
-                ["is_new"],
+            community
+                .enter(&petition, &merge(owner(104), &json!({ "signature": SIGNATURE })))
+                .ok(200)["is_new"],
             is_new
         );
     }
@@ -373,10 +374,18 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
 
     // The initiator signs in by SMS on another device and gets a token that lasts half a day.
     let phone = json!({ "phone": phone_of(101) });
-    let proof =
-        with_code(server, &community.public("initiator/code"), &phone, &phone_of(101), phone.clone());
+    let proof = with_code(
+        server,
+        &community.public("initiator/code"),
+        &phone,
+        &phone_of(101),
+        phone.clone(),
+    );
     let borrowed = secret(&server.post(&community.public("initiator/pass"), &proof).ok(201));
-    assert_eq!(&community.call("GET", "initiator/petitions", &borrowed).ok(200)["items"][0]["id"], id);
+    assert_eq!(
+        &community.call("GET", "initiator/petitions", &borrowed).ok(200)["items"][0]["id"],
+        id
+    );
     wait_days(server, &mut community.chair, 1);
     community.call("GET", "initiator/petitions", &borrowed).problem(401, "owner_pass_ended");
 
@@ -426,7 +435,8 @@ fn the_chair_can_neither_read_nor_stop_a_petition_against_the_committee(server: 
     );
     assert_not_leaked("the database", &server.raw_database().unwrap_or_default(), &private);
 
-    let csv = community.as_initiator("GET", &petition, "").ok(200)["csv"].as_str().unwrap().to_owned();
+    let csv =
+        community.as_initiator("GET", &petition, "").ok(200)["csv"].as_str().unwrap().to_owned();
     assert_eq!(submitted["digest"], Digest::of(csv.as_bytes()).to_string());
     let table = community.as_initiator("GET", &petition, "/table").text;
     assert!(
@@ -492,7 +502,10 @@ fn owners_can_petition_for_a_first_assembly_before_a_roll_exists(server: &Server
         )
         .ok(200);
     let stranger = community.pass(&petition, &stated(103, CHAIRS_PHONE), CHAIRS_PHONE);
-    assert_eq!(community.signature("GET", &petition, &stranger).ok(200), json!({ "signed": false }));
+    assert_eq!(
+        community.signature("GET", &petition, &stranger).ok(200),
+        json!({ "signed": false })
+    );
     for method in ["PUT", "DELETE"] {
         community.signature(method, &petition, &stranger).ok(200);
         assert_eq!(
@@ -520,7 +533,8 @@ fn owners_can_petition_for_a_first_assembly_before_a_roll_exists(server: &Server
             .enter(&petition, &merge(owner(room), &json!({ "name": name, "area": 6_000 })))
             .ok(200);
     }
-    let mistake = community.as_initiator("GET", &petition, "").ok(200)["signatures"][3]["id"].clone();
+    let mistake =
+        community.as_initiator("GET", &petition, "").ok(200)["signatures"][3]["id"].clone();
     community
         .as_initiator("DELETE", &petition, &format!("/signatures/{}", mistake.as_str().unwrap()))
         .ok(204);

@@ -102,8 +102,9 @@ fn a_consultation_published_for_another_body_and_its_result_are_marked_as_relaye
     community.step(&list, "close").ok(200);
     let result = server.get(&community.public("board")).ok(200)["items"][0].clone();
     assert_eq!(result["relayed_by"], "chair");
-    let sheet =
-        server.get(&community.public(&format!("board/{}/print", result["id"].as_str().unwrap()))).text;
+    let sheet = server
+        .get(&community.public(&format!("board/{}/print", result["id"].as_str().unwrap())))
+        .text;
     assert!(sheet.contains("街道办事处［小区工作人员（负责人）代录］"), "{sheet}");
 }
 
@@ -218,7 +219,9 @@ fn a_relayed_notice_names_the_subdistrict_office_and_omits_the_seal_box(server: 
             "signer": signer
         });
         let entry = community.chair.post(&community.path("board"), &notice).ok(201);
-        server.get(&community.public(&format!("board/{}/print", entry["id"].as_str().unwrap()))).text
+        server
+            .get(&community.public(&format!("board/{}/print", entry["id"].as_str().unwrap())))
+            .text
     };
 
     let relayed = print("street_office");
@@ -227,7 +230,10 @@ fn a_relayed_notice_names_the_subdistrict_office_and_omits_the_seal_box(server: 
             && !relayed.contains("盖章处"),
         "{relayed}"
     );
-    assert_eq!(server.get(&community.public("board")).ok(200)["items"][0]["signer"], "湖滨街道办事处");
+    assert_eq!(
+        server.get(&community.public("board")).ok(200)["items"][0]["signer"],
+        "湖滨街道办事处"
+    );
     assert!(print("owners_committee").contains("盖章处"));
 }
 
@@ -271,7 +277,8 @@ fn a_relayed_entry_identifies_the_chair_and_the_committee_can_undo_her_take_down
     director.post(&format!("{board}/{id}/take-down"), &json!({ "only_files": false })).ok(200);
     let mark = director.get(&format!("{board}/{id}")).ok(200)["taken_down"].take();
     assert_eq!(mark["by"], "director");
-    let undo = format!("{}/take-downs/{}/undo", working.community.path, mark["id"].as_str().unwrap());
+    let undo =
+        format!("{}/take-downs/{}/undo", working.community.path, mark["id"].as_str().unwrap());
     working.member.request("POST", &undo).send().ok(204);
 }
 

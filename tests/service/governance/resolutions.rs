@@ -73,8 +73,7 @@ fn a_backdated_departure_does_not_change_signed_minutes(server: &Server) {
     let signed = print();
     assert_eq!(signed.matches("缺席").count(), 2, "{signed}");
 
-    let resigned =
-        json!({ "kind": "resigned", "member": working.community.member_id("孙七"), "day": day(server, -10) });
+    let resigned = json!({ "kind": "resigned", "member": working.community.member_id("孙七"), "day": day(server, -10) });
     director.post(&format!("{}/events", working.community.term), &resigned).ok(201);
     assert_eq!(print(), signed);
 

@@ -30,7 +30,8 @@ impl<'s> Working<'s> {
         let leader = operator.add_staff(&community_id, "chair");
         let supervisor = operator.add_staff(&community_id, "supervisor");
         let roll = leader.import_roll(&community_id, file(&[]).as_bytes())["id"].clone();
-        let community = Community::new(server, &leader, &community_id, &SEVEN[..5], &[], days_left + 1);
+        let community =
+            Community::new(server, &leader, &community_id, &SEVEN[..5], &[], days_left + 1);
         let [director, member] =
             ["张三", "李四"].map(|name| server.accept_invitation(&community.invite(&leader, name)));
         community.hand_over(&director).ok(204);
@@ -77,7 +78,13 @@ impl<'s> Working<'s> {
     }
 }
 
-fn enter(server: &Server, by: &Person<'_>, community: &str, starts_in: i64, ends_in: i64) -> Answer {
+fn enter(
+    server: &Server,
+    by: &Person<'_>,
+    community: &str,
+    starts_in: i64,
+    ends_in: i64,
+) -> Answer {
     let members =
         json!([{ "name": "冯十", "office": "director" }, { "name": "褚林" }, { "name": "钱八" }]);
     let term = json!({
@@ -102,7 +109,10 @@ pub(super) fn set(by: &Person<'_>, community: &str, field: &str, value: Value) -
 }
 
 fn proposals(reader: &Person<'_>, community: &str) -> Vec<Value> {
-    reader.get(&format!("{community}/term-proposals")).ok(200)["proposals"].as_array().unwrap().clone()
+    reader.get(&format!("{community}/term-proposals")).ok(200)["proposals"]
+        .as_array()
+        .unwrap()
+        .clone()
 }
 
 pub(super) fn decide(by: &Person<'_>, community: &str, verb: &str) -> Answer {
@@ -136,7 +146,9 @@ fn a_term_entered_by_the_subdistrict_office_needs_the_chairs_or_operators_approv
         [director, operator, member, &clerk, &working.supervisor].map(has_approval_task),
         [true, true, false, false, false]
     );
-    assert!(proposals(operator, &community.path)[0]["text"].as_str().unwrap().contains("主任：冯十"));
+    assert!(
+        proposals(operator, &community.path)[0]["text"].as_str().unwrap().contains("主任：冯十")
+    );
 
     working.decide(&clerk, "confirm").problem(403, "not_second_party");
     working.decide(&working.supervisor, "confirm").problem(403, "not_second_party");
@@ -173,7 +185,8 @@ fn the_subdistrict_office_cannot_dismantle_a_committee_step_by_step(server: &Ser
     let Working { community, director, member, supervisor, .. } = &working;
     community.record(supervisor, "resigned", "张三").ok(202);
     working.set(supervisor, "ends_on", json!(day(server, -1))).ok(202);
-    let seat = format!("{}/members/{}", community.term, community.member_id("王小明").as_str().unwrap());
+    let seat =
+        format!("{}/members/{}", community.term, community.member_id("王小明").as_str().unwrap());
     supervisor.request("PUT", &seat).json(&json!({ "name": "冯十" })).send().ok(202);
 
     // Resignations need no approval unless they would dissolve the committee.
@@ -196,7 +209,8 @@ fn the_subdistrict_office_cannot_dismantle_a_committee_step_by_step(server: &Ser
     working.decide(supervisor, "confirm").problem(403, "not_second_party");
 
     working.set(&caretaker, "director", community.member_id("王小明")).ok(202);
-    let directors_seat = format!("{}/members/{}", community.term, community.member_id("张三").as_str().unwrap());
+    let directors_seat =
+        format!("{}/members/{}", community.term, community.member_id("张三").as_str().unwrap());
     caretaker
         .request("PUT", &directors_seat)
         .json(&json!({ "name": "张三", "account": caretaker.id }))
@@ -229,10 +243,14 @@ fn a_supervisor_cannot_replace_a_chair_whose_account_is_not_linked_to_a_seat(ser
     let community = Community::new(server, &chair, &community_id, &SEVEN[..5], &[], 900);
 
     supervisor
-        .post(&format!("{}/invitations", community.term), &json!({ "member": community.member_id("张三") }))
+        .post(
+            &format!("{}/invitations", community.term),
+            &json!({ "member": community.member_id("张三") }),
+        )
         .problem(403, "chair_invites");
 
-    let seat = format!("{}/members/{}", community.term, community.member_id("张三").as_str().unwrap());
+    let seat =
+        format!("{}/members/{}", community.term, community.member_id("张三").as_str().unwrap());
     let link = |to: &Person<'_>| {
         supervisor.request("PUT", &seat).json(&json!({ "name": "张三", "account": to.id })).send()
     };
@@ -334,7 +352,8 @@ fn a_chair_cannot_add_members_alone_and_roll_edits_cannot_dissolve_the_committee
     let Working { community, director, member, .. } = &working;
     community.record(director, "resigned", "孙七").ok(201);
     director.post(&format!("{}/members", community.term), &json!({ "name": "冯十" })).ok(202);
-    let seat = format!("{}/members/{}", community.term, community.member_id("赵六").as_str().unwrap());
+    let seat =
+        format!("{}/members/{}", community.term, community.member_id("赵六").as_str().unwrap());
     director.request("PUT", &seat).json(&json!({ "name": "褚林" })).send().ok(202);
     assert_eq!(names(&working.term(), "sitting"), ["张三", "李四", "王小明", "赵六"]);
 

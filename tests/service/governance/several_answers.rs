@@ -113,7 +113,8 @@ fn a_mistyped_withdrawal_is_corrected_and_stays_readable(server: &Server) {
 
     let paper = json!({ "answers": [1], "at": first_day });
     assert_eq!(enter_paper(&community, &list, 101, &paper)["answered"], false);
-    let household = enter_paper(&community, &list, 101, &merge(paper, &json!({ "corrects": true })));
+    let household =
+        enter_paper(&community, &list, 101, &merge(paper, &json!({ "corrects": true })));
     assert_eq!((&household["answered"], household.get("withdrawn")), (&json!(true), None));
 
     let lines = community.read(&list, "lines")["items"].take();

@@ -38,7 +38,8 @@ fn encode(text: &str) -> String {
 }
 
 fn get_pass(community: &Community<'_>, owner: &Value, phone: &str) -> String {
-    let proof = with_code(community.server, &community.public("owner/code"), owner, phone, owner.clone());
+    let proof =
+        with_code(community.server, &community.public("owner/code"), owner, phone, owner.clone());
     community.server.post(&community.public("owner/pass"), &proof).ok(201)["secret"]
         .as_str()
         .unwrap()
@@ -144,9 +145,12 @@ fn a_co_owners_phone_gives_access_only_to_the_shared_flat(server: &Server) {
     assert_eq!(list_phones(&community, "5-1-501"), [json!([])]);
 
     let petition = json!({ "owner": wife, "kind": "meeting", "text": "换物业" });
-    let proof = with_code(server, &community.public("petition-code"), &wife, COUPLES_PHONE, petition);
-    let id =
-        server.post(&community.public("petitions"), &proof).ok(201)["id"].as_str().unwrap().to_owned();
+    let proof =
+        with_code(server, &community.public("petition-code"), &wife, COUPLES_PHONE, petition);
+    let id = server.post(&community.public("petitions"), &proof).ok(201)["id"]
+        .as_str()
+        .unwrap()
+        .to_owned();
 
     let path = community.public(&format!("petitions/{id}"));
     let proof = with_code(
@@ -202,7 +206,10 @@ fn a_reassigned_phone_number_is_replaced_or_removed(server: &Server) {
             "reason": "号码已易主",
             "owners": [merge(owner, &json!({ "name": "杜春生" }))]
         });
-        community.chair.post(&format!("{}/correct", find_unit(&community, "3-1-601")), &body).ok(200);
+        community
+            .chair
+            .post(&format!("{}/correct", find_unit(&community, "3-1-601")), &body)
+            .ok(200);
         list_phones(&community, "3-1-601")
     };
 
@@ -225,8 +232,9 @@ fn search_ignores_chinese_script_letter_case_and_numeral_style(server: &Server) 
         ("3-1-0601", "601"),
         ("叁棟 1 601", "601"),
     ] {
-        let found =
-            list_items(&community.chair.get(&community.path(&format!("roll/units?q={}", encode(words)))));
+        let found = list_items(
+            &community.chair.get(&community.path(&format!("roll/units?q={}", encode(words)))),
+        );
         assert_eq!(found.iter().map(|unit| &unit["room"]).collect::<Vec<_>>(), [room], "{words}");
     }
 
@@ -270,7 +278,8 @@ fn without_a_roll_a_flat_counts_once_and_a_phone_signs_once(server: &Server) {
     );
 
     let petition = community.open(&mother, COUPLES_PHONE, &first);
-    let count = || community.as_initiator("GET", &petition, "").ok(200)["petition"]["signed"].clone();
+    let count =
+        || community.as_initiator("GET", &petition, "").ok(200)["petition"]["signed"].clone();
     for flat in [
         ["3", "2", "0501"],
         ["3", "", "2-501"],
@@ -509,13 +518,18 @@ fn survey_remarks_are_exported_in_the_workbook(server: &Server) {
     let community = Community::with_roll(server, &roll());
     let list = publish_survey(&community, &json!([]));
     for remark in ["写错了", "先修路灯"] {
-        let line =
-            community.line(&list, "3", 101, &json!({ "answers": [0], "comment": { "text": remark } }));
+        let line = community.line(
+            &list,
+            "3",
+            101,
+            &json!({ "answers": [0], "comment": { "text": remark } }),
+        );
         community.enter(&community.chair, &list, &line).ok(200);
     }
 
     community.step(&list, "close").ok(200);
-    let download = |ending: &str| community.chair.get(&community.path(&format!("{list}/table.{ending}")));
+    let download =
+        |ending: &str| community.chair.get(&community.path(&format!("{list}/table.{ending}")));
     let sheet = rows(&download("xlsx"));
     assert_eq!([sheet[0].last().unwrap(), sheet[1].last().unwrap()], ["意见", "先修路灯"]);
     assert!(!download("csv").text.contains("先修路灯"));

@@ -37,7 +37,12 @@ impl<'s> Fixture<'s> {
     }
 
     fn attach(&self, name: &str) -> Value {
-        attach(&self.community.chair, self.community.path("").trim_end_matches('/'), name, &pdf(name))
+        attach(
+            &self.community.chair,
+            self.community.path("").trim_end_matches('/'),
+            name,
+            &pdf(name),
+        )
     }
 
     fn post(&self, entry: &Value) -> Answer {
@@ -59,7 +64,10 @@ impl<'s> Fixture<'s> {
     /// Undoes the take-down that `mark` refers to.
     fn undo(&self, person: &Person<'_>, mark: &Value) -> Answer {
         person
-            .request("POST", &self.community.path(&format!("take-downs/{}/undo", text(&mark["id"]))))
+            .request(
+                "POST",
+                &self.community.path(&format!("take-downs/{}/undo", text(&mark["id"]))),
+            )
             .send()
     }
 
@@ -206,7 +214,8 @@ fn account_balances_stay_public_after_a_take_down_or_correction(server: &Server)
     assert_eq!(fixture.entry(&spring["id"])["remainder"]["accounts"]["closing"], whole);
 
     let last_accounts = || {
-        server.get(fixture.community.public("").trim_end_matches('/')).ok(200)["last_accounts"].clone()
+        server.get(fixture.community.public("").trim_end_matches('/')).ok(200)["last_accounts"]
+            .clone()
     };
     assert_eq!(
         json!([last_accounts()["accounts"]["closing"], last_accounts()["changed"]]),
@@ -442,7 +451,11 @@ fn a_comment_can_be_taken_down_after_its_authors_data_is_erased(server: &Server)
     let answer = fixture.community.path(&format!("{list}/comments/1/answer"));
     let comments = format!("{list}/comments");
     for reason in ["马上就改", "与草案无关"] {
-        fixture.community.chair.post(&answer, &json!({ "adopted": false, "reason": reason })).ok(200);
+        fixture
+            .community
+            .chair
+            .post(&answer, &json!({ "adopted": false, "reason": reason }))
+            .ok(200);
     }
     assert_eq!(fixture.public(&comments).ok(200)["items"][0]["taken_down"]["scope"], "replaced");
     assert!(fixture.supervisor.get(&fixture.list_copies()[0]).text.contains("马上就改"));
@@ -460,7 +473,10 @@ fn a_comment_can_be_taken_down_after_its_authors_data_is_erased(server: &Server)
     assert!(fixture.public(&comments).text.contains(accusation));
 
     fixture
-        .take_down(&fixture.community.chair, &json!({ "subject": "comment", "id": id, "number": 2 }))
+        .take_down(
+            &fixture.community.chair,
+            &json!({ "subject": "comment", "id": id, "number": 2 }),
+        )
         .problem(404, "not_found");
     fixture
         .take_down(
@@ -487,8 +503,13 @@ fn taking_down_a_petition_does_not_involve_the_committee(server: &Server) {
     let owner =
         json!({ "unit": { "building": "3", "stair": "1", "room": "101" }, "name": name_of(101) });
     let request = json!({ "kind": "meeting", "text": ACCUSATION, "owner": owner });
-    let body =
-        with_code(server, &fixture.community.public("petition-code"), &owner, &phone_of(101), request);
+    let body = with_code(
+        server,
+        &fixture.community.public("petition-code"),
+        &owner,
+        &phone_of(101),
+        request,
+    );
     let id = server.post(&fixture.community.public("petitions"), &body).ok(201)["id"].clone();
     let petition = format!("petitions/{}", text(&id));
 

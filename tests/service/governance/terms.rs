@@ -88,7 +88,10 @@ impl<'s> Community<'s> {
     }
 
     pub(super) fn record(&self, by: &Person<'_>, kind: &str, name: &str) -> Answer {
-        by.post(&format!("{}/events", self.term), &json!({ "kind": kind, "member": self.member_id(name) }))
+        by.post(
+            &format!("{}/events", self.term),
+            &json!({ "kind": kind, "member": self.member_id(name) }),
+        )
     }
 
     pub(super) fn hand_over(&self, by: &Person<'_>) -> Answer {
@@ -116,8 +119,7 @@ impl<'s> Community<'s> {
     }
 
     pub(super) fn public(&self, rest: &str) -> String {
-        let answer =
-            self.server.get(&format!("/api/v1/public/communities/{}/{rest}", self.id));
+        let answer = self.server.get(&format!("/api/v1/public/communities/{}/{rest}", self.id));
         answer.ok(200).to_string()
     }
 }
@@ -198,9 +200,8 @@ fn staff_access_follows_the_handover_and_later_membership_changes(server: &Serve
     let links = ["张三", "王小明", "赵六", "孙七"].map(|name| community.invite(&leader, name));
     community.hand_over(&leader).problem(409, "no_successor");
     let director = server.accept_invitation(&links[0]);
-    let leaves = |person: &Person<'_>| {
-        current(person, &community.id)["outlook"]["caller_leaves"] == true
-    };
+    let leaves =
+        |person: &Person<'_>| current(person, &community.id)["outlook"]["caller_leaves"] == true;
     assert_eq!([&leader, &director].map(leaves), [true, false]);
 
     community.hand_over(&leader).ok(204);
@@ -215,7 +216,11 @@ fn staff_access_follows_the_handover_and_later_membership_changes(server: &Serve
 
     // Respelling a name does not unseat a member. Without an ID number, staff must confirm that it
     // is the same person.
-    community.correct_owner(&director, "103", &json!({ "name": "王晓明", "id_number": number(103) }));
+    community.correct_owner(
+        &director,
+        "103",
+        &json!({ "name": "王晓明", "id_number": number(103) }),
+    );
     assert_eq!(member(&now(&wang), "王小明")["in_doubt"], false);
     community.correct_owner(&director, "103", &json!({ "name": "汪晓明" }));
     assert_eq!(
@@ -224,7 +229,8 @@ fn staff_access_follows_the_handover_and_later_membership_changes(server: &Serve
     );
     assert!(director.get("/api/v1/work").text.contains("members_in_doubt"));
 
-    let corrected = format!("{}/members/{}", community.term, community.member_id("王小明").as_str().unwrap());
+    let corrected =
+        format!("{}/members/{}", community.term, community.member_id("王小明").as_str().unwrap());
     director.request("PUT", &corrected).json(&json!({ "name": "汪晓明" })).send().ok(200);
     assert!(!director.get("/api/v1/work").text.contains("members_in_doubt"));
 
@@ -237,8 +243,10 @@ fn staff_access_follows_the_handover_and_later_membership_changes(server: &Serve
 
     // Importing the wrong file flags members for review, and the correct file clears the flags. 李四
     // sells one of two flats.
-    director
-        .import_roll(&community_id, file(&[(103, "汪晓明"), (105, "甲一"), (106, "乙二")]).as_bytes());
+    director.import_roll(
+        &community_id,
+        file(&[(103, "汪晓明"), (105, "甲一"), (106, "乙二")]).as_bytes(),
+    );
     assert_eq!(
         (names(&now(&wang), "left").len(), &member(&now(&wang), "孙七")["in_doubt"]),
         (0, &json!(true))
@@ -298,7 +306,10 @@ fn staff_access_follows_the_handover_and_later_membership_changes(server: &Serve
 
     community.record(&director, "sold_flat", "赵六").ok(201);
     community.record(&director, "stepped_in", "褚林").problem(409, "not_next_alternate");
-    assert_eq!(duties(&community.record(&director, "stepped_in", "冯十").ok(201)), ["begin_renewal"]);
+    assert_eq!(
+        duties(&community.record(&director, "stepped_in", "冯十").ok(201)),
+        ["begin_renewal"]
+    );
 
     // Losing a seat revokes its invitation. When the director leaves, the next in rank becomes
     // chair.
@@ -357,7 +368,8 @@ fn a_member_cannot_manage_their_own_recall_and_loses_the_seat_if_it_passes(serve
 
     // A seat is linked to one account, and only a chair can reassign it.
     let [earlier, successor] = ["member"; 2].map(|role| director.add_staff(&community_id, role));
-    let seat = format!("{}/members/{}", community.term, community.member_id("孙七").as_str().unwrap());
+    let seat =
+        format!("{}/members/{}", community.term, community.member_id("孙七").as_str().unwrap());
     let give_seat = |by: &Person<'_>, to: &Person<'_>| {
         let body = json!({ "name": "孙七", "account": to.get("/api/v1/me").ok(200)["id"] });
         by.request("PUT", &seat).json(&body).send()
@@ -594,7 +606,8 @@ fn two_polls_of_one_kind_in_a_year_get_different_titles(server: &Server) {
     let community = Community::new(server, &chair, &community_id, &SEVEN, &[], 1000);
 
     let [first, second] = ["李四", "赵六"].map(|name| {
-        let recall = json!({ "purpose": "recall", "recalls": [{ "member": community.member_id(name) }] });
+        let recall =
+            json!({ "purpose": "recall", "recalls": [{ "member": community.member_id(name) }] });
         community.begin(&chair, &recall).ok(201)["title"].as_str().unwrap().to_owned()
     });
     assert_eq!(second, format!("{first}（第2次）"));

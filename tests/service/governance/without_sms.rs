@@ -179,7 +179,8 @@ fn a_checked_owner_reads_and_answers_a_recorded_vote_and_the_result_says_so(serv
 
     community.wait_days(31);
     community.step(&vote, "close").ok(200);
-    let download = |file: &str| community.chair.get(&community.path(&format!("{vote}/{file}"))).text;
+    let download =
+        |file: &str| community.chair.get(&community.path(&format!("{vote}/{file}"))).text;
     for text in [
         server.get(&community.public(&vote)).text,
         download("sheets/notice"),

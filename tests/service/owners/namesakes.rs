@@ -101,7 +101,11 @@ impl<'s> Fixture<'s> {
 
     fn has_warning(&self) -> bool {
         let timeline = self.0.chair.get(&format!("{}/road", self.0.poll)).ok(200);
-        timeline["warnings"].as_array().unwrap().iter().any(|one| one["code"] == "namesakes_unanswered")
+        timeline["warnings"]
+            .as_array()
+            .unwrap()
+            .iter()
+            .any(|one| one["code"] == "namesakes_unanswered")
     }
 
     fn read_owner(&self, position: usize) -> Value {

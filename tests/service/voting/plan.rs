@@ -150,8 +150,8 @@ fn warnings_about_a_missed_notice_and_an_overlap_remain_until_filing(server: &Se
             stage.poll.trim_start_matches("/api/v1/").split_once("/polls/").unwrap();
         let [community_page, public] = [community, &format!("polls/{poll}")]
             .map(|path| server.get(&format!("/api/v1/public/{path}")).ok(200));
-        let marks =
-            [&timeline(stage), &community_page["polls"][0], &public].map(|view| view["start_delayed"] == true);
+        let marks = [&timeline(stage), &community_page["polls"][0], &public]
+            .map(|view| view["start_delayed"] == true);
         (texts.map(|text| text.to_string().contains("没有按时贴好")), marks)
     };
 
@@ -279,7 +279,9 @@ fn the_chair_is_warned_about_too_few_trustees_and_draft_notices_are_prefilled(se
 
     let warned_of = |trustees: Value| {
         chair.post(&format!("{path}/trustees"), &trustees).ok(201);
-        list_warnings(&read_timeline(chair, path)).into_iter().find(|code| code.ends_with("trustee"))
+        list_warnings(&read_timeline(chair, path))
+            .into_iter()
+            .find(|code| code.ends_with("trustee"))
     };
     assert_eq!(warned_of(json!({ "singles": TRUSTEES[..1] })).as_deref(), Some("single_trustee"));
     assert_eq!(warned_of(json!({ "singles": TRUSTEES[..2] })).as_deref(), Some("no_spare_trustee"));

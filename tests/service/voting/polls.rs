@@ -780,7 +780,8 @@ fn staff_with_a_conflict_of_interest_cannot_handle_votes(server: &Server) {
 
 fn candidates_cannot_handle_votes(server: &Server) {
     let election = Election::nominating(server);
-    let timeline = || election.chair.get(&format!("{}/road", election.path())).ok(200)["next"].clone();
+    let timeline =
+        || election.chair.get(&format!("{}/road", election.path())).ok(200)["next"].clone();
     assert_eq!(
         (timeline()["action"].as_str(), blocker_codes(&timeline()).as_slice()),
         (Some("publish_candidates"), ["no_candidates"].as_slice())

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::OfficeId;
 use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::{
@@ -16,6 +15,7 @@ use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::{access, communities};
 use yepiao_flows::upkeep::rehearsals;
 use yepiao_store::accounts::community;
+use yepiao_store::ids::OfficeId;
 
 /// Query parameters for listing communities.
 #[derive(Deserialize, utoipa::IntoParams)]
@@ -161,7 +161,9 @@ fn community_reply(
     Ok(reply::with_version(reply::json(status, &Community::from(row))?, version))
 }
 
-fn created_reply(row: community::Community) -> Result<Reply, yepiao_api::http::handler_error::HandlerError> {
+fn created_reply(
+    row: community::Community,
+) -> Result<Reply, yepiao_api::http::handler_error::HandlerError> {
     let location = format!("/api/v1/communities/{}", row.id);
     Ok(reply::with_header(community_reply(201, row)?, "Location", location))
 }

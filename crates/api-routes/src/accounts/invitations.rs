@@ -143,8 +143,8 @@ async fn accept_invitation(call: Call, body: Body<AcceptBody>) -> Answer {
         })
         .await?;
 
-    let response =
-        reply::json(201, &CreatedAccount { account: account.into() }).map_err(|failure| call.problem(failure))?;
+    let response = reply::json(201, &CreatedAccount { account: account.into() })
+        .map_err(|failure| call.problem(failure))?;
     Ok(reply::send(response))
 }
 

@@ -110,8 +110,9 @@ fn show_account(call: Call) -> PendingAnswer {
         });
 
         let served = company::list_communities(ctx, caller)?.into_iter();
-        let company_of =
-            served.map(|row| ServedCommunity { community: row.id.into(), name: row.name }).collect();
+        let company_of = served
+            .map(|row| ServedCommunity { community: row.id.into(), name: row.name })
+            .collect();
 
         let me = Me {
             id: account.id.into(),

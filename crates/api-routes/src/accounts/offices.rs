@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{AccountId, InvitationId, OfficeId};
 use yepiao_api::http::{reply, staff_sms};
 use yepiao_api::views::invitations::{Invitation, Link};
 use yepiao_api::views::offices::OfficeView;
@@ -16,6 +15,7 @@ use yepiao_flows::accounts::offices::{self, OfficeInput};
 use yepiao_flows::accounts::{access, invite};
 use yepiao_flows::base::fields;
 use yepiao_store::accounts::office::{Office, OfficeAccount};
+use yepiao_store::ids::{AccountId, InvitationId, OfficeId};
 
 /// Path parameters of an office staff account.
 #[derive(Deserialize, utoipa::IntoParams)]
@@ -254,8 +254,11 @@ fn list_office_staff(
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
         let rows = offices::staff_page(ctx, &access, &after, limit)?;
-        let to_view =
-            |OfficeAccount { id, login, name }| OfficeStaffMember { account: id.into(), login, name };
+        let to_view = |OfficeAccount { id, login, name }| OfficeStaffMember {
+            account: id.into(),
+            login,
+            name,
+        };
         reply::json(200, &Page::new(rows, limit, |row| [row.id.to_string()], to_view))
     })
 }
@@ -351,7 +354,12 @@ fn list_office_invitations(
         let rows = invite::office_page(ctx, &access, &after, limit)?;
         reply::json(
             200,
-            &Page::new(rows, limit, |row| [row.id.to_string()], |row| Invitation::new(row, ctx.now)),
+            &Page::new(
+                rows,
+                limit,
+                |row| [row.id.to_string()],
+                |row| Invitation::new(row, ctx.now),
+            ),
         )
     })
 }

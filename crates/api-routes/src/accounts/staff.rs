@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{AccountId, CommunityId, InvitationId};
 use yepiao_api::http::{reply, staff_sms};
 use yepiao_api::views::invitations::{Invitation, Link};
 use yepiao_api::{
@@ -16,6 +15,7 @@ use yepiao_flows::base::fields;
 use yepiao_store::TextEnum;
 use yepiao_store::accounts::invitation::Grant;
 use yepiao_store::accounts::membership::{Membership, StaffRow};
+use yepiao_store::ids::{AccountId, CommunityId, InvitationId};
 
 /// Path parameters of a staff member's role.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
@@ -355,7 +355,12 @@ fn list_invitations(
         let records = invite::page(ctx, &access, &after, limit)?;
         reply::json(
             200,
-            &Page::new(records, limit, |row| [row.id.to_string()], |row| Invitation::new(row, ctx.now)),
+            &Page::new(
+                records,
+                limit,
+                |row| [row.id.to_string()],
+                |row| Invitation::new(row, ctx.now),
+            ),
         )
     })
 }

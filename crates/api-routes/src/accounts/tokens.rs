@@ -6,7 +6,6 @@ use actix_web::web::Bytes;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 use utoipa::ToSchema;
-use yepiao_store::ids::ProgramTokenId;
 use yepiao_api::http::password_attempts::{begin_reauthentication, try_password};
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::parse_time_field;
@@ -18,6 +17,7 @@ use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::accounts::program_tokens::{self, ListedToken, NewToken, TokenScope};
 use yepiao_flows::accounts::second_factor::Credentials;
 use yepiao_flows::accounts::sign_in;
+use yepiao_store::ids::ProgramTokenId;
 use zeroize::Zeroizing;
 
 /// Path parameters of a token.
@@ -156,7 +156,8 @@ async fn create_token(call: Call, body: Body<NewProgramToken>) -> Answer {
 
         match program_tokens::create(ctx, caller, &credentials, &input)? {
             Ok((id, token)) => {
-                reply::json(201, &CreatedProgramToken { id: id.into(), token: token.to_string() }).map(Ok)
+                reply::json(201, &CreatedProgramToken { id: id.into(), token: token.to_string() })
+                    .map(Ok)
             }
             Err(refusal) => Ok(Err(refusal)),
         }

@@ -2,12 +2,12 @@
 //! duties.
 
 use serde::Deserialize;
-use yepiao_store::ids::CommunityId;
 use yepiao_api::http::reply;
 use yepiao_api::{Call, NO_BODY, PathParams, PendingAnswer, Router, add_routes};
 use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::governance::duties;
+use yepiao_store::ids::CommunityId;
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, tick_duty, untick_duty);

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, TakeDownId};
 use yepiao_api::http::reply;
 use yepiao_api::views::agenda::{Annex, convert_all};
 use yepiao_api::views::take_downs::TakeDownMark;
@@ -17,6 +16,7 @@ use yepiao_flows::governance::take_downs::copies::{self, Original, RetainedCopy}
 use yepiao_flows::governance::take_downs::listing::{self, SubjectName};
 use yepiao_flows::governance::take_downs::{self, Mark, Request, files, undo};
 use yepiao_store::governance::take_down::{Ground, Scope, Subject};
+use yepiao_store::ids::{CommunityId, TakeDownId};
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(
@@ -310,7 +310,11 @@ async fn read_taken_down_text(call: Call, path: PathParams<TakeDownPath>) -> Ans
             });
         }
 
-        let taken_by = row.account_id.map(|account| copies::load_name(ctx, &account)).transpose()?.unwrap_or_default();
+        let taken_by = row
+            .account_id
+            .map(|account| copies::load_name(ctx, &account))
+            .transpose()?
+            .unwrap_or_default();
         let Original { title, text, annexes, frozen, .. } = original;
         reply::json(
             200,

@@ -2,7 +2,6 @@
 
 use serde::Deserialize;
 use utoipa::ToSchema;
-use yepiao_store::ids::MessageId;
 use yepiao_api::http::reply;
 use yepiao_api::outside::signature::SignedRequest;
 use yepiao_api::render::workbook::Cell;
@@ -17,6 +16,7 @@ use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::owners::{messages, sending};
 use yepiao_store::TextEnum;
+use yepiao_store::ids::MessageId;
 use yepiao_store::owners::message;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, label_cell, send_list};

@@ -3,7 +3,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::CommunityId;
 use yepiao_api::http::reply;
 use yepiao_api::http::visitor_cookie::VisitorCookie;
 use yepiao_api::views::identity_checks::AdvanceCheck;
@@ -20,6 +19,7 @@ use yepiao_flows::owners::identity_checks;
 use yepiao_flows::owners::pass::{self, IssuedPass, Owner, RequestedCode};
 use yepiao_flows::owners::remembered::{self, End};
 use yepiao_flows::voting::casting::ballot_access;
+use yepiao_store::ids::CommunityId;
 use zeroize::Zeroizing;
 
 /// Flat and name of an owner who requests a code.
@@ -165,7 +165,12 @@ struct EndedSignIn {
 }
 
 impl EndedSignIn {
-    fn new(ctx: &mut Context<'_>, community: &CommunityId, owner: &Owner, end: &End) -> Result<Self> {
+    fn new(
+        ctx: &mut Context<'_>,
+        community: &CommunityId,
+        owner: &Owner,
+        end: &End,
+    ) -> Result<Self> {
         let (reason, changed_at) = match end {
             End::NumberChanged(at) => (SignInEnd::NumberChanged, Some(to_rfc3339(*at))),
             End::RollChanged => (SignInEnd::RollChanged, None),

@@ -438,13 +438,17 @@ fn show_summary(
         access.require_staff()?;
 
         let community_count = offices::count_communities(ctx, &access)?;
-        let includes_figures = query.complete || community_count <= MAX_COMMUNITIES_FOR_DEFAULT_FIGURES;
+        let includes_figures =
+            query.complete || community_count <= MAX_COMMUNITIES_FOR_DEFAULT_FIGURES;
         let rows = includes_figures
             .then(|| overview::page(ctx, &access, None, "", i64::MAX))
             .transpose()?;
         reply::json(
             200,
-            &OverviewSummary { estates: community_count, figures: rows.as_deref().map(compute_figures) },
+            &OverviewSummary {
+                estates: community_count,
+                figures: rows.as_deref().map(compute_figures),
+            },
         )
     })
 }

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::CommunityId;
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::{Body, Call, PendingAnswer, QueryParams, Router, add_routes};
@@ -13,6 +12,7 @@ use yepiao_flows::base::budgets::LimitName;
 use yepiao_flows::base::fields;
 use yepiao_flows::owners::sms_budget::Share;
 use yepiao_flows::upkeep::usage::{self, CommunityUsage, Month, ServiceUse, ShareUse};
+use yepiao_store::ids::CommunityId;
 
 use crate::list::{
     Column, ListPage, ListQuery, ListRow, Order, accepts_workbook, pad_for_sorting,
@@ -180,7 +180,9 @@ impl ListRow for UsageRow {
     ];
 
     fn key(&self) -> Vec<String> {
-        vec![self.community.as_ref().map_or(TOTAL_KEY, |community| community.id.as_str()).to_owned()]
+        vec![
+            self.community.as_ref().map_or(TOTAL_KEY, |community| community.id.as_str()).to_owned(),
+        ]
     }
 
     /// Always true, because the database query has already applied the search.

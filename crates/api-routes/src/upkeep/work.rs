@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::CommunityId;
 use yepiao_api::http::{problem, reply};
 use yepiao_api::views::law::Citation;
 use yepiao_api::views::plan::PlanStage;
@@ -20,6 +19,7 @@ use yepiao_flows::upkeep::tasks::backlogs::{
     self, Backlog, BacklogKind, CommunityBacklogs, PollBacklogs,
 };
 use yepiao_flows::{Explanation, Refusal};
+use yepiao_store::ids::CommunityId;
 
 /// The default page size. It is large, because older clients do not know that this list has pages.
 const DEFAULT_LIMIT: &str = "200";

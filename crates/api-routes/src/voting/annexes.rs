@@ -3,7 +3,6 @@
 use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::http::download::send_annex;
 use yepiao_api::http::reply;
 use yepiao_api::state::uploads::Uploader;
@@ -14,6 +13,7 @@ use yepiao_flows::base::files;
 use yepiao_flows::governance::take_downs;
 use yepiao_flows::voting::annexes;
 use yepiao_store::base::file::StoredMediaType;
+use yepiao_store::ids::{CommunityId, PollId};
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, upload_annex, download_annex, download_public_annex);

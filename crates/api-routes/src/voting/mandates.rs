@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, MandateId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
@@ -17,7 +16,8 @@ use yepiao_election::roll::masked_name;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::mandates::{self, Mandate, MandateState, Terms};
 use yepiao_flows::voting::polls;
-use yepiao_flows::{Context, Error, Refusal, Permission};
+use yepiao_flows::{Context, Error, Permission, Refusal};
+use yepiao_store::ids::{CommunityId, MandateId, PollId};
 use yepiao_store::voting::mandate::MandateKind;
 use zeroize::Zeroizing;
 
@@ -256,8 +256,13 @@ fn list_mandates(
     query: QueryParams<ListQuery<Mandate>>,
 ) -> PendingAnswer {
     send_list(call, query.into_inner(), MandateView::from, move |ctx, caller, list| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeeMandates)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::SeeMandates,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         list.read(ctx, access, |ctx, access, [after], rows| {
             Ok(mandates::list(ctx, access, &poll, &after, rows)?)

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::LateOwnerId;
 use yepiao_api::http::reply;
 use yepiao_api::views::claims::{SecondReview, SecondVerdict};
 use yepiao_api::views::rolls::Address;
@@ -11,6 +10,7 @@ use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::late_owners::{self, WaitingChange};
 use yepiao_flows::voting::polls;
+use yepiao_store::ids::LateOwnerId;
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, list_owner_changes, review_owner_change);

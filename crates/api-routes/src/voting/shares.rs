@@ -17,7 +17,7 @@ use yepiao_flows::accounts::access::{self, Caller};
 use yepiao_flows::owners::rolls;
 use yepiao_flows::voting::polls::{self, Poll};
 use yepiao_flows::voting::shares::{self, ShareTable};
-use yepiao_flows::{Context, Error, Refusal, Permission, write_error};
+use yepiao_flows::{Context, Error, Permission, Refusal, write_error};
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(router, list_public_shares, list_shares, print_shares, export_shares);

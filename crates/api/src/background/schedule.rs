@@ -4,7 +4,6 @@ use std::collections::{HashSet, VecDeque};
 use std::time::Duration;
 
 use actix_web::web;
-use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_flows::Error;
 use yepiao_flows::base::clock;
 use yepiao_flows::base::clock::ClockJump;
@@ -15,6 +14,7 @@ use yepiao_flows::upkeep::retention::erasure;
 use yepiao_flows::voting::casting::reminders;
 use yepiao_flows::voting::opening::schedule::{self, Timer};
 use yepiao_flows::voting::opening::voters;
+use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_store::{self as store, Millis};
 
 use crate::background::disk;

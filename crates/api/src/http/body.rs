@@ -5,7 +5,6 @@ use std::marker::PhantomData;
 use std::pin::Pin;
 use std::time::Duration;
 
-use yepiao_store::ids::PollId;
 use actix_web::rt::time::timeout;
 use actix_web::web::{Bytes, Data, Payload};
 use actix_web::{FromRequest, HttpRequest, dev};
@@ -13,6 +12,7 @@ use serde::Deserialize;
 use serde::de::{DeserializeOwned, IgnoredAny};
 use serde_path_to_error::Segment;
 use utoipa::ToSchema;
+use yepiao_store::ids::PollId;
 
 use crate::Result;
 use crate::http::body_errors;
@@ -124,10 +124,9 @@ fn needs_permit(request: &HttpRequest, service: &Service) -> bool {
         let tokens = service.tokens();
         let now = service.now();
         tokens.verify(token, now).is_some()
-            || request
-                .match_info()
-                .get("poll")
-                .is_some_and(|poll| tokens.verify_cast_token(&PollId::new(poll), token, now).is_some())
+            || request.match_info().get("poll").is_some_and(|poll| {
+                tokens.verify_cast_token(&PollId::new(poll), token, now).is_some()
+            })
     };
 
     !is_small_body
@@ -168,7 +167,9 @@ pub fn parse_json<T: DeserializeOwned + ToSchema>(bytes: &[u8]) -> Result<T> {
         HandlerError::Body(body_errors::explain(bytes, &pointer, &T::schema(), components))
     })?;
 
-    deserializer.end().map_err(|error| HandlerError::Body(vec![body_errors::syntax_error(&error)]))?;
+    deserializer
+        .end()
+        .map_err(|error| HandlerError::Body(vec![body_errors::syntax_error(&error)]))?;
     Ok(value)
 }
 

@@ -1,7 +1,7 @@
 //! Path parameters that many routes share.
 
-use yepiao_store::ids::{CommunityId, OfficeId, PollId};
 use serde::Deserialize;
+use yepiao_store::ids::{CommunityId, OfficeId, PollId};
 
 /// Path parameters of a community.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

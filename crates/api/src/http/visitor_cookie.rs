@@ -2,10 +2,10 @@
 //! service sets them, because browsers soon discard data stored by scripts. Each is limited to one
 //! path of one community, and to requests from the service's own pages.
 
-use yepiao_store::ids::CommunityId;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::owners::remembered::{NewCookie, SEPARATOR};
 use yepiao_store::Millis;
+use yepiao_store::ids::CommunityId;
 use zeroize::Zeroizing;
 
 use crate::http::call::Call;
@@ -48,7 +48,13 @@ impl VisitorCookie {
 
     /// Adds the header that replaces the cookie. `community` must be the id of a community that
     /// exists.
-    pub fn set(&self, response: Reply, community: &CommunityId, cookie: &NewCookie, now: Millis) -> Reply {
+    pub fn set(
+        &self,
+        response: Reply,
+        community: &CommunityId,
+        cookie: &NewCookie,
+        now: Millis,
+    ) -> Reply {
         // Use `Max-Age` instead of `Expires`, because the browser's clock may differ from the
         // service's.
         let seconds = cookie.until.saturating_sub(now).max(0).div_euclid(1000);

@@ -15,10 +15,10 @@ use actix_web::dev::ResourceDef;
 use actix_web::http::{Method, StatusCode, header};
 use actix_web::web;
 use actix_web::{HttpRequest, HttpResponse, ResponseError as _};
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_election::language::Language;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::voting::polls;
+use yepiao_store::ids::{CommunityId, PollId};
 
 use crate::http::call::Call;
 use crate::http::problem::{Code, Problem};

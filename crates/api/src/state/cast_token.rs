@@ -6,9 +6,9 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use jsonwebtoken::{Algorithm, Header, Validation};
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{CastSessionId, PollId, SlipId};
 use yepiao_election::rules::Identification;
 use yepiao_flows::voting::casting::session::IdentifiedVoter;
+use yepiao_store::ids::{CastSessionId, PollId, SlipId};
 
 use crate::state::token::TokenService;
 

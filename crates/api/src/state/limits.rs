@@ -9,8 +9,8 @@ use std::sync::atomic::{AtomicU32, Ordering};
 use std::time::Duration;
 
 use governor::{DefaultKeyedRateLimiter, Quota, RateLimiter};
-use yepiao_store::ids::AccountId;
 use yepiao_election::time::DAY_MS;
+use yepiao_store::ids::AccountId;
 
 /// Daily upload limit for visitors per IP address, in KiB. An office that helps owners can upload a
 /// few hundred photos.
@@ -201,7 +201,9 @@ mod tests {
         assert!(limits.allow_address(address("203.0.113.2")));
         assert!(limits.allow_attempt(ip) && !limits.allow_attempt(ip));
         assert!(
-            limits.allow_account(&AccountId::new("a")) && !limits.allow_account(&AccountId::new("a")) && limits.allow_account(&AccountId::new("b"))
+            limits.allow_account(&AccountId::new("a"))
+                && !limits.allow_account(&AccountId::new("a"))
+                && limits.allow_account(&AccountId::new("b"))
         );
     }
 

@@ -101,7 +101,9 @@ where
 {
     let mut value = None;
     run_with_retries(service, is_write, &mut |ctx| job(ctx).map(|output| value = Some(output)))?;
-    value.ok_or_else(|| Error::from(InternalError::Impossible("a transaction without a result")).into())
+    value.ok_or_else(|| {
+        Error::from(InternalError::Impossible("a transaction without a result")).into()
+    })
 }
 
 /// The retry loop. It takes a `dyn` closure, so that the pool and transaction code is not compiled

@@ -38,7 +38,11 @@ struct CheckedBallot {
 impl From<BallotAccess> for CheckedBallot {
     fn from(BallotAccess { poll, hindrance }: BallotAccess) -> Self {
         let advice = hindrance.map(|refusal| refusal.describe().text.into());
-        Self { poll: poll.into(), hindrance: hindrance.map(|refusal| refusal.describe().code), advice }
+        Self {
+            poll: poll.into(),
+            hindrance: hindrance.map(|refusal| refusal.describe().code),
+            advice,
+        }
     }
 }
 

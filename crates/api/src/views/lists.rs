@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::duties::CompanyDecision;
 use yepiao_assembly::list::disclosure::{Disclosure, HeadCount, Remark};
@@ -12,6 +11,7 @@ use yepiao_election::outcome::{Majority, MatterVerdict, Subject};
 use yepiao_flows::accounts::communities;
 use yepiao_flows::governance::lists::{NamedList, ending, steps, trace};
 use yepiao_flows::{Context, Error, Result};
+use yepiao_store::ids::{CommunityId, NamedListId};
 
 use crate::to_rfc3339;
 use crate::views::PeopleAndArea;

@@ -11,7 +11,7 @@ use zeroize::Zeroizing;
 
 use super::kind::Kind;
 use super::template::Template;
-use super::text::{Category, COMMUNITY_PURPOSE, Text, Values};
+use super::text::{COMMUNITY_PURPOSE, Category, Text, Values};
 
 /// The templates that the operator has registered.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

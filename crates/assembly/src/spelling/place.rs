@@ -35,7 +35,8 @@ const ROOM: [&str; 5] = ["号房", "室", "号", "房", "户"];
 
 /// Suffixes of community names, which precede the building. 期 and 区 are excluded because they
 /// distinguish buildings with the same number.
-pub(super) const COMMUNITY_SUFFIXES: [&str; 7] = ["小区", "花园", "家园", "新村", "社区", "公馆", "苑"];
+pub(super) const COMMUNITY_SUFFIXES: [&str; 7] =
+    ["小区", "花园", "家园", "新村", "社区", "公馆", "苑"];
 
 /// The room of a unit that is a whole building.
 pub(crate) const WHOLE_BUILDING: &str = "整栋";

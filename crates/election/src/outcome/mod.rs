@@ -39,7 +39,7 @@ pub use sentence::{
     participation_sentence, reading_label, struck_sentence,
 };
 pub(crate) use sentence::{
-    describe_weight, scope_sentence, matter_in_figures, nobody_sentence, participation_in_figures,
+    describe_weight, matter_in_figures, nobody_sentence, participation_in_figures, scope_sentence,
 };
 #[doc(hidden)]
 pub use sentence::{qualified_participation_sentence, unseated_candidate_sentence};

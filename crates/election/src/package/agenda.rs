@@ -4,9 +4,9 @@
 use serde::{Deserialize, Serialize};
 use yepiao_crypto::hash::Digest;
 
-use super::scope::{Part, extent_covers};
 use super::item::{Candidate, CommitteeItem, Item, MatterItem};
 use super::offer::{Annex, ChoiceItem};
+use super::scope::{Part, extent_covers};
 use super::{AgendaFault, MAX_BYTES, Package, PackageProblem, candidates_digest, check};
 use crate::jcs::{from_jcs, to_jcs};
 use crate::json::JsonFault;

@@ -14,10 +14,10 @@ mod agenda;
 pub mod ask;
 mod check;
 mod check_additions;
-mod scope;
 mod item;
 mod offer;
 mod problem;
+mod scope;
 mod warning;
 mod words;
 
@@ -29,10 +29,10 @@ pub use agenda::{Agenda, AgendaItem, AgendaMatter};
 #[doc(hidden)]
 pub use check::PackageProblem as Problem;
 pub use check::{PackageFault, PackageProblem};
-pub use scope::{Part, extent_covers, extent_label, may_have_extent};
 pub use item::{Candidate, CommitteeItem, CommitteeVote, Item, MatterItem, Scope};
 pub use offer::{Annex, ChoiceItem, Offer};
 pub use problem::{AgendaFault, AgendaProblem};
+pub use scope::{Part, extent_covers, extent_label, may_have_extent};
 use serde::{Deserialize, Serialize};
 pub use warning::{Warning, agenda_warnings, warnings};
 use yepiao_crypto::hash::Digest;

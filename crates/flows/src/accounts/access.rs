@@ -1,13 +1,13 @@
 //! Access control: who the caller is and what they may do. No other file decides this.
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{AccountId, CommunityId, OfficeId, PollId, ProgramTokenId, SessionId};
 use yepiao_assembly::course::Actor;
 use yepiao_assembly::role::Role as Office;
 use yepiao_store::Millis;
 use yepiao_store::accounts::account::{self, Account};
 use yepiao_store::accounts::office::{self, Office as OfficeRow};
 use yepiao_store::accounts::{community, company_staff, membership, program_token, session};
+use yepiao_store::ids::{AccountId, CommunityId, OfficeId, PollId, ProgramTokenId, SessionId};
 use yepiao_store::voting::poll_staff;
 
 use crate::accounts::buildings::normalize_buildings;
@@ -448,7 +448,11 @@ impl OfficeAccess {
 
 /// Returns the caller's access to an office. Callers without access get the same error whether or
 /// not the office exists.
-pub fn authorize_office(ctx: &mut Context<'_>, caller: &Caller, id: &OfficeId) -> Result<OfficeAccess> {
+pub fn authorize_office(
+    ctx: &mut Context<'_>,
+    caller: &Caller,
+    id: &OfficeId,
+) -> Result<OfficeAccess> {
     let is_staff = office::list_supervised(ctx.conn, &caller.account)?
         .iter()
         .any(|supervised| supervised == id);

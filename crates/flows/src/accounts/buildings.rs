@@ -1,13 +1,16 @@
 //! Spells the names of buildings as the roll does, so that a canvasser's assignment matches the
 //! units.
 
-use yepiao_store::ids::CommunityId;
 use yepiao_assembly::spelling::address;
+use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::roll_unit;
 
 use crate::{Context, Result};
 
-pub(crate) fn list_building_names(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<String>> {
+pub(crate) fn list_building_names(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+) -> Result<Vec<String>> {
     Ok(roll_unit::buildings(ctx.conn, community)?.into_iter().map(|(name, _)| name).collect())
 }
 

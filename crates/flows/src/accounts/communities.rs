@@ -1,17 +1,17 @@
 //! Communities (小区): create, read and change them.
 
-use yepiao_store::ids::{CommunityId, OfficeId};
 use yepiao_assembly::unsupported_place::UnsupportedPlace;
 use yepiao_election::rules::{RuleSet, find_place};
-use yepiao_store::{Millis, StoredDate};
 use yepiao_store::accounts::community::{self, Community, Filter};
 use yepiao_store::accounts::office::{self, OfficeKind};
+use yepiao_store::ids::{CommunityId, OfficeId};
+use yepiao_store::{Millis, StoredDate};
 
 use crate::accounts::access::{self, Caller, CommunityAccess, OfficeAccess};
 use crate::accounts::audit::{self, Action};
 use crate::accounts::{community_search, offices, rehearsal};
 use crate::base::fields;
-use crate::{Context, Error, InternalError, FieldError, Refusal, Result, reactions};
+use crate::{Context, Error, FieldError, InternalError, Refusal, Result, reactions};
 
 /// The community details entered by an operator, an office's staff or the community's chair.
 #[derive(Debug)]
@@ -64,7 +64,10 @@ pub fn load_utc_offset(ctx: &mut Context<'_>, access: &CommunityAccess) -> Resul
 }
 
 /// Returns the community's place if Yepiao does not implement its local rules.
-pub fn find_unsupported_place(ctx: &mut Context<'_>, id: &CommunityId) -> Result<Option<UnsupportedPlace>> {
+pub fn find_unsupported_place(
+    ctx: &mut Context<'_>,
+    id: &CommunityId,
+) -> Result<Option<UnsupportedPlace>> {
     Ok(community::by_id(ctx.conn, id)?.and_then(|community| community.unsupported_place))
 }
 
@@ -77,8 +80,7 @@ fn rules(community: &Community) -> Result<RuleSet> {
 /// The last day on which the preparatory group can hold the first assembly (筹备期限). `None` if
 /// the group's formation date is unknown, or if the rule set has no holiday data for that year.
 pub fn group_deadline(community: &Community) -> Result<Option<jiff::civil::Date>> {
-    let Some(formed_on) = community.group_formed_on.map(jiff::civil::Date::from)
-    else {
+    let Some(formed_on) = community.group_formed_on.map(jiff::civil::Date::from) else {
         return Ok(None);
     };
 
@@ -220,8 +222,10 @@ pub fn page(
     };
     let filter = Filter {
         seen_by,
-        offices: fields::query("office", search.office.map(OfficeId::as_str))?.map(|id| vec![OfficeId::new(id)]),
-        id: fields::query("community", search.community.map(CommunityId::as_str))?.map(CommunityId::new),
+        offices: fields::query("office", search.office.map(OfficeId::as_str))?
+            .map(|id| vec![OfficeId::new(id)]),
+        id: fields::query("community", search.community.map(CommunityId::as_str))?
+            .map(CommunityId::new),
         ..Filter::default()
     };
 

@@ -1,11 +1,11 @@
 //! Searches for communities by approximate name. For example, 南湖小区 finds 南湖花园, and 春暉里2期 finds
 //! 春晖里（二期）.
 
-use yepiao_store::ids::CommunityId;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::fold::{fold, fold_for_search};
 use yepiao_store::accounts::community::{self, Filter};
 use yepiao_store::base::search::Pattern;
+use yepiao_store::ids::CommunityId;
 
 use crate::base::fields;
 use crate::{Context, Result};
@@ -75,7 +75,8 @@ pub(crate) fn narrow_filter(
         let found = communities
             .iter()
             .filter(|(texts, _)| texts.iter().any(|text| has_words_in_order(text, &words)));
-        let ids: Vec<CommunityId> = found.take(MAX_FUZZY_MATCHES).map(|(_, id)| id.clone()).collect();
+        let ids: Vec<CommunityId> =
+            found.take(MAX_FUZZY_MATCHES).map(|(_, id)| id.clone()).collect();
         if !ids.is_empty() {
             filter.search = Pattern::new(&variant).map(|pattern| pattern.with_communities(ids));
             return Ok(filter);

@@ -3,13 +3,13 @@
 
 use std::collections::hash_map::{Entry, HashMap};
 
-use yepiao_store::ids::{AccountId, CommunityId, PollId};
 use yepiao_assembly::spelling::name;
 use yepiao_store::Millis;
 use yepiao_store::accounts::account::{self, Account};
 use yepiao_store::accounts::event::{self, Event, EventKind};
 use yepiao_store::accounts::invitation::Invitation;
 use yepiao_store::accounts::{audit, membership};
+use yepiao_store::ids::{AccountId, CommunityId, PollId};
 
 use crate::accounts::roles::Role;
 use crate::{Context, InternalError, Result};
@@ -84,13 +84,21 @@ pub(crate) fn new_event(ctx: &mut Context<'_>, kind: EventKind, account: &Accoun
     }
 }
 
-pub(super) fn record_rename(ctx: &mut Context<'_>, account: &AccountId, former: &str) -> Result<()> {
+pub(super) fn record_rename(
+    ctx: &mut Context<'_>,
+    account: &AccountId,
+    former: &str,
+) -> Result<()> {
     let event =
         Event { name: Some(former.to_owned()), ..new_event(ctx, EventKind::Renamed, account) };
     Ok(event::add(ctx.conn, &event)?)
 }
 
-pub(super) fn record_reset(ctx: &mut Context<'_>, link: &Invitation, account: &AccountId) -> Result<()> {
+pub(super) fn record_reset(
+    ctx: &mut Context<'_>,
+    link: &Invitation,
+    account: &AccountId,
+) -> Result<()> {
     let event = Event {
         by_id: link.invited_by.clone(),
         as_of: link.created_at,

@@ -6,10 +6,10 @@
 //! unique key. It is then retried and finds the stored reply.
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::AccountId;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::accounts::membership;
 use yepiao_store::accounts::stored_reply::{self, ReplyRow};
+use yepiao_store::ids::AccountId;
 
 use crate::accounts::access::{Caller, CheckedPermission};
 use crate::base::token;
@@ -73,7 +73,8 @@ impl IdempotentRequest {
     /// key includes the request. A visitor gets a stored reply only by repeating the same request,
     /// and two visitors can use the same key without conflict.
     pub fn for_visitor(key: &str, request: &[&[u8]]) -> Self {
-        let visitor = Caller { account: AccountId::new("visitor"), session: None, is_operator: false };
+        let visitor =
+            Caller { account: AccountId::new("visitor"), session: None, is_operator: false };
         let base = Self::new(&visitor, key, request);
         Self {
             key: token::sha256_hex(&format!("{}|{}", base.key, base.digest)),
@@ -138,8 +139,11 @@ pub fn save(ctx: &mut Context<'_>, request: &IdempotentRequest, reply: &Reply) -
     delete_expired(ctx)?;
 
     let operator = request.caller.as_ref().is_some_and(|caller| caller.is_operator);
-    let stored =
-        StoredReply { reply: reply.clone(), permissions: Some(ctx.checked_permissions.clone()), operator };
+    let stored = StoredReply {
+        reply: reply.clone(),
+        permissions: Some(ctx.checked_permissions.clone()),
+        operator,
+    };
     let sealed = ctx.vault.seal_json(
         ctx.rng,
         StorageLocation("answers.answer", &request.row_id()),

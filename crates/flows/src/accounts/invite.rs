@@ -1,9 +1,9 @@
 //! Creates one-time links for accepting a role or resetting a password.
 
-use yepiao_store::ids::{AccountId, CommunityId, InvitationId, OfficeId};
 use yepiao_election::time::DAY_MS;
 use yepiao_store::accounts::invitation::{self, Grant, Invitation, InvitationEndReason};
 use yepiao_store::accounts::{account, company_staff, membership, office};
+use yepiao_store::ids::{AccountId, CommunityId, InvitationId, OfficeId};
 use yepiao_store::{TextEnum, text_enum};
 use zeroize::Zeroizing;
 
@@ -228,13 +228,18 @@ pub fn office_page(
     Ok(invitation::office_page(ctx.conn, &access.office().id, after, limit)?)
 }
 
-pub fn withdraw_from_office(ctx: &mut Context<'_>, access: &OfficeAccess, id: &InvitationId) -> Result<()> {
+pub fn withdraw_from_office(
+    ctx: &mut Context<'_>,
+    access: &OfficeAccess,
+    id: &InvitationId,
+) -> Result<()> {
     access::require_operator(access.caller())?;
     if !invitation::withdraw_from_office(ctx.conn, &access.office().id, id)? {
         return Err(Error::NotFound);
     }
 
-    audit::record_in_service(ctx,
+    audit::record_in_service(
+        ctx,
         Some(&access.caller().account),
         Action::InvitationWithdrawn,
         id,
@@ -258,7 +263,8 @@ pub fn create_office_reset(
     }
 
     let link = create_reset_link(ctx, account_id, Some(access.caller()))?;
-    audit::record_in_service(ctx,
+    audit::record_in_service(
+        ctx,
         Some(&access.caller().account),
         Action::ResetMade,
         account_id,

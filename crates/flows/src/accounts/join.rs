@@ -1,12 +1,12 @@
 //! Redeems one-time links: creates an account, adds a role to an existing one, or sets a new
 //! password.
 
-use yepiao_store::ids::AccountId;
 use yepiao_store::accounts::account::{self, Account};
 use yepiao_store::accounts::invitation::{self, Grant, Invitation};
 use yepiao_store::accounts::membership::{self, Membership};
 use yepiao_store::accounts::session::SessionEndReason;
 use yepiao_store::accounts::{community, company_staff, office, program_token};
+use yepiao_store::ids::AccountId;
 use yepiao_store::{Millis, StoreError, TextEnum, text_enum};
 use zeroize::Zeroizing;
 

@@ -1,10 +1,10 @@
 //! Remembers the browsers in which a user has entered a code, so that for a while only the password
 //! is needed there.
 
-use yepiao_store::ids::AccountId;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::accounts::known_browser::{self, KnownBrowser};
+use yepiao_store::ids::AccountId;
 use zeroize::Zeroizing;
 
 use crate::base::token;
@@ -20,7 +20,10 @@ pub struct BrowserSecret {
 }
 
 /// Returns the new browser's id and secret.
-pub(super) fn remember(ctx: &mut Context<'_>, account: &AccountId) -> Result<(String, BrowserSecret)> {
+pub(super) fn remember(
+    ctx: &mut Context<'_>,
+    account: &AccountId,
+) -> Result<(String, BrowserSecret)> {
     let secret = token::generate(ctx.rng);
     let expires_at = ctx.now.saturating_add(TTL_MS);
     let row =

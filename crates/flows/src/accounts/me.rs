@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_store as store;
 use yepiao_store::accounts::membership::Role;
 use yepiao_store::accounts::{account, company_staff, membership, office};
+use yepiao_store::ids::{AccountId, CommunityId};
 use zeroize::Zeroizing;
 
 use crate::accounts::access::Caller;

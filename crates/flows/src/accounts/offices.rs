@@ -4,9 +4,9 @@
 //! Office staff can read the names on petitions, including petitions against a community's chair.
 //! For that reason, community staff cannot manage offices.
 
-use yepiao_store::ids::{AccountId, CommunityId, OfficeId};
 use yepiao_store::accounts::community;
 use yepiao_store::accounts::office::{self, Office, OfficeAccount, OfficeKind};
+use yepiao_store::ids::{AccountId, CommunityId, OfficeId};
 
 use crate::accounts::access::{self, Caller, OfficeAccess};
 use crate::accounts::audit::{self, Action};
@@ -71,12 +71,7 @@ pub fn create(
     office::add(ctx.conn, &row)?;
 
     let details = [("district", row.district_id.as_deref().into())];
-    audit::record_in_service(ctx,
-        Some(&caller.account),
-        Action::OfficeCreated,
-        &row.id,
-        &details,
-    )?;
+    audit::record_in_service(ctx, Some(&caller.account), Action::OfficeCreated, &row.id, &details)?;
     Ok(row)
 }
 
@@ -105,7 +100,8 @@ pub fn update(
     }
 
     let details = [("district", row.district_id.as_deref().into())];
-    audit::record_in_service(ctx,
+    audit::record_in_service(
+        ctx,
         Some(&access.caller().account),
         Action::OfficeChanged,
         &row.id,
@@ -153,7 +149,11 @@ pub fn staff_page(
 }
 
 /// Removes an account from an office's staff, which ends its access to the office's communities.
-pub fn remove_staff(ctx: &mut Context<'_>, access: &OfficeAccess, account: &AccountId) -> Result<()> {
+pub fn remove_staff(
+    ctx: &mut Context<'_>,
+    access: &OfficeAccess,
+    account: &AccountId,
+) -> Result<()> {
     access::require_operator(access.caller())?;
     let id = &access.office().id;
     if !office::remove_staff(ctx.conn, id, account)? {
@@ -161,7 +161,8 @@ pub fn remove_staff(ctx: &mut Context<'_>, access: &OfficeAccess, account: &Acco
     }
 
     let by = Some(&access.caller().account);
-    audit::record_in_service(ctx,
+    audit::record_in_service(
+        ctx,
         by,
         Action::RoleRemoved,
         account,
@@ -182,7 +183,10 @@ pub fn list_supervising_offices(
 }
 
 /// Whether a community's subdistrict office or its district has any staff.
-pub(crate) fn has_supervising_staff(ctx: &mut Context<'_>, community: &CommunityId) -> Result<bool> {
+pub(crate) fn has_supervising_staff(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+) -> Result<bool> {
     has_other_supervising_staff(ctx, community, None)
 }
 
@@ -196,7 +200,10 @@ pub(crate) fn has_other_supervising_staff(
 }
 
 /// Lists the accounts of a community's subdistrict office and of its district.
-pub(crate) fn list_supervising_staff(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<AccountId>> {
+pub(crate) fn list_supervising_staff(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+) -> Result<Vec<AccountId>> {
     let mut accounts = Vec::new();
     let mut above = community::by_id(ctx.conn, community)?.and_then(|row| row.office_id);
     while let Some(id) = above {

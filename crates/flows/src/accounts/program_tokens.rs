@@ -4,10 +4,10 @@
 //! A token acts as its account, so it is never a second person and has no permissions of its own.
 //! It cannot create another token or change the password, because both need the password.
 
-use yepiao_store::ids::{AccountId, ProgramTokenId};
 use yepiao_election::time::HOUR_MS;
 pub use yepiao_store::accounts::program_token::{ProgramToken, TokenScope};
 use yepiao_store::accounts::{account, program_token};
+use yepiao_store::ids::{AccountId, ProgramTokenId};
 use yepiao_store::{self as store, Millis};
 use zeroize::Zeroizing;
 
@@ -87,7 +87,8 @@ pub fn create(
     };
     program_token::add(ctx.conn, &row)?;
 
-    audit::record_in_service(ctx,
+    audit::record_in_service(
+        ctx,
         Some(&caller.account),
         Action::TokenCreated,
         &row.id,

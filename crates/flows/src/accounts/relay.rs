@@ -1,12 +1,12 @@
 //! Decides whether a public text is marked as entered on another body's behalf (代录). The rule is in
 //! [`yepiao_assembly::relay`].
 
-use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::relay::{Body, Enterer};
 use yepiao_assembly::term::{Office, Term};
 use yepiao_store::accounts::community::Community;
 use yepiao_store::accounts::{account, membership, office};
+use yepiao_store::ids::{AccountId, CommunityId};
 
 use crate::accounts::committee::{self, StoredTerm, sides};
 use crate::accounts::roles::Role;
@@ -59,7 +59,11 @@ pub(crate) fn find_in_poll(
 
 /// Returns the role under which an account's actions are published. A committee role takes
 /// precedence, because its holder is an interested party regardless of their other roles.
-pub(crate) fn find_role(ctx: &mut Context<'_>, community: &CommunityId, account: &AccountId) -> Result<Enterer> {
+pub(crate) fn find_role(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    account: &AccountId,
+) -> Result<Enterer> {
     let memberships = membership::list_in_community(ctx.conn, community, account)?;
     let has_role = |role: Role| memberships.iter().any(|membership| membership.role == role);
     Ok(if has_role(Role::Chair) {
@@ -76,7 +80,11 @@ pub(crate) fn find_role(ctx: &mut Context<'_>, community: &CommunityId, account:
 }
 
 /// Returns the account's committee title, which owners know better than its staff role.
-fn find_title(ctx: &mut Context<'_>, community: &CommunityId, account: &AccountId) -> Result<Option<Enterer>> {
+fn find_title(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    account: &AccountId,
+) -> Result<Option<Enterer>> {
     let office = committee::find_current(ctx, community)?
         .and_then(|current| Some(current.term.find_seat(account)?.office));
     Ok(office.map(|office| {
@@ -84,7 +92,10 @@ fn find_title(ctx: &mut Context<'_>, community: &CommunityId, account: &AccountI
     }))
 }
 
-pub(crate) fn has_committee_in_office(ctx: &mut Context<'_>, community: &CommunityId) -> Result<bool> {
+pub(crate) fn has_committee_in_office(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+) -> Result<bool> {
     committee::find_current(ctx, community)?
         .map_or(Ok(false), |current| is_in_office(ctx, &current))
 }

@@ -121,7 +121,11 @@ pub const fn has_permission(role: Role, permission: Permission) -> bool {
         Permission::SeeErasures => matches!(role, Role::Chair | Role::Member | Role::Supervisor),
         Permission::HoldErasure => matches!(role, Role::Chair | Role::Supervisor),
         Permission::SeeStaff => !matches!(role, Role::Canvasser),
-        Permission::Change | Permission::Staff | Permission::Invite | Permission::Conduct | Permission::TryMessages => {
+        Permission::Change
+        | Permission::Staff
+        | Permission::Invite
+        | Permission::Conduct
+        | Permission::TryMessages => {
             matches!(role, Role::Chair)
         }
         Permission::Prepare
@@ -198,7 +202,8 @@ pub const fn operator_has_permission(permission: Permission) -> bool {
 
 /// Whether the staff of a subdistrict or district office have this permission in its communities.
 pub const fn office_staff_has_permission(permission: Permission) -> bool {
-    has_permission(Role::Supervisor, permission) || matches!(permission, Permission::Invite | Permission::Change)
+    has_permission(Role::Supervisor, permission)
+        || matches!(permission, Permission::Invite | Permission::Change)
 }
 
 /// Whether this role handles slips, ballots or counts. People with an interest in the outcome must

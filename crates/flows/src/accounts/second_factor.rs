@@ -9,10 +9,10 @@
 //! staff are not locked out. During an SMS outage, the operator can generate a substitute code on
 //! the server.
 
-use yepiao_store::ids::AccountId;
 use yepiao_assembly::message::phone::takes_sms;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::accounts::{self, account, program_token};
+use yepiao_store::ids::AccountId;
 use zeroize::Zeroizing;
 
 use crate::accounts::access::{self, Caller};

@@ -8,11 +8,11 @@
 //! stole the cookie does not have that key. The new token is derived from the old token and the
 //! key, so all retries get the same token, in any order.
 
-use yepiao_store::ids::{AccountId, SessionId};
 use yepiao_election::time::{DAY_MS, HOUR_MS};
 use yepiao_store::Millis;
 use yepiao_store::accounts::session::{self, RefreshToken, Session, SessionEndReason};
 use yepiao_store::accounts::{account, known_browser};
+use yepiao_store::ids::{AccountId, SessionId};
 use zeroize::Zeroizing;
 
 use crate::accounts::access::{Caller, is_valid};
@@ -127,12 +127,7 @@ pub fn refresh(
         && session::end(ctx.conn, &id, SessionEndReason::TokenReused)?
     {
         let account = session::by_id(ctx.conn, &id)?.map(|session| session.account_id);
-        audit::record_in_service(ctx,
-            account.as_ref(),
-            Action::TokenReused,
-            &id,
-            &[],
-        )?;
+        audit::record_in_service(ctx, account.as_ref(), Action::TokenReused, &id, &[])?;
     }
     Ok(Err(Refusal::SessionEnded))
 }
@@ -155,7 +150,8 @@ pub fn end_others(ctx: &mut Context<'_>, caller: &Caller) -> Result<()> {
     // Sign-in takes the same lock, so it cannot open a session for a browser that is being removed.
     account::lock(ctx.conn, &caller.account)?;
     end_all_but_own(ctx, caller, SessionEndReason::SignedOut)?;
-    audit::record_in_service(ctx,
+    audit::record_in_service(
+        ctx,
         Some(&caller.account),
         Action::OtherSessionsEnded,
         &caller.account,
@@ -167,9 +163,7 @@ pub fn end_others(ctx: &mut Context<'_>, caller: &Caller) -> Result<()> {
 fn end_all_but_own(ctx: &mut Context<'_>, caller: &Caller, reason: SessionEndReason) -> Result<()> {
     let own_session = caller.session.as_ref();
     let stored = own_session.map(|id| session::by_id(ctx.conn, id)).transpose()?.flatten();
-    let own_browser = stored
-        .and_then(|own| own.credential_id)
-        .unwrap_or_default();
+    let own_browser = stored.and_then(|own| own.credential_id).unwrap_or_default();
     known_browser::delete_all_except(ctx.conn, &caller.account, &own_browser)?;
     Ok(session::end_all_except(ctx.conn, &caller.account, own_session, reason)?)
 }
@@ -200,7 +194,8 @@ pub fn change_password(
 
     account::set_password_hash(ctx.conn, &caller.account, password)?;
     end_all_but_own(ctx, caller, SessionEndReason::PasswordChanged)?;
-    audit::record_in_service(ctx,
+    audit::record_in_service(
+        ctx,
         Some(&caller.account),
         Action::PasswordChanged,
         &caller.account,

@@ -9,10 +9,10 @@
 //!
 //! The password may be changed during the hashing, so [`conclude`] checks it again.
 
-use yepiao_store::ids::AccountId;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::StoreError;
 use yepiao_store::accounts::{account, attempt};
+use yepiao_store::ids::AccountId;
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
@@ -163,12 +163,7 @@ fn record_failure(ctx: &mut Context<'_>, sign_in: &SignInAttempt) -> Result<()> 
         attempt::lock(ctx.conn, &sign_in.login_digest, until)?;
         if let Some(account) = &sign_in.account {
             let details = [("failures", sign_in.failures.into())];
-            audit::record_in_service(ctx,
-                None,
-                Action::SignInLocked,
-                account,
-                &details,
-            )?;
+            audit::record_in_service(ctx, None, Action::SignInLocked, account, &details)?;
         }
     }
 

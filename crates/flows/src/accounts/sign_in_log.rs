@@ -2,12 +2,12 @@
 //! because it contains network addresses that must eventually be erased.
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{AccountId, SessionId};
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::accounts::account;
 pub use yepiao_store::accounts::sign_in::SignInEvent;
 use yepiao_store::accounts::sign_in::{self, SignIn};
+use yepiao_store::ids::{AccountId, SessionId};
 
 use crate::accounts::access::{self, Caller};
 use crate::base::expiry::SIGN_IN_RETENTION_DAYS;

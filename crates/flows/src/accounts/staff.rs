@@ -2,12 +2,12 @@
 
 use std::collections::HashMap;
 
-use yepiao_store::ids::AccountId;
 use yepiao_store::TextEnum;
 use yepiao_store::accounts::account;
 use yepiao_store::accounts::invitation::Grant;
 use yepiao_store::accounts::membership::{self, Membership, StaffRow};
 use yepiao_store::base::cursor::StaffCursor;
+use yepiao_store::ids::AccountId;
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action, LookupPurpose};

@@ -13,9 +13,9 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_store::Millis;
 use yepiao_store::accounts::event::{Event, EventKind};
+use yepiao_store::ids::{AccountId, CommunityId};
 
 use crate::accounts::history::History;
 use crate::{Context, Refusal, Result};

@@ -4,11 +4,11 @@
 
 use std::collections::BTreeSet;
 
-use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::accounts::{account, community, look, membership};
 use yepiao_store::base::cursor::StaffCursor;
+use yepiao_store::ids::{AccountId, CommunityId};
 
 use crate::accounts::audit::Action;
 use crate::accounts::roles::Role;
@@ -111,7 +111,8 @@ fn list_staff_past_term(ctx: &mut Context<'_>, community_id: &CommunityId) -> Re
             }
         }
     } else if let Some(previous) = terms.next() {
-        let accounts = previous.members.into_iter().filter_map(|member| member.account.map(AccountId::new));
+        let accounts =
+            previous.members.into_iter().filter_map(|member| member.account.map(AccountId::new));
         outlived.extend(accounts.filter(|account| current.find_seat(account).is_none()));
     }
 

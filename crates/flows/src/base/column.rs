@@ -7,11 +7,17 @@ use yepiao_election::jcs;
 
 use crate::{InternalError, ResultExt as _};
 
-pub(crate) fn from_json<T: DeserializeOwned>(column: &'static str, text: &str) -> Result<T, InternalError> {
+pub(crate) fn from_json<T: DeserializeOwned>(
+    column: &'static str,
+    text: &str,
+) -> Result<T, InternalError> {
     serde_json::from_str(text).or_corrupt(column)
 }
 
-pub fn to_json<T: Serialize + ?Sized>(column: &'static str, value: &T) -> Result<String, InternalError> {
+pub fn to_json<T: Serialize + ?Sized>(
+    column: &'static str,
+    value: &T,
+) -> Result<String, InternalError> {
     serde_json::to_string(value).or_corrupt(column)
 }
 

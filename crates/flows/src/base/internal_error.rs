@@ -77,7 +77,10 @@ pub trait ResultExt<T> {
 
 impl<T, E: StdError + Send + Sync + 'static> ResultExt<T> for Result<T, E> {
     fn or_corrupt(self, column: &'static str) -> Result<T, InternalError> {
-        self.map_err(|error| InternalError::Corrupt { column, cause: describe_without_values(&error) })
+        self.map_err(|error| InternalError::Corrupt {
+            column,
+            cause: describe_without_values(&error),
+        })
     }
 
     fn or_internal(self, context: &'static str) -> Result<T, InternalError> {

@@ -6,9 +6,9 @@
 //! phone numbers, so both parts are encrypted and only a summary is published.
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{IdentityCheckId, OwnerId};
 use yepiao_assembly::spelling::mention::{Detail, Person};
 use yepiao_election::roll::{UnitAddress, masked_name};
+use yepiao_store::ids::{IdentityCheckId, OwnerId};
 use zeroize::{Zeroize, ZeroizeOnDrop, Zeroizing};
 
 use crate::base::fields;

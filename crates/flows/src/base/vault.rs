@@ -9,7 +9,6 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use yepiao_store::ids::{CommunityId, OwnerId};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use chacha20::ChaCha20Rng;
@@ -18,6 +17,7 @@ use ring::aead::{AES_256_GCM, Aad, LessSafeKey, NONCE_LEN, Nonce, UnboundKey};
 use ring::{digest, hmac};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use yepiao_store::ids::{CommunityId, OwnerId};
 use zeroize::Zeroizing;
 
 use crate::base::secrets::Secrets;
@@ -353,6 +353,9 @@ mod tests {
         assert_eq!(stored, vault.digest_id_number(&CommunityId::new("c1"), " 22010419500101123X "));
         assert_eq!(stored.last_four, "123X");
         assert!(!stored.digest.contains("220104"));
-        assert_ne!(stored.digest, vault.digest_id_number(&CommunityId::new("c2"), "22010419500101123X").digest);
+        assert_ne!(
+            stored.digest,
+            vault.digest_id_number(&CommunityId::new("c2"), "22010419500101123X").digest
+        );
     }
 }

@@ -45,7 +45,10 @@ pub(crate) fn announce_change(
 fn find_name(jurisdiction: &Jurisdiction) -> Result<String> {
     match jurisdiction {
         Jurisdiction::Supported(id) => {
-            Ok(community_rules::parse_rules(community_rules::built_in_rules(id)?)?.rules().name.clone())
+            Ok(community_rules::parse_rules(community_rules::built_in_rules(id)?)?
+                .rules()
+                .name
+                .clone())
         }
         Jurisdiction::Unsupported(place) => {
             let [name, _] = place.names();

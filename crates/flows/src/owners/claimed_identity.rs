@@ -1,11 +1,11 @@
 //! Matches the name and unit that a visitor entered to an owner on the roll, and finds the phone
 //! number to send their code to.
 
-use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::{flat, name};
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::time::DAY_MS;
+use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::owners::code::{self, RateLimit};
 use zeroize::Zeroizing;
 
@@ -131,8 +131,9 @@ impl ClaimedIdentity {
         community: &CommunityId,
         purpose: Purpose,
     ) -> Result<Option<OwnerContact>> {
-        let find_phone =
-            |ctx: &mut Context<'_>, holder: &OwnerId| rolls::find_sms_number(ctx, community, holder);
+        let find_phone = |ctx: &mut Context<'_>, holder: &OwnerId| {
+            rolls::find_sms_number(ctx, community, holder)
+        };
         // A nomination is about the person, not about the flat.
         let fallback =
             if purpose == Purpose::SelfNomination { Fallback::Nobody } else { Fallback::CoOwner };

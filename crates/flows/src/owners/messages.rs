@@ -13,7 +13,6 @@
 
 use std::collections::BTreeMap;
 
-use yepiao_store::ids::{CommunityId, MessageId};
 use yepiao_assembly::message::delivery::{Delivery, Failure};
 use yepiao_assembly::message::kind::Kind;
 use yepiao_assembly::message::phone::takes_sms;
@@ -24,6 +23,7 @@ use yepiao_assembly::spelling::phone_search::find_mobile;
 use yepiao_election::time::{DAY_MS, HOUR_MS};
 use yepiao_store::accounts::{account, community};
 use yepiao_store::base::stored_bytes;
+use yepiao_store::ids::{CommunityId, MessageId};
 use yepiao_store::owners::code::{self, RateLimit};
 pub use yepiao_store::owners::message::Topic;
 use yepiao_store::owners::message::{self, MessageStatus, State};
@@ -145,7 +145,11 @@ impl<'m> NewMessage<'m> {
 
 /// Queues a message and returns its id. It is sent immediately, except that non-urgent messages are
 /// not sent at night. A message that the provider cannot send is refused.
-pub fn queue(ctx: &mut Context<'_>, community_id: &CommunityId, new: &NewMessage<'_>) -> Result<MessageId> {
+pub fn queue(
+    ctx: &mut Context<'_>,
+    community_id: &CommunityId,
+    new: &NewMessage<'_>,
+) -> Result<MessageId> {
     // API clients may ask for a message before a provider is configured. It waits until it expires.
     let coverage = if ctx.sms.is_available() { ctx.sms } else { Coverage::Notices };
 
@@ -254,8 +258,8 @@ pub(crate) fn earliest_send_time(
 /// running or failed attempt may still have delivered it.)
 pub fn cancel(ctx: &mut Context<'_>, id: &MessageId) -> Result<bool> {
     message::cancel(ctx.conn, &[id], ctx.now)?;
-    let row =
-        message::by_id(ctx.conn, id)?.ok_or(InternalError::Impossible("a message that was forgotten"))?;
+    let row = message::by_id(ctx.conn, id)?
+        .ok_or(InternalError::Impossible("a message that was forgotten"))?;
     Ok(match (row.state, row.because) {
         (_, Some(Failure::Refused | Failure::Undeliverable)) => true,
         (MessageStatus::Waiting, _) | (_, Some(Failure::Expired)) => row.failures == 0,

@@ -13,10 +13,10 @@ use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq as _;
-use yepiao_store::ids::{CommunityId, IdentityCheckId, OwnerId};
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::Millis;
 use yepiao_store::accounts::community;
+use yepiao_store::ids::{CommunityId, IdentityCheckId, OwnerId};
 use zeroize::Zeroizing;
 
 use crate::base::column;
@@ -95,7 +95,11 @@ impl Owner {
     }
 
     /// Returns the owner's key on the newest roll, if it lists them for the flat.
-    fn find_current_key(&self, ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<OwnerId>> {
+    fn find_current_key(
+        &self,
+        ctx: &mut Context<'_>,
+        community: &CommunityId,
+    ) -> Result<Option<OwnerId>> {
         let unit = rolls::version::find_typed_unit(ctx, community, &self.unit)?;
         Ok(unit.and_then(|unit| self.find_key_in(ctx, community, &unit)))
     }
@@ -135,7 +139,11 @@ pub(super) struct Claims {
 
 impl Claims {
     /// Whether the owner's check is still valid or, after a code, their number is unchanged.
-    pub(super) fn is_current(&self, ctx: &mut Context<'_>, community: &CommunityId) -> Result<bool> {
+    pub(super) fn is_current(
+        &self,
+        ctx: &mut Context<'_>,
+        community: &CommunityId,
+    ) -> Result<bool> {
         if self.owner.check.is_some() {
             let check = identity_checks::find_for_sign_in(ctx, community, &self.owner)?;
             return Ok(check.is_some_and(|check| check.is_valid()));
@@ -310,7 +318,11 @@ pub fn authenticate_remembered(
 }
 
 /// Rejects former owners, who may only view their earlier responses to consultations.
-pub(crate) fn check_on_roll(ctx: &mut Context<'_>, community: &CommunityId, owner: &Owner) -> Result<()> {
+pub(crate) fn check_on_roll(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    owner: &Owner,
+) -> Result<()> {
     if owner.is_remembered || owner.is_on_roll(ctx, community)? {
         Ok(())
     } else {

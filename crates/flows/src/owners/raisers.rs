@@ -6,11 +6,11 @@
 //! both. This way, anonymous submissions never query the roll, and a flat's buyer cannot see the
 //! seller's submissions.
 
-use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::phone_search::find_mobile;
 use yepiao_store::accounts::community;
+use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::owners::raiser::{self, StatementKind};
 use zeroize::Zeroizing;
 
@@ -143,11 +143,21 @@ pub fn sign_statement(
 
 /// The digest includes the holder whose phone received the code, so that a co-owner's phone gives
 /// no access to statements that the owner made with their own.
-fn digest_holder(ctx: &Context<'_>, community: &CommunityId, holder: &OwnerId, phone_holder: &OwnerId) -> String {
+fn digest_holder(
+    ctx: &Context<'_>,
+    community: &CommunityId,
+    holder: &OwnerId,
+    phone_holder: &OwnerId,
+) -> String {
     ctx.vault.keyed_digest("raiser", &[community, holder, phone_holder])
 }
 
-fn digest_name_and_number(ctx: &Context<'_>, community: &CommunityId, name: &str, number: &str) -> String {
+fn digest_name_and_number(
+    ctx: &Context<'_>,
+    community: &CommunityId,
+    name: &str,
+    number: &str,
+) -> String {
     let name = Zeroizing::new(typed::name(&name.chars().take(40).collect::<String>()));
     ctx.vault.keyed_digest("typed_raiser", &[community, name.as_str(), number])
 }
@@ -168,7 +178,11 @@ pub(crate) fn link_statement(
     Ok(raiser::add(ctx.conn, community, kind, id, &digest)?)
 }
 
-fn list_digests(ctx: &mut Context<'_>, community: &CommunityId, owner: &Owner) -> Result<Vec<String>> {
+fn list_digests(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    owner: &Owner,
+) -> Result<Vec<String>> {
     let typed = find_number(ctx, community, owner)?
         .map(|number| digest_name_and_number(ctx, community, &owner.name, &number));
     let mut digests = Vec::from_iter(typed);

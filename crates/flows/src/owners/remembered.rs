@@ -5,10 +5,10 @@
 use std::cmp::Reverse;
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{CommunityId, IdentityCheckId};
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::accounts::community;
+use yepiao_store::ids::{CommunityId, IdentityCheckId};
 use yepiao_store::owners::identity_check::CheckEnd;
 use yepiao_store::owners::roll_contact;
 use zeroize::Zeroizing;
@@ -233,7 +233,11 @@ pub fn forget(
 
 /// Ends the owner's in-person check and all sign-ins made with their number. This requires a fresh
 /// pass, so that someone who finds a signed-in phone cannot lock the owner out.
-pub fn sign_out_everywhere(ctx: &mut Context<'_>, community: &CommunityId, pass: &str) -> Result<()> {
+pub fn sign_out_everywhere(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    pass: &str,
+) -> Result<()> {
     let owner = pass::authenticate(ctx, community, pass)?;
     // Without the lock, a concurrent roll change could overwrite the incremented version.
     community::lock(ctx.conn, community)?;

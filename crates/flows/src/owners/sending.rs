@@ -6,12 +6,12 @@
 //! a service that was killed between sending and recording sends the message again. The id stays
 //! the same, so the gateway can detect the duplicate.
 
-use yepiao_store::ids::MessageId;
 use yepiao_assembly::message::delivery::{Delivery, Event};
 use yepiao_assembly::message::quiet;
 use yepiao_assembly::message::text::Values;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::accounts::community;
+use yepiao_store::ids::MessageId;
 use yepiao_store::owners::message::{self, Message, MessageStatus};
 use yepiao_store::owners::sms_result::{self, Leg, LegOutcome, SmsResult};
 use yepiao_store::{Connection, Millis, StoreError};
@@ -240,7 +240,9 @@ pub fn record_result(
     }
 
     let (id, outcome) = match result.outcome {
-        SendOutcome::Accepted | SendOutcome::Submitted { .. } => (row.id.into(), LegOutcome::Passed),
+        SendOutcome::Accepted | SendOutcome::Submitted { .. } => {
+            (row.id.into(), LegOutcome::Passed)
+        }
         SendOutcome::Refused | SendOutcome::NumberRefused => (ctx.new_uuid(), LegOutcome::Failed),
         SendOutcome::Unreachable { .. } | SendOutcome::Unknown { .. } => {
             (ctx.new_uuid(), LegOutcome::Unanswered)

@@ -8,12 +8,12 @@
 
 use std::net::IpAddr;
 
-use yepiao_store::ids::{CommunityId, MessageId};
 use yepiao_assembly::message::delivery::{Delivery, Failure};
 use yepiao_election::time::{BEIJING_OFFSET_MS, DAY_MS, HOUR_MS};
 use yepiao_store::Millis;
 use yepiao_store::accounts::community::Community;
 use yepiao_store::base::budget_limit::SERVICE_SCOPE;
+use yepiao_store::ids::{CommunityId, MessageId};
 use yepiao_store::owners::code::{self, RateLimit};
 use yepiao_store::owners::message::{Message, MessageStatus};
 pub use yepiao_store::owners::sms_count::Share;

@@ -4,8 +4,8 @@
 //! arrives, for at most a day. The provider's message id is stored for the whole day, to
 //! distinguish known messages from one whose response was lost.
 
-use yepiao_store::ids::MessageId;
 use yepiao_election::time::DAY_MS;
+use yepiao_store::ids::MessageId;
 use yepiao_store::owners::message::Message;
 use yepiao_store::owners::sms_report::{self, Report};
 use yepiao_store::{Connection, Millis, StoreError};

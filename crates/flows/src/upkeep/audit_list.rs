@@ -3,18 +3,18 @@
 
 use std::collections::HashMap;
 
-use yepiao_store::ids::AccountId;
-use yepiao_store::ids::Id;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::{UnitAddress, masked_name};
 use yepiao_store::accounts::account;
 use yepiao_store::accounts::audit::Entry;
+use yepiao_store::ids::AccountId;
+use yepiao_store::ids::Id;
 use yepiao_store::owners::{claim, roll_unit};
 use yepiao_store::voting::nomination;
 
 use crate::accounts::audit;
 use crate::voting::nominations;
-use crate::{CommunityAccess, Context, Result, Permission};
+use crate::{CommunityAccess, Context, Permission, Result};
 
 /// An audit entry with its ids resolved to names and addresses.
 pub struct AuditRecord {
@@ -47,8 +47,10 @@ pub fn page(
     if access.has_permission(Permission::SeeUnits) {
         let flats = list_object_ids(&entries, "roll_unit");
         let claims = list_object_ids(&entries, "claim");
-        let unit_addresses = roll_unit::addresses(ctx.conn, access.community(), &Vec::from_iter(&flats))?;
-        let claim_addresses = claim::addresses(ctx.conn, access.community(), &Vec::from_iter(&claims))?;
+        let unit_addresses =
+            roll_unit::addresses(ctx.conn, access.community(), &Vec::from_iter(&flats))?;
+        let claim_addresses =
+            claim::addresses(ctx.conn, access.community(), &Vec::from_iter(&claims))?;
         for (id, building, stair, room) in unit_addresses {
             units.insert(String::from(id), UnitAddress { building, stair, room });
         }

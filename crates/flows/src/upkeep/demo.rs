@@ -1,9 +1,9 @@
 //! The state of the demo's polls, for the guided tour.
 
 use serde::Serialize;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_election::serial::Serial;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus};
 use yepiao_store::voting::nomination::{self, NominationStatus};
 use yepiao_store::voting::{log, voter};
@@ -85,7 +85,11 @@ pub fn load_candidacy(ctx: &mut Context<'_>, poll: &PollId) -> Result<Option<Can
     Ok(Some(Candidacy { community, step, claim }))
 }
 
-fn find_claimant_step(ctx: &mut Context<'_>, poll: &PollId, claim: &Claim) -> Result<CandidacyStep> {
+fn find_claimant_step(
+    ctx: &mut Context<'_>,
+    poll: &PollId,
+    claim: &Claim,
+) -> Result<CandidacyStep> {
     if claim.state == ClaimStatus::Open {
         return Ok(CandidacyStep::Approve);
     }

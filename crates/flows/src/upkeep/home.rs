@@ -5,13 +5,13 @@
 //! only if staff voided it. It also omits choices in recorded votes, because a remembered browser
 //! can open it without a code.
 
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::{Purpose, Way};
 use yepiao_election::package::extent_covers;
 use yepiao_election::roll::{UnitAddress, UnitUse, masked_name};
 use yepiao_store::Millis;
 use yepiao_store::base::cursor::TimeCursor;
+use yepiao_store::ids::{CommunityId, PollId};
 
 use crate::governance::issues;
 use crate::governance::lists::own::{self, Participation};
@@ -99,7 +99,11 @@ pub fn load(ctx: &mut Context<'_>, community: &CommunityId, owner: &Owner) -> Re
     })
 }
 
-fn list_units(ctx: &mut Context<'_>, community: &CommunityId, owner: &Owner) -> Result<Vec<HomeUnit>> {
+fn list_units(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    owner: &Owner,
+) -> Result<Vec<HomeUnit>> {
     let mut units = lookup::list_held_units(ctx, community, &owner.holder)?;
     // Signing in with a co-owner's phone gives access only to the shared flat.
     units.retain(|unit| owner.phone_lender.is_none() || unit.address == owner.unit);
@@ -122,7 +126,11 @@ fn list_units(ctx: &mut Context<'_>, community: &CommunityId, owner: &Owner) -> 
     Ok(units)
 }
 
-fn list_polls(ctx: &mut Context<'_>, community: &CommunityId, units: &[HomeUnit]) -> Result<Vec<PollId>> {
+fn list_polls(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    units: &[HomeUnit],
+) -> Result<Vec<PollId>> {
     let mut polls = polls::public_page(ctx, community, TimeCursor::START, i64::MAX)?;
     polls.retain(|poll| {
         (Phase::RollPublished..=Phase::Open).contains(&poll.phase())

@@ -9,7 +9,6 @@ use std::collections::{HashMap, HashSet};
 use std::hash::Hash;
 
 use jiff::civil::Date;
-use yepiao_store::ids::{AccountId, CommunityId, OfficeId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::term::proposal::{Proposal, Side};
@@ -17,6 +16,7 @@ use yepiao_election::weight::Weight;
 use yepiao_store::Millis;
 use yepiao_store::accounts::community::{self, Community, Filter};
 use yepiao_store::accounts::office;
+use yepiao_store::ids::{AccountId, CommunityId, OfficeId, PollId};
 use yepiao_store::upkeep::overview::{self, Preparations, TurnoutRow};
 
 use crate::accounts::access::OfficeAccess;
@@ -325,7 +325,11 @@ fn load_batch(
             .map(|(_, account)| account.clone());
         let chair = if chair_account.is_some() {
             ChairState::Joined
-        } else if with_invited_chair.iter().flatten().any(|invited_community| invited_community == id) {
+        } else if with_invited_chair
+            .iter()
+            .flatten()
+            .any(|invited_community| invited_community == id)
+        {
             ChairState::Invited
         } else {
             ChairState::Missing

@@ -7,13 +7,13 @@
 //! them as a rehearsal, so every page, ballot and notice shows that the vote does not count. It is
 //! deleted after a week.
 
-use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::accounts::account;
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::accounts::membership::{self, Membership};
 use yepiao_store::base::cursor::StaffCursor;
+use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_store::upkeep::wipe;
 
 use crate::accounts::access::{self, CommunityAccess};
@@ -104,7 +104,11 @@ pub fn list_expired(ctx: &mut Context<'_>) -> Result<Vec<Community>> {
 }
 
 /// Deletes a rehearsal. Refused for a real community.
-pub fn delete(ctx: &mut Context<'_>, rehearsal: &Community, account: Option<&AccountId>) -> Result<()> {
+pub fn delete(
+    ctx: &mut Context<'_>,
+    rehearsal: &Community,
+    account: Option<&AccountId>,
+) -> Result<()> {
     let Some(source_id) = &rehearsal.rehearsal_of else { return Err(Refusal::NoRehearsal.into()) };
     if !wipe::delete_rehearsal(ctx.conn, &rehearsal.id)? {
         return Ok(());

@@ -11,7 +11,8 @@ use crate::{Context, Result};
 /// be erased.
 pub fn record_test_message(ctx: &mut Context<'_>, caller: &Caller) -> Result<()> {
     access::require_operator(caller)?;
-    audit::record_in_service(ctx,
+    audit::record_in_service(
+        ctx,
         Some(&caller.account),
         Action::MessageTried,
         &caller.account,

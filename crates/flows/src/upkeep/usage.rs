@@ -6,12 +6,12 @@
 use std::collections::HashMap;
 
 use jiff::civil::Date;
-use yepiao_store::ids::CommunityId;
 use yepiao_assembly::message::quiet;
 use yepiao_store::accounts::community::{self, Filter};
 use yepiao_store::base::budget_limit::{self, SERVICE_SCOPE, StoredLimit};
 use yepiao_store::base::search::Pattern;
 use yepiao_store::base::stored_bytes;
+use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::{message, sms_count};
 use yepiao_store::{Connection, Millis, StoreError, TextEnum as _};
 
@@ -220,12 +220,7 @@ pub fn set_limit(
     }
 
     let details = [("limit", name.as_str().into()), ("amount", amount.into())];
-    audit::record_in_service(ctx,
-        Some(&caller.account),
-        Action::LimitSet,
-        scope,
-        &details,
-    )
+    audit::record_in_service(ctx, Some(&caller.account), Action::LimitSet, scope, &details)
 }
 
 /// Identifies who is close to a limit.
@@ -246,7 +241,10 @@ pub struct Shortage {
     pub limit: i64,
 }
 
-fn load_quota_owner(conn: &mut Connection, community: &CommunityId) -> Result<QuotaOwner, StoreError> {
+fn load_quota_owner(
+    conn: &mut Connection,
+    community: &CommunityId,
+) -> Result<QuotaOwner, StoreError> {
     Ok(community::by_id(conn, community)?
         .map_or(QuotaOwner::SomeCommunity, |row| QuotaOwner::Community { name: row.name }))
 }

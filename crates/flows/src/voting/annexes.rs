@@ -4,11 +4,11 @@
 //! The files belong to the community, so a run-off or a later poll can reuse them. Users cannot
 //! delete a file. It is kept for as long as anything refers to it.
 
-use yepiao_store::ids::{CommunityId, FileId, PollId};
 use yepiao_election::package::{AgendaItem, Annex};
 use yepiao_election::text::check_line;
 use yepiao_store::accounts::community;
 use yepiao_store::base::file::{self, File};
+use yepiao_store::ids::{CommunityId, FileId, PollId};
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};

@@ -4,12 +4,12 @@
 use std::collections::{HashMap, HashSet};
 
 use serde_json::Value;
-use yepiao_store::ids::{AccountId, FileId, MandateId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::filing::list_papers;
 use yepiao_store::accounts::{account, audit as audit_rows};
 use yepiao_store::base::file::File;
 use yepiao_store::governance::duty;
+use yepiao_store::ids::{AccountId, FileId, MandateId, PollId};
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
@@ -18,7 +18,7 @@ use crate::base::files::{self, Kind, Owner, SanitisedFile};
 use crate::voting::paper::hand_out_lists;
 use crate::voting::polls::Poll;
 use crate::voting::{filing, mandates, paper};
-use crate::{CommunityAccess, Context, Error, Refusal, Result, Permission};
+use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result};
 
 /// The folder for photos taken when the ballot boxes are opened.
 pub const BALLOT_BOX_FOLDER: &str = "boxes";
@@ -42,7 +42,11 @@ pub fn check_access(
     operation: Operation,
 ) -> Result<()> {
     let require_permission = |view_permission, edit_permission| {
-        if access.has_permission(if operation == Operation::View { view_permission } else { edit_permission }) {
+        if access.has_permission(if operation == Operation::View {
+            view_permission
+        } else {
+            edit_permission
+        }) {
             Ok(())
         } else {
             Err(Refusal::Forbidden)
@@ -132,7 +136,8 @@ pub fn load_uploaders(ctx: &mut Context<'_>, poll: &Poll) -> Result<HashMap<File
     )?;
     let accounts: Vec<&AccountId> =
         entries.iter().filter_map(|entry| entry.account_id.as_ref()).collect();
-    let names: HashMap<AccountId, String> = account::names(ctx.conn, &accounts)?.into_iter().collect();
+    let names: HashMap<AccountId, String> =
+        account::names(ctx.conn, &accounts)?.into_iter().collect();
 
     let mut uploaders = HashMap::new();
     for entry in &entries {

@@ -2,8 +2,8 @@
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
-use yepiao_store::ids::{MemoId, PollId};
 use yepiao_store::Millis;
+use yepiao_store::ids::{MemoId, PollId};
 use yepiao_store::voting::memo;
 use yepiao_store::voting::memo::MemoKind;
 
@@ -57,7 +57,13 @@ pub(crate) fn add<T: MemoContent>(
         recorded_at: ctx.now,
     };
     memo::add(ctx.conn, &row)?;
-    audit::record_in_community(ctx, access, T::ACTION, &poll.row.id, &[("memo", row.id.as_str().into())])
+    audit::record_in_community(
+        ctx,
+        access,
+        T::ACTION,
+        &poll.row.id,
+        &[("memo", row.id.as_str().into())],
+    )
 }
 
 /// Loads several polls' memos of one kind in a single query. Returns (poll id, memo id, content)

@@ -5,11 +5,11 @@
 //! suggested, because keys and links belong to a single poll. The contact, notices and appointments
 //! cannot be copied once the earlier poll's personal data has been erased.
 
-use yepiao_store::ids::{AccountId, PollId, RollId};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
 use yepiao_store::accounts::membership;
 use yepiao_store::base::cursor::StaffCursor;
+use yepiao_store::ids::{AccountId, PollId, RollId};
 use yepiao_store::upkeep::erasure;
 use yepiao_store::voting::trustee;
 
@@ -20,7 +20,7 @@ use crate::owners::rolls;
 use crate::voting::notices;
 use crate::voting::opening::service_key;
 use crate::voting::polls::{self, Poll, PollContent};
-use crate::{CommunityAccess, Context, Error, Refusal, Result, Permission};
+use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result};
 
 /// The settings that a new poll inherits from an earlier one, apart from the contact details.
 pub struct Handover {

@@ -9,13 +9,13 @@
 //! longer change the roll or the lists. If it is upheld, its [finding](super::findings) says which
 //! votes are in doubt.
 
-use yepiao_store::ids::{ObjectionId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::weight::Weight;
 use yepiao_store::TextEnum;
+use yepiao_store::ids::{ObjectionId, PollId};
 use yepiao_store::owners::raiser::{self, StatementKind};
 use yepiao_store::voting::objection::{self, Objection, ObjectionTopic};
 
@@ -30,7 +30,9 @@ use crate::owners::raisers;
 use crate::voting::casting::cast_details::{self, VoterCasts};
 use crate::voting::polls::{self, Poll};
 use crate::voting::{disclosure, findings};
-use crate::{CommunityAccess, Context, Error, InternalError, FieldError, Refusal, Result, StorageLocation};
+use crate::{
+    CommunityAccess, Context, Error, FieldError, InternalError, Refusal, Result, StorageLocation,
+};
 
 /// The column that stores the objector's encrypted name and contact data.
 const PERSON_COLUMN: &str = "objections.person";
@@ -406,7 +408,8 @@ fn disputed_columns(
     let fault = Refusal::Field { field: "disputed", reason: FieldError::Large };
     let version = poll
         .row
-        .roll_version_id.as_ref()
+        .roll_version_id
+        .as_ref()
         .ok_or(InternalError::Impossible("an announced poll without a roll"))?;
     if !disputed.within(polls::load_voter_list(ctx, poll, version)?.entitled()) {
         return Err(fault.into());

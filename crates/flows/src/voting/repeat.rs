@@ -1,11 +1,11 @@
 //! Puts a poll's undecided items to a new vote (重新表决). The new poll goes through all the usual
 //! steps and legal periods.
 
-use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::meaning::PollMeaning;
 use yepiao_election::package::{AgendaItem, CommitteeItem};
 use yepiao_store::base::cursor::TimeCursor;
+use yepiao_store::ids::PollId;
 use yepiao_store::upkeep::erasure;
 use yepiao_store::voting::poll;
 

@@ -3,8 +3,8 @@
 
 use std::collections::HashSet;
 
-use yepiao_store::ids::PollId;
 use yepiao_election::exposure::{ByChannel, ChannelTotals};
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::{count, log, voter};
 
 use crate::voting::polls::Poll;

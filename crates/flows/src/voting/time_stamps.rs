@@ -8,10 +8,10 @@ use std::ops::RangeInclusive;
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::time::MINUTE_MS;
 use yepiao_store::Millis;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::voting::count;
 use yepiao_store::voting::time_stamp::{self, StampRequest, StampedKind};
 

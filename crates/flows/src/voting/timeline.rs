@@ -1,7 +1,6 @@
 //! Builds a poll's timeline, which shows the states it has reached, the next step, what blocks that
 //! step and when it can be taken.
 
-use yepiao_store::ids::{PollId, RollId};
 use yepiao_assembly::course::{
     Act, Action, Actor, CourseRefusal, Objections, Obstacle, Outlook, Phase,
 };
@@ -10,6 +9,7 @@ use yepiao_election::outcome::least_participation;
 use yepiao_election::package::candidates_digest;
 use yepiao_election::time::DAY_MS;
 use yepiao_election::weight::Weight;
+use yepiao_store::ids::{PollId, RollId};
 use yepiao_store::upkeep::overview::{self, Preparations};
 use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::paper;
@@ -23,7 +23,7 @@ use crate::voting::counting::{self, Progress};
 use crate::voting::paper::offline;
 use crate::voting::polls::{Milestone, Poll, list_milestones, notice_posted_since};
 use crate::voting::{nominations, opening, polls, rulings};
-use crate::{CommunityAccess, Context, Error, Refusal, Result, ResultExt as _, Permission};
+use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result, ResultExt as _};
 
 const HALF_HOUR_MS: Millis = 30 * 60_000;
 
@@ -151,8 +151,11 @@ pub fn load_timeline(
     let next =
         next.map(|next| if is_rehearsal { adjust_for_rehearsal(next, ctx.now) } else { next });
 
-    let progress =
-        if access.has_permission(Permission::SeeTurnout) { load_phase_progress(ctx, poll)? } else { None };
+    let progress = if access.has_permission(Permission::SeeTurnout) {
+        load_phase_progress(ctx, poll)?
+    } else {
+        None
+    };
     Ok(Timeline { milestones: list_milestones(ctx, poll)?, next, progress })
 }
 

@@ -2,9 +2,9 @@
 
 use std::collections::HashMap;
 
-use crate::ids::AccountId;
 use crate::base::prelude::*;
 use crate::base::schema::accounts;
+use crate::ids::AccountId;
 use crate::{BATCH_SIZE, Connection, Millis, Result, plus_one};
 
 /// Somebody who can sign in.

@@ -2,9 +2,9 @@
 
 use std::ops::RangeInclusive;
 
-use crate::ids::{AccountId, CommunityId};
 use crate::base::prelude::*;
 use crate::base::schema::{audit_entries, chains};
+use crate::ids::{AccountId, CommunityId};
 use crate::{BATCH_SIZE, Connection, Millis, Result, plus_one, write};
 
 /// An entry of the audit log. It never changes ([`crate::base::guards`]).

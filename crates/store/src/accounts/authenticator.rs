@@ -1,8 +1,8 @@
 //! The encrypted state of each account's authenticator app.
 
-use crate::ids::AccountId;
 use crate::base::prelude::*;
 use crate::base::schema::authenticators::{self, dsl};
+use crate::ids::AccountId;
 use crate::{Connection, Result};
 
 pub fn add(conn: &mut Connection, account: &AccountId, sealed: &str) -> Result<()> {

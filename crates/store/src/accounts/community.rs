@@ -2,11 +2,11 @@
 
 use yepiao_assembly::unsupported_place::UnsupportedPlace;
 
-use crate::ids::{AccountId, CommunityId, OfficeId};
 use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
 use crate::base::schema::{communities, memberships};
 use crate::base::search::{Pattern, matches_pattern};
+use crate::ids::{AccountId, CommunityId, OfficeId};
 use crate::{Connection, Millis, Result, StoredDate, plus_one};
 
 #[derive(Queryable, Selectable, Insertable)]
@@ -126,7 +126,11 @@ pub fn belongs_to(conn: &mut Connection, id: &CommunityId, offices: &[OfficeId])
         > 0)
 }
 
-pub fn set_office(conn: &mut Connection, id: &CommunityId, office: Option<&OfficeId>) -> Result<()> {
+pub fn set_office(
+    conn: &mut Connection,
+    id: &CommunityId,
+    office: Option<&OfficeId>,
+) -> Result<()> {
     let change = (
         communities::office_id.eq(office),
         communities::version.eq(plus_one(communities::version)),

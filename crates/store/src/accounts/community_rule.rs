@@ -1,8 +1,8 @@
 //! The rules that a community has adopted.
 
-use crate::ids::CommunityId;
 use crate::base::prelude::*;
 use crate::base::schema::community_rules;
+use crate::ids::CommunityId;
 use crate::{Connection, Result};
 
 /// The saved changes as JSON; `None` if the community never saved any.

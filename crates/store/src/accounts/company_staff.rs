@@ -1,8 +1,8 @@
 //! The accounts that represent a community's property company (物业).
 
-use crate::ids::{AccountId, CommunityId};
 use crate::base::prelude::*;
 use crate::base::schema::{accounts, company_staff};
+use crate::ids::{AccountId, CommunityId};
 use crate::{Connection, Millis, Result};
 
 /// An account of the property company.
@@ -14,7 +14,12 @@ pub struct CompanyAccount {
 }
 
 /// Returns `StoreError::Duplicate` if the account already represents this community's company.
-pub fn add(conn: &mut Connection, community: &CommunityId, account: &AccountId, now: Millis) -> Result<()> {
+pub fn add(
+    conn: &mut Connection,
+    community: &CommunityId,
+    account: &AccountId,
+    now: Millis,
+) -> Result<()> {
     let row = (
         company_staff::community_id.eq(community),
         company_staff::account_id.eq(account),
@@ -24,7 +29,11 @@ pub fn add(conn: &mut Connection, community: &CommunityId, account: &AccountId, 
     Ok(())
 }
 
-pub fn contains(conn: &mut Connection, community: &CommunityId, account: &AccountId) -> Result<bool> {
+pub fn contains(
+    conn: &mut Connection,
+    community: &CommunityId,
+    account: &AccountId,
+) -> Result<bool> {
     Ok(company_staff::table.find((community, account)).count().get_result::<i64>(conn)? > 0)
 }
 

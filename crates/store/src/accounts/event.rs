@@ -1,8 +1,8 @@
 //! The history of staff accounts: who could have used them, and under which names.
 
-use crate::ids::{AccountId, CommunityId};
 use crate::base::prelude::*;
 use crate::base::schema::account_events;
+use crate::ids::{AccountId, CommunityId};
 use crate::{Connection, Millis, Result, column_enum};
 
 column_enum! {

@@ -1,9 +1,9 @@
 //! Invitations and password resets, as one-time links.
 
-use crate::ids::{AccountId, CommunityId, InvitationId, OfficeId};
 use crate::accounts::membership::Role;
 use crate::base::prelude::*;
 use crate::base::schema::invitations;
+use crate::ids::{AccountId, CommunityId, InvitationId, OfficeId};
 use crate::{Connection, Millis, Result, TextEnum, column_enum, text_column};
 
 column_enum! {
@@ -128,7 +128,11 @@ pub fn withdraw(conn: &mut Connection, community: &CommunityId, id: &InvitationI
 }
 
 /// Withdraws an unused invitation of an office. Returns whether there was one.
-pub fn withdraw_from_office(conn: &mut Connection, office: &OfficeId, id: &InvitationId) -> Result<bool> {
+pub fn withdraw_from_office(
+    conn: &mut Connection,
+    office: &OfficeId,
+    id: &InvitationId,
+) -> Result<bool> {
     let row = invitations::table
         .find(id)
         .filter(invitations::office_id.eq(office))
@@ -140,7 +144,11 @@ pub fn withdraw_from_office(conn: &mut Connection, office: &OfficeId, id: &Invit
 }
 
 /// What an invitation of a community grants.
-pub fn find_grant(conn: &mut Connection, community: &CommunityId, id: &InvitationId) -> Result<Option<Grant>> {
+pub fn find_grant(
+    conn: &mut Connection,
+    community: &CommunityId,
+    id: &InvitationId,
+) -> Result<Option<Grant>> {
     let row = invitations::table.find(id).filter(invitations::community_id.eq(community));
     Ok(row.select(invitations::role).first(conn).optional()?)
 }

@@ -1,8 +1,8 @@
 //! Browsers in which an account has passed two-factor authentication.
 
-use crate::ids::AccountId;
 use crate::base::prelude::*;
 use crate::base::schema::known_browsers::{self, dsl};
+use crate::ids::AccountId;
 use crate::{Connection, Millis, Result};
 
 #[derive(Insertable)]
@@ -28,7 +28,11 @@ pub fn contains(conn: &mut Connection, id: &str, account: &AccountId, now: Milli
 }
 
 /// Forgets all browsers of an account, except the one with the given id.
-pub fn delete_all_except(conn: &mut Connection, account: &AccountId, except_id: &str) -> Result<()> {
+pub fn delete_all_except(
+    conn: &mut Connection,
+    account: &AccountId,
+    except_id: &str,
+) -> Result<()> {
     diesel::delete(
         known_browsers::table.filter(dsl::account_id.eq(account)).filter(dsl::id.ne(except_id)),
     )

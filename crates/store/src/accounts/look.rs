@@ -2,9 +2,9 @@
 
 use diesel::dsl::count_star;
 
-use crate::ids::AccountId;
 use crate::base::prelude::*;
 use crate::base::schema::audit_entries::{self, dsl};
+use crate::ids::AccountId;
 use crate::{Connection, Millis, Result};
 
 /// How many entries with one of these actions each account has in a chain, since `since`.

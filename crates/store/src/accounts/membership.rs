@@ -2,10 +2,10 @@
 
 use yepiao_assembly::role::Role as Office;
 
-use crate::ids::{AccountId, CommunityId};
 use crate::base::cursor::StaffCursor;
 use crate::base::prelude::*;
 use crate::base::schema::{accounts, memberships};
+use crate::ids::{AccountId, CommunityId};
 use crate::{Connection, Millis, Result, column_enum, plus_one};
 
 column_enum! {

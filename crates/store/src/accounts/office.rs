@@ -1,9 +1,9 @@
 //! Subdistrict offices (街道) and districts (区), and their staff.
 
-use crate::ids::{AccountId, OfficeId};
 use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
 use crate::base::schema::{accounts, communities, office_staff, offices};
+use crate::ids::{AccountId, OfficeId};
 use crate::{Connection, Millis, Result, column_enum, plus_one};
 
 column_enum! {
@@ -117,7 +117,12 @@ pub fn list_supervised(conn: &mut Connection, account: &AccountId) -> Result<Vec
 }
 
 /// Returns `StoreError::Duplicate` if the account is already on the office's staff.
-pub fn add_staff(conn: &mut Connection, office: &OfficeId, account: &AccountId, now: Millis) -> Result<()> {
+pub fn add_staff(
+    conn: &mut Connection,
+    office: &OfficeId,
+    account: &AccountId,
+    now: Millis,
+) -> Result<()> {
     let row = (
         office_staff::office_id.eq(office),
         office_staff::account_id.eq(account),

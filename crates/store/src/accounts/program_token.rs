@@ -1,8 +1,8 @@
 //! API tokens.
 
-use crate::ids::{AccountId, ProgramTokenId};
 use crate::base::prelude::*;
 use crate::base::schema::program_tokens::{self, dsl};
+use crate::ids::{AccountId, ProgramTokenId};
 use crate::{Connection, Millis, Result, column_enum};
 
 column_enum! {

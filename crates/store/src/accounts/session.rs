@@ -1,8 +1,8 @@
 //! Staff sessions and their refresh tokens.
 
-use crate::ids::{AccountId, SessionId};
 use crate::base::prelude::*;
 use crate::base::schema::{refresh_tokens, sessions};
+use crate::ids::{AccountId, SessionId};
 use crate::{Connection, Millis, Result, column_enum};
 
 column_enum! {
@@ -48,7 +48,11 @@ pub fn add_token(conn: &mut Connection, token: &RefreshToken) -> Result<()> {
 
 /// Marks a token as used and returns its session's id. If calls run concurrently, only one gets the
 /// id.
-pub fn consume_token(conn: &mut Connection, digest: &str, now: Millis) -> Result<Option<SessionId>> {
+pub fn consume_token(
+    conn: &mut Connection,
+    digest: &str,
+    now: Millis,
+) -> Result<Option<SessionId>> {
     let row = refresh_tokens::table
         .find(digest)
         .filter(refresh_tokens::used_at.is_null())
@@ -103,7 +107,11 @@ pub fn end_all_except(
 }
 
 /// Ends the sessions of an account that were opened with this token.
-pub fn end_by_credential(conn: &mut Connection, account: &AccountId, credential: &str) -> Result<()> {
+pub fn end_by_credential(
+    conn: &mut Connection,
+    account: &AccountId,
+    credential: &str,
+) -> Result<()> {
     let rows = sessions::table
         .filter(sessions::account_id.eq(account))
         .filter(sessions::credential_id.eq(credential))

@@ -1,8 +1,8 @@
 //! The log of sign-ins.
 
-use crate::ids::{AccountId, SessionId};
 use crate::base::prelude::*;
 use crate::base::schema::sign_ins::{self, dsl};
+use crate::ids::{AccountId, SessionId};
 use crate::{Connection, Millis, Result, column_enum};
 
 column_enum! {

@@ -32,8 +32,7 @@ pub struct StoredLimit {
 
 /// The limits of the service and of one community.
 pub fn list_for(conn: &mut Connection, scope: &str) -> Result<Vec<StoredLimit>> {
-    let rows =
-        budget_limits::table.filter(dsl::scope.eq(SERVICE_SCOPE).or(dsl::scope.eq(scope)));
+    let rows = budget_limits::table.filter(dsl::scope.eq(SERVICE_SCOPE).or(dsl::scope.eq(scope)));
     Ok(rows.select(StoredLimit::as_select()).load(conn)?)
 }
 

@@ -1,9 +1,9 @@
 //! Stored photos and scans.
 
-use crate::ids::{CommunityId, FileId};
 use crate::base::prelude::*;
 use crate::base::schema::{file_contents, files};
 use crate::base::stored_bytes;
+use crate::ids::{CommunityId, FileId};
 use crate::{Connection, Millis, Result, column_enum};
 
 column_enum! {

@@ -194,7 +194,8 @@ mod tests {
         conn.batch_execute(&insert("bb", "ballot")).unwrap();
         assert!(conn.batch_execute(&insert("ccc", "weather")).is_err());
 
-        let rows = crate::voting::objection::page(&mut conn, &PollId::new("p"), None, 0, 10).unwrap();
+        let rows =
+            crate::voting::objection::page(&mut conn, &PollId::new("p"), None, 0, 10).unwrap();
         let actual: Vec<(i64, &str, &str)> =
             rows.iter().map(|row| (row.number, row.about.as_str(), row.text.as_str())).collect();
         assert_eq!(actual, [(1, "notice", "sealed text"), (2, "ballot", "sealed text")]);

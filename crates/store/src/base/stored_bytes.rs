@@ -5,10 +5,10 @@
 use diesel::dsl::sql;
 use diesel::sql_types::BigInt;
 
-use crate::ids::{CommunityId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::stored_bytes::{self, dsl};
 use crate::base::schema::{communities, door_photos, files, roll_imports, roll_units};
+use crate::ids::{CommunityId, PollId};
 use crate::owners::roll_import::ImportStatus;
 use crate::{Connection, Result, column_plus};
 
@@ -85,7 +85,10 @@ pub fn list_large(conn: &mut Connection, min_bytes: i64) -> Result<Vec<StoredByt
 
 /// Returns the community and size of each open import. Imports are few, so they are measured on
 /// demand instead of being included in the total.
-pub fn list_import_bytes(conn: &mut Connection, ids: &[&CommunityId]) -> Result<Vec<(CommunityId, i64)>> {
+pub fn list_import_bytes(
+    conn: &mut Connection,
+    ids: &[&CommunityId],
+) -> Result<Vec<(CommunityId, i64)>> {
     let rows = roll_imports::table.filter(roll_imports::community_id.eq_any(ids));
     let rows = rows.filter(roll_imports::state.eq(ImportStatus::Open));
     Ok(rows.select((roll_imports::community_id, sql::<BigInt>(IMPORT_BYTES_SQL))).load(conn)?)

@@ -146,7 +146,8 @@ mod tests {
         let sql = "PRAGMA foreign_keys = OFF; INSERT INTO photo_rules (poll_id, demand) VALUES ('p', 'sometimes')";
         conn.batch_execute(sql).unwrap();
 
-        let error = crate::voting::visit::photo_rule(&mut conn, &PollId::new("p")).unwrap_err().to_string();
+        let error =
+            crate::voting::visit::photo_rule(&mut conn, &PollId::new("p")).unwrap_err().to_string();
         assert!(error.contains("demand") && error.contains("sometimes"), "{error}");
     }
 }

@@ -3,9 +3,9 @@
 use yepiao_assembly::board::{EntryKind, Origin};
 use yepiao_assembly::relay::Enterer;
 
-use crate::ids::{BoardEntryId, CommunityId};
 use crate::base::prelude::*;
 use crate::base::schema::board_entries;
+use crate::ids::{BoardEntryId, CommunityId};
 use crate::{Connection, Millis, Result, column_enum, load_where_in};
 
 column_enum! {
@@ -82,7 +82,11 @@ pub fn list_digests(
     Ok(rows.order(board_entries::number).select(columns).load(conn)?)
 }
 
-pub fn by_id(conn: &mut Connection, community: &CommunityId, id: &BoardEntryId) -> Result<Option<BoardEntryRow>> {
+pub fn by_id(
+    conn: &mut Connection,
+    community: &CommunityId,
+    id: &BoardEntryId,
+) -> Result<Option<BoardEntryRow>> {
     let row = board_entries::table.find(id).filter(board_entries::community_id.eq(community));
     Ok(row.select(BoardEntryRow::as_select()).first(conn).optional()?)
 }
@@ -111,7 +115,11 @@ pub fn last_number(conn: &mut Connection, community: &CommunityId) -> Result<i64
         .unwrap_or(0))
 }
 
-pub fn count_posted_after(conn: &mut Connection, community: &CommunityId, after: Millis) -> Result<i64> {
+pub fn count_posted_after(
+    conn: &mut Connection,
+    community: &CommunityId,
+    after: Millis,
+) -> Result<i64> {
     let rows = board_entries::table.filter(board_entries::community_id.eq(community));
     Ok(rows.filter(board_entries::posted_at.gt(after)).count().get_result(conn)?)
 }
@@ -165,7 +173,10 @@ pub fn find_content(conn: &mut Connection, id: &BoardEntryId) -> Result<Option<S
 }
 
 /// The id and the JSON of each of these entries that was not taken down.
-pub fn list_contents(conn: &mut Connection, ids: &[&BoardEntryId]) -> Result<Vec<(BoardEntryId, String)>> {
+pub fn list_contents(
+    conn: &mut Connection,
+    ids: &[&BoardEntryId],
+) -> Result<Vec<(BoardEntryId, String)>> {
     let rows = board_entries::table.filter(board_entries::content.is_not_null());
     let rows = rows.select((board_entries::id, board_entries::content.assume_not_null()));
     Ok(load_where_in!(conn, rows, board_entries::id, ids))

@@ -1,9 +1,9 @@
 //! Marker leaves in a board's signed log. They record where its proof starts, and each database
 //! restore.
 
-use crate::ids::CommunityId;
 use crate::base::prelude::*;
 use crate::base::schema::board_marks;
+use crate::ids::CommunityId;
 use crate::{Connection, Millis, Result};
 
 #[derive(Queryable)]
@@ -42,7 +42,11 @@ pub fn set_missing_times(conn: &mut Connection, now: Millis) -> Result<()> {
 }
 
 /// Like [`set_missing_times`], but for one community.
-pub fn date_in_community(conn: &mut Connection, community: &CommunityId, now: Millis) -> Result<()> {
+pub fn date_in_community(
+    conn: &mut Connection,
+    community: &CommunityId,
+    now: Millis,
+) -> Result<()> {
     let rows = board_marks::table
         .filter(board_marks::community_id.eq(community))
         .filter(board_marks::at.is_null());

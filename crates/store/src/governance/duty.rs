@@ -4,7 +4,6 @@ use diesel::dsl::{max, min};
 use yepiao_assembly::board::EntryKind;
 use yepiao_assembly::course::Phase;
 
-use crate::ids::{CommunityId, MeetingId, NamedListId, PollId, TermId};
 use crate::base::file::OwnerKind;
 use crate::base::prelude::*;
 use crate::base::schema::{
@@ -13,6 +12,7 @@ use crate::base::schema::{
 use crate::governance::board::BoardEntryRow;
 use crate::governance::meeting::MeetingState;
 use crate::governance::named_list::{ListRow, StoredListState};
+use crate::ids::{CommunityId, MeetingId, NamedListId, PollId, TermId};
 use crate::{Connection, Millis, Result, StoredDate};
 
 const ABOUT_COMPANY: &str = r#"%"subject":"property_company"%"#;
@@ -75,7 +75,10 @@ pub fn list_polls(
 }
 
 /// Returns the finalised polls that include a question about the community's rules.
-pub fn list_polls_on_rules(conn: &mut Connection, community: &CommunityId) -> Result<Vec<PollItemsRow>> {
+pub fn list_polls_on_rules(
+    conn: &mut Connection,
+    community: &CommunityId,
+) -> Result<Vec<PollItemsRow>> {
     let [procedure, management] = ABOUT_RULES;
     let rows = polls::table
         .filter(polls::community_id.eq(community))
@@ -123,7 +126,10 @@ pub fn list_filled_folders(conn: &mut Connection, folders: &[&str]) -> Result<Ve
 }
 
 /// The published and the closed recorded votes about the property company or the community's rules.
-pub fn list_recorded_votes(conn: &mut Connection, communities: &[&CommunityId]) -> Result<Vec<ListRow>> {
+pub fn list_recorded_votes(
+    conn: &mut Connection,
+    communities: &[&CommunityId],
+) -> Result<Vec<ListRow>> {
     let [procedure, management] = ABOUT_RULES;
     let content = named_lists::content;
     let rows = named_lists::table

@@ -1,8 +1,8 @@
 //! Ticks: records that somebody has marked a legal duty as done.
 
-use crate::ids::{AccountId, CommunityId};
 use crate::base::prelude::*;
 use crate::base::schema::duty_ticks;
+use crate::ids::{AccountId, CommunityId};
 use crate::{Connection, Millis, Result, column_enum};
 
 column_enum! {

@@ -2,9 +2,9 @@
 
 use diesel::dsl::{count_star, max, min};
 
-use crate::ids::{CommunityId, IssueId, NamedListId};
 use crate::base::prelude::*;
 use crate::base::schema::{files, issues};
+use crate::ids::{CommunityId, IssueId, NamedListId};
 use crate::upkeep::task::Backlog;
 use crate::{Connection, Millis, Result, StoredDate, column_enum, load_where_in, plus_one};
 
@@ -99,7 +99,11 @@ pub fn add(conn: &mut Connection, issue: &Issue) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, community: &CommunityId, id: &IssueId) -> Result<Option<Issue>> {
+pub fn by_id(
+    conn: &mut Connection,
+    community: &CommunityId,
+    id: &IssueId,
+) -> Result<Option<Issue>> {
     let row = issues::table.find(id).filter(issues::community_id.eq(community));
     Ok(row.select(Issue::as_select()).first(conn).optional()?)
 }
@@ -108,7 +112,11 @@ pub fn list_by_ids(conn: &mut Connection, ids: &[&IssueId]) -> Result<Vec<Issue>
     Ok(load_where_in!(conn, issues::table.select(Issue::as_select()), issues::id, ids))
 }
 
-pub fn by_number(conn: &mut Connection, community: &CommunityId, number: i64) -> Result<Option<Issue>> {
+pub fn by_number(
+    conn: &mut Connection,
+    community: &CommunityId,
+    number: i64,
+) -> Result<Option<Issue>> {
     let row =
         issues::table.filter(issues::community_id.eq(community)).filter(issues::number.eq(number));
     Ok(row.select(Issue::as_select()).first(conn).optional()?)
@@ -151,7 +159,9 @@ pub fn load_backlog(
     let figures = (count_star(), min(issues::at));
     Ok(match scope {
         IssueScope::All => rows.select(figures).first(conn)?,
-        IssueScope::Community => rows.filter(issues::list_id.is_null()).select(figures).first(conn)?,
+        IssueScope::Community => {
+            rows.filter(issues::list_id.is_null()).select(figures).first(conn)?
+        }
         IssueScope::List(list) => {
             rows.filter(issues::list_id.eq(list)).select(figures).first(conn)?
         }
@@ -194,7 +204,10 @@ pub fn list_newest_waiting(
 }
 
 /// The size in bytes of each photo that belongs to an issue which staff have not accepted yet.
-pub fn list_waiting_photo_sizes(conn: &mut Connection, community: &CommunityId) -> Result<Vec<i64>> {
+pub fn list_waiting_photo_sizes(
+    conn: &mut Connection,
+    community: &CommunityId,
+) -> Result<Vec<i64>> {
     let waiting_issues = issues::table
         .filter(issues::community_id.eq(community))
         .filter(issues::state.eq(IssueState::New));
@@ -235,7 +248,11 @@ pub fn save_addition(conn: &mut Connection, issue: &Issue) -> Result<()> {
 }
 
 /// The number of withdrawn objections to a list.
-pub fn count_withdrawn(conn: &mut Connection, community: &CommunityId, list: &NamedListId) -> Result<i64> {
+pub fn count_withdrawn(
+    conn: &mut Connection,
+    community: &CommunityId,
+    list: &NamedListId,
+) -> Result<i64> {
     let rows =
         issues::table.filter(issues::community_id.eq(community)).filter(issues::list_id.eq(list));
     // No reply can match, because its quotation marks are escaped.

@@ -1,8 +1,8 @@
 //! The signed tallies of named lists, and records of which responses survived a database restore.
 
-use crate::ids::{BoardEntryId, NamedListId};
 use crate::base::prelude::*;
 use crate::base::schema::{list_ends, list_restores};
+use crate::ids::{BoardEntryId, NamedListId};
 use crate::{Connection, Result};
 
 #[derive(Queryable, Selectable, Insertable)]

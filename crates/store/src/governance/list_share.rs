@@ -1,8 +1,8 @@
 //! The split of a recorded vote's cost between the flats that pay.
 
-use crate::ids::NamedListId;
 use crate::base::prelude::*;
 use crate::base::schema::list_shares;
+use crate::ids::NamedListId;
 use crate::{Connection, Result};
 
 /// The cost shares of one named list.

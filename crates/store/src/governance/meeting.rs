@@ -1,8 +1,8 @@
 //! The meetings of owners' committees.
 
-use crate::ids::{BoardEntryId, CommunityId, MeetingId, TermId};
 use crate::base::prelude::*;
 use crate::base::schema::meetings;
+use crate::ids::{BoardEntryId, CommunityId, MeetingId, TermId};
 use crate::{Connection, Millis, Result, StoredDate, column_enum};
 
 column_enum! {
@@ -45,7 +45,11 @@ pub fn add(conn: &mut Connection, row: &MeetingRow) -> Result<()> {
     Ok(())
 }
 
-pub fn find(conn: &mut Connection, community: &CommunityId, id: &MeetingId) -> Result<Option<MeetingRow>> {
+pub fn find(
+    conn: &mut Connection,
+    community: &CommunityId,
+    id: &MeetingId,
+) -> Result<Option<MeetingRow>> {
     let row = meetings::table.find(id).filter(meetings::community_id.eq(community));
     Ok(row.select(MeetingRow::as_select()).first(conn).optional()?)
 }

@@ -4,9 +4,9 @@
 use diesel::dsl::{count_star, max, min};
 use yepiao_assembly::list::Purpose;
 
-use crate::ids::{AccountId, CommunityId, ListLineId, NamedListId, RollId};
 use crate::base::prelude::*;
 use crate::base::schema::{list_comments, list_lines, list_tables, named_lists};
+use crate::ids::{AccountId, CommunityId, ListLineId, NamedListId, RollId};
 use crate::upkeep::task::Backlog;
 use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum, load_where_in};
 
@@ -86,7 +86,11 @@ pub fn add(conn: &mut Connection, list: &ListRow) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, community: &CommunityId, id: &NamedListId) -> Result<Option<ListRow>> {
+pub fn by_id(
+    conn: &mut Connection,
+    community: &CommunityId,
+    id: &NamedListId,
+) -> Result<Option<ListRow>> {
     let row = named_lists::table.find(id).filter(named_lists::community_id.eq(community));
     Ok(row.select(ListRow::as_select()).first(conn).optional()?)
 }
@@ -185,7 +189,11 @@ pub fn count_lines(conn: &mut Connection, list: &NamedListId) -> Result<i64> {
     Ok(rows.select(max(list_lines::number)).first::<Option<i64>>(conn)?.unwrap_or(0))
 }
 
-pub fn find_line(conn: &mut Connection, list: &NamedListId, id: &ListLineId) -> Result<Option<LineRow>> {
+pub fn find_line(
+    conn: &mut Connection,
+    list: &NamedListId,
+    id: &ListLineId,
+) -> Result<Option<LineRow>> {
     let row = list_lines::table.find(id).filter(list_lines::list_id.eq(list));
     Ok(row.select(LineRow::as_select()).first(conn).optional()?)
 }
@@ -226,7 +234,10 @@ pub fn list_responses_in_order(conn: &mut Connection, list: &NamedListId) -> Res
 }
 
 /// The id and the encrypted evidence of each response of a list.
-pub fn list_evidence(conn: &mut Connection, list: &NamedListId) -> Result<Vec<(ListLineId, String)>> {
+pub fn list_evidence(
+    conn: &mut Connection,
+    list: &NamedListId,
+) -> Result<Vec<(ListLineId, String)>> {
     Ok(list_lines::table
         .filter(list_lines::list_id.eq(list))
         .select((list_lines::id, list_lines::evidence))
@@ -252,12 +263,19 @@ pub fn add_comment(conn: &mut Connection, comment: &CommentRow) -> Result<()> {
 }
 
 /// All comments on a draft, in the order of arrival.
-pub fn list_comments_in_order(conn: &mut Connection, list: &NamedListId) -> Result<Vec<CommentRow>> {
+pub fn list_comments_in_order(
+    conn: &mut Connection,
+    list: &NamedListId,
+) -> Result<Vec<CommentRow>> {
     let rows = list_comments::table.filter(list_comments::list_id.eq(list));
     Ok(rows.order(list_comments::number).select(CommentRow::as_select()).load(conn)?)
 }
 
-pub fn find_comment(conn: &mut Connection, list: &NamedListId, number: i64) -> Result<Option<CommentRow>> {
+pub fn find_comment(
+    conn: &mut Connection,
+    list: &NamedListId,
+    number: i64,
+) -> Result<Option<CommentRow>> {
     let row = list_comments::table
         .filter(list_comments::list_id.eq(list))
         .filter(list_comments::number.eq(number));
@@ -265,7 +283,10 @@ pub fn find_comment(conn: &mut Connection, list: &NamedListId, number: i64) -> R
 }
 
 /// The comments that have an answer, in the order of arrival.
-pub fn list_answered_comments(conn: &mut Connection, list: &NamedListId) -> Result<Vec<CommentRow>> {
+pub fn list_answered_comments(
+    conn: &mut Connection,
+    list: &NamedListId,
+) -> Result<Vec<CommentRow>> {
     let rows = list_comments::table
         .filter(list_comments::list_id.eq(list))
         .filter(list_comments::answer.is_not_null());

@@ -3,9 +3,9 @@
 
 use yepiao_assembly::course::Phase;
 
-use crate::ids::CommunityId;
 use crate::base::prelude::*;
 use crate::base::schema::{number_floors, poll_counters};
+use crate::ids::CommunityId;
 use crate::{Connection, Millis, Result, column_plus};
 
 const MIN_JUMP: i64 = 1000;

@@ -4,11 +4,11 @@
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::petition::PetitionKind;
 
-use crate::ids::{AccountId, CommunityId, NamedListId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::{
     petition_phones, petition_readings, petition_tallies, petitions, poll_origins, polls,
 };
+use crate::ids::{AccountId, CommunityId, NamedListId, PollId};
 use crate::{Connection, Millis, Result, insert_many};
 
 /// A petition. Its phone directory is left out because it is large.
@@ -48,7 +48,11 @@ pub fn add(conn: &mut Connection, row: &PetitionRow, sealed_directory: Option<&s
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, community: &CommunityId, id: &NamedListId) -> Result<Option<PetitionRow>> {
+pub fn by_id(
+    conn: &mut Connection,
+    community: &CommunityId,
+    id: &NamedListId,
+) -> Result<Option<PetitionRow>> {
     let row = petitions::table.find(id).filter(petitions::community_id.eq(community));
     Ok(row.select(PetitionRow::as_select()).first(conn).optional()?)
 }
@@ -98,7 +102,10 @@ pub fn save_tally(conn: &mut Connection, id: &NamedListId, sealed: &str) -> Resu
 }
 
 /// All petitions of a community, newest first.
-pub fn list_by_community(conn: &mut Connection, community: &CommunityId) -> Result<Vec<PetitionRow>> {
+pub fn list_by_community(
+    conn: &mut Connection,
+    community: &CommunityId,
+) -> Result<Vec<PetitionRow>> {
     let rows = petitions::table.filter(petitions::community_id.eq(community));
     Ok(rows.order(petitions::id.desc()).select(PetitionRow::as_select()).load(conn)?)
 }
@@ -147,7 +154,11 @@ pub fn load_unknown_names(conn: &mut Connection, id: &NamedListId) -> Result<Unk
     Ok(UnknownNames { count, since })
 }
 
-pub fn save_unknown_names(conn: &mut Connection, id: &NamedListId, names: UnknownNames) -> Result<()> {
+pub fn save_unknown_names(
+    conn: &mut Connection,
+    id: &NamedListId,
+    names: UnknownNames,
+) -> Result<()> {
     let change =
         (petitions::unknown_names.eq(names.count), petitions::unknown_names_since.eq(names.since));
     diesel::update(petitions::table.find(id)).set(change).execute(conn)?;
@@ -174,7 +185,10 @@ pub fn record_name_access(
 }
 
 /// Each account that has read the signers' names, with the time of its latest access.
-pub fn list_name_accesses(conn: &mut Connection, id: &NamedListId) -> Result<Vec<(AccountId, Millis)>> {
+pub fn list_name_accesses(
+    conn: &mut Connection,
+    id: &NamedListId,
+) -> Result<Vec<(AccountId, Millis)>> {
     let rows = petition_readings::table
         .filter(petition_readings::petition_id.eq(id))
         .order(petition_readings::read_at);

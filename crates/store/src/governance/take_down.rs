@@ -2,9 +2,9 @@
 
 use yepiao_assembly::relay::Enterer;
 
-use crate::ids::{AccountId, CommunityId, TakeDownId};
 use crate::base::prelude::*;
 use crate::base::schema::take_downs;
+use crate::ids::{AccountId, CommunityId, TakeDownId};
 use crate::{Connection, Millis, Result, column_enum, load_where_in};
 
 column_enum! {
@@ -97,7 +97,11 @@ pub fn find_copy(conn: &mut Connection, id: &TakeDownId) -> Result<Option<String
         .flatten())
 }
 
-pub fn by_id(conn: &mut Connection, community: &CommunityId, id: &TakeDownId) -> Result<Option<TakeDownRow>> {
+pub fn by_id(
+    conn: &mut Connection,
+    community: &CommunityId,
+    id: &TakeDownId,
+) -> Result<Option<TakeDownRow>> {
     let row = take_downs::table.find(id).filter(take_downs::community_id.eq(community));
     Ok(row.select(TakeDownRow::as_select()).first(conn).optional()?)
 }
@@ -143,7 +147,11 @@ pub fn list_with_files(conn: &mut Connection, community: &CommunityId) -> Result
 }
 
 /// The ids of the copies that expire by `until`.
-pub fn list_expiring(conn: &mut Connection, community: &CommunityId, until: Millis) -> Result<Vec<TakeDownId>> {
+pub fn list_expiring(
+    conn: &mut Connection,
+    community: &CommunityId,
+    until: Millis,
+) -> Result<Vec<TakeDownId>> {
     let rows = take_downs::table
         .filter(take_downs::community_id.eq(community))
         .filter(take_downs::erase_at.le(until));

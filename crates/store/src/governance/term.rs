@@ -2,9 +2,9 @@
 
 use yepiao_assembly::course::Phase;
 
-use crate::ids::{CommunityId, PollId, TermId};
 use crate::base::prelude::*;
 use crate::base::schema::{polls, term_polls, terms};
+use crate::ids::{CommunityId, PollId, TermId};
 use crate::{Connection, Millis, Result, plus_one};
 
 #[derive(Queryable, Selectable, Insertable)]
@@ -24,7 +24,11 @@ pub fn add(conn: &mut Connection, row: &TermRow) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, community: &CommunityId, id: &TermId) -> Result<Option<TermRow>> {
+pub fn by_id(
+    conn: &mut Connection,
+    community: &CommunityId,
+    id: &TermId,
+) -> Result<Option<TermRow>> {
     let rows = terms::table.find(id).filter(terms::community_id.eq(community));
     Ok(rows.select(TermRow::as_select()).first(conn).optional()?)
 }

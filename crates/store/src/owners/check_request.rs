@@ -1,8 +1,8 @@
 //! Requests for an in-person identity check.
 
-use crate::ids::{CommunityId, IdentityCheckId};
 use crate::base::prelude::*;
 use crate::base::schema::check_requests;
+use crate::ids::{CommunityId, IdentityCheckId};
 use crate::{Connection, Millis, Result};
 
 #[derive(Queryable, Selectable, Insertable)]

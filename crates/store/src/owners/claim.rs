@@ -1,9 +1,9 @@
 //! Claims of ownership (业主登记).
 
-use crate::ids::{ClaimId, CommunityId, OwnerId, RollId};
 use crate::base::file::OwnerKind;
 use crate::base::prelude::*;
 use crate::base::schema::{claims, filed_claims, files};
+use crate::ids::{ClaimId, CommunityId, OwnerId, RollId};
 use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum, plus_one};
 
 column_enum! {
@@ -123,7 +123,11 @@ pub fn add(conn: &mut Connection, claim: &NewClaim) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, community: &CommunityId, id: &ClaimId) -> Result<Option<Claim>> {
+pub fn by_id(
+    conn: &mut Connection,
+    community: &CommunityId,
+    id: &ClaimId,
+) -> Result<Option<Claim>> {
     let row = claims::table.find(id).filter(claims::community_id.eq(community));
     Ok(row.select(Claim::as_select()).first(conn).optional()?)
 }
@@ -235,7 +239,12 @@ pub fn lock(conn: &mut Connection, id: &ClaimId) -> Result<bool> {
 
 /// Stores a decision, unless the claim was changed since `version`. Returns whether the row was
 /// updated.
-pub fn decide(conn: &mut Connection, id: &ClaimId, version: i64, decision: &Decision) -> Result<bool> {
+pub fn decide(
+    conn: &mut Connection,
+    id: &ClaimId,
+    version: i64,
+    decision: &Decision,
+) -> Result<bool> {
     let row = claims::table
         .find(id)
         .filter(claims::version.eq(version))
@@ -315,7 +324,12 @@ pub fn list_by_unit(
 }
 
 /// Up to `limit` claims of a community with an id greater than `after`, ordered by id.
-pub fn page(conn: &mut Connection, community: &CommunityId, after: &str, limit: i64) -> Result<Vec<Claim>> {
+pub fn page(
+    conn: &mut Connection,
+    community: &CommunityId,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<Claim>> {
     let rows =
         claims::table.filter(claims::community_id.eq(community)).filter(claims::id.gt(after));
     Ok(rows.order(claims::id).limit(limit).select(Claim::as_select()).load(conn)?)

@@ -1,9 +1,9 @@
 //! One-time codes, and counters that limit how many are sent.
 
-use crate::ids::CommunityId;
 use crate::base::prelude::*;
 use crate::base::schema::code_limits::dsl as limits;
 use crate::base::schema::codes::{self, dsl};
+use crate::ids::CommunityId;
 use crate::{Connection, Millis, Result, StoreError, column_enum, plus_one};
 
 column_enum! {

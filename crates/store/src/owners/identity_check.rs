@@ -1,8 +1,8 @@
 //! In-person identity checks of owners.
 
-use crate::ids::{AccountId, CastSessionId, CommunityId, IdentityCheckId, OwnerId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::{cast_sessions, erasure_holds, identity_checks, polls_without_checks};
+use crate::ids::{AccountId, CastSessionId, CommunityId, IdentityCheckId, OwnerId, PollId};
 use crate::{Connection, Millis, Result, column_enum};
 
 column_enum! {
@@ -36,7 +36,11 @@ pub fn add(conn: &mut Connection, row: &CheckRow) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, community: &CommunityId, id: &IdentityCheckId) -> Result<Option<CheckRow>> {
+pub fn by_id(
+    conn: &mut Connection,
+    community: &CommunityId,
+    id: &IdentityCheckId,
+) -> Result<Option<CheckRow>> {
     let row = identity_checks::table.find(id).filter(identity_checks::community_id.eq(community));
     Ok(row.select(CheckRow::as_select()).first(conn).optional()?)
 }
@@ -152,7 +156,11 @@ pub fn end(
 }
 
 /// Records that a voting session relies on a check. Returns false if the check was ended.
-pub fn attach_session(conn: &mut Connection, id: &IdentityCheckId, session: &CastSessionId) -> Result<bool> {
+pub fn attach_session(
+    conn: &mut Connection,
+    id: &IdentityCheckId,
+    session: &CastSessionId,
+) -> Result<bool> {
     // This update only locks the row, so that a concurrent revocation cannot miss the session.
     let row = identity_checks::table.find(id).filter(identity_checks::ended.is_null());
     if diesel::update(row).set(identity_checks::ended_at.eq(None::<Millis>)).execute(conn)? == 0 {
@@ -189,7 +197,11 @@ pub fn list_witness_ids(conn: &mut Connection, community: &CommunityId) -> Resul
 }
 
 /// Whether an account has ever checked an owner of this community.
-pub fn has_witnessed(conn: &mut Connection, community: &CommunityId, account: &AccountId) -> Result<bool> {
+pub fn has_witnessed(
+    conn: &mut Connection,
+    community: &CommunityId,
+    account: &AccountId,
+) -> Result<bool> {
     let rows = identity_checks::table
         .filter(identity_checks::community_id.eq(community))
         .filter(identity_checks::witness_id.eq(account));

@@ -7,9 +7,9 @@ use yepiao_assembly::message::quiet;
 use yepiao_assembly::message::set::{Alert, Decision};
 use yepiao_assembly::message::text::Text;
 
-use crate::ids::{CommunityId, MessageId};
 use crate::base::prelude::*;
 use crate::base::schema::messages::{self, dsl};
+use crate::ids::{CommunityId, MessageId};
 use crate::{
     BATCH_SIZE, Connection, Millis, Result, TextEnum, column_enum, insert_many, text_column,
 };

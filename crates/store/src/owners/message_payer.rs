@@ -1,14 +1,19 @@
 //! The budget from which each queued message is paid.
 
-use crate::ids::{CommunityId, MessageId};
 use crate::base::prelude::*;
 use crate::base::schema::message_payers::{self, dsl};
+use crate::ids::{CommunityId, MessageId};
 use crate::owners::message::MessageStatus;
 use crate::owners::sms_count::Share;
 use crate::{BATCH_SIZE, Connection, Millis, Result};
 
 /// Sets the community and the share that pay for these messages.
-pub fn set(conn: &mut Connection, ids: &[&MessageId], community: &CommunityId, share: Share) -> Result<()> {
+pub fn set(
+    conn: &mut Connection,
+    ids: &[&MessageId],
+    community: &CommunityId,
+    share: Share,
+) -> Result<()> {
     for ids in ids.chunks(BATCH_SIZE) {
         let rows = message_payers::table.filter(dsl::id.eq_any(ids.iter().copied()));
         diesel::update(rows)

@@ -1,8 +1,8 @@
 //! Keyed digests that identify the authors of issues and objections.
 
-use crate::ids::CommunityId;
 use crate::base::prelude::*;
 use crate::base::schema::raisers;
+use crate::ids::CommunityId;
 use crate::{Connection, Result, column_enum};
 
 column_enum! {

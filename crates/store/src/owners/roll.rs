@@ -2,9 +2,9 @@
 
 use yepiao_election::roll::Counting;
 
-use crate::ids::{AccountId, CommunityId, RollId};
 use crate::base::prelude::*;
 use crate::base::schema::rolls;
+use crate::ids::{AccountId, CommunityId, RollId};
 use crate::{Connection, Millis, Result, column_enum};
 
 column_enum! {
@@ -97,13 +97,21 @@ pub fn latest_version_number(conn: &mut Connection, community: &CommunityId) -> 
     Ok(rows.select(diesel::dsl::max(rolls::number)).first::<Option<i64>>(conn)?.unwrap_or_default())
 }
 
-pub fn by_id(conn: &mut Connection, community: &CommunityId, id: &RollId) -> Result<Option<Version>> {
+pub fn by_id(
+    conn: &mut Connection,
+    community: &CommunityId,
+    id: &RollId,
+) -> Result<Option<Version>> {
     let rows =
         rolls::table.find(id).filter(rolls::community_id.eq(community)).filter(rolls::complete);
     Ok(rows.select(Version::as_select()).first(conn).optional()?)
 }
 
-pub fn by_number(conn: &mut Connection, community: &CommunityId, number: i64) -> Result<Option<Version>> {
+pub fn by_number(
+    conn: &mut Connection,
+    community: &CommunityId,
+    number: i64,
+) -> Result<Option<Version>> {
     let rows =
         rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::number.eq(number));
     let rows = rows.filter(rolls::complete);

@@ -1,8 +1,8 @@
 //! Phone numbers of right holders.
 
-use crate::ids::{CommunityId, OwnerId};
 use crate::base::prelude::*;
 use crate::base::schema::roll_contacts;
+use crate::ids::{CommunityId, OwnerId};
 use crate::{BATCH_SIZE, Connection, Millis, Result, insert_many};
 
 /// The phone numbers of a right holder.
@@ -53,7 +53,11 @@ pub fn increment_number_version(
 }
 
 /// The phone numbers of one right holder.
-pub fn find(conn: &mut Connection, community: &CommunityId, holder: &OwnerId) -> Result<Option<Contact>> {
+pub fn find(
+    conn: &mut Connection,
+    community: &CommunityId,
+    holder: &OwnerId,
+) -> Result<Option<Contact>> {
     let rows = roll_contacts::table
         .filter(roll_contacts::community_id.eq(community))
         .filter(roll_contacts::holder.eq(holder));

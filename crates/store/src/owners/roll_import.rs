@@ -1,8 +1,8 @@
 //! Roll imports, and the saved column mapping of each community.
 
-use crate::ids::{AccountId, CommunityId, ImportId, RollId};
 use crate::base::prelude::*;
 use crate::base::schema::{roll_imports, roll_mappings};
+use crate::ids::{AccountId, CommunityId, ImportId, RollId};
 use crate::{Connection, Millis, Result, column_enum, plus_one};
 
 column_enum! {
@@ -56,7 +56,11 @@ pub fn add(conn: &mut Connection, import: &Import) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, community: &CommunityId, id: &ImportId) -> Result<Option<Import>> {
+pub fn by_id(
+    conn: &mut Connection,
+    community: &CommunityId,
+    id: &ImportId,
+) -> Result<Option<Import>> {
     let rows = roll_imports::table.find(id).filter(roll_imports::community_id.eq(community));
     Ok(rows.select(Import::as_select()).first(conn).optional()?)
 }
@@ -96,7 +100,11 @@ pub fn open_ids(conn: &mut Connection, community: &CommunityId) -> Result<Vec<Im
 }
 
 /// Returns the ids of the open imports that were started before `cutoff`.
-pub fn stale_ids(conn: &mut Connection, community: &CommunityId, cutoff: Millis) -> Result<Vec<ImportId>> {
+pub fn stale_ids(
+    conn: &mut Connection,
+    community: &CommunityId,
+    cutoff: Millis,
+) -> Result<Vec<ImportId>> {
     let rows = roll_imports::table
         .filter(roll_imports::community_id.eq(community))
         .filter(roll_imports::state.eq(ImportStatus::Open));
@@ -123,7 +131,12 @@ pub fn discard(conn: &mut Connection, id: &ImportId, at: Millis) -> Result<()> {
 
 /// Sets the column mapping, unless the import was changed since `version`. Returns whether it was
 /// updated.
-pub fn set_mapping(conn: &mut Connection, id: &ImportId, version: i64, mapping: &str) -> Result<bool> {
+pub fn set_mapping(
+    conn: &mut Connection,
+    id: &ImportId,
+    version: i64,
+    mapping: &str,
+) -> Result<bool> {
     let row = roll_imports::table
         .find(id)
         .filter(roll_imports::version.eq(version))
@@ -203,7 +216,10 @@ pub fn save_mapping(conn: &mut Connection, community: &CommunityId, mapping: &st
 }
 
 /// The open imports of a community, with the time at which each began.
-pub fn list_open_imports(conn: &mut Connection, community: &CommunityId) -> Result<Vec<(ImportId, Millis)>> {
+pub fn list_open_imports(
+    conn: &mut Connection,
+    community: &CommunityId,
+) -> Result<Vec<(ImportId, Millis)>> {
     let rows = roll_imports::table
         .filter(roll_imports::community_id.eq(community))
         .filter(roll_imports::state.eq(ImportStatus::Open));

@@ -1,9 +1,9 @@
 //! The index that finds the units of one voter. `yepiao_flows::owners::rolls::lookup` makes its
 //! digests.
 
-use crate::ids::{CommunityId, RollId, UnitId};
 use crate::base::prelude::*;
 use crate::base::schema::{roll_lookups, roll_units, rolls};
+use crate::ids::{CommunityId, RollId, UnitId};
 use crate::owners::roll_unit::UnitRow;
 use crate::{BATCH_SIZE, Connection, Result, insert_many, load_where_in};
 
@@ -56,7 +56,10 @@ pub fn list_units(conn: &mut Connection, digests: &[String]) -> Result<Vec<UnitR
 }
 
 /// Returns the sort key after which indexing should resume, or `None` if all units are indexed.
-pub fn find_unindexed_place(conn: &mut Connection, community: &CommunityId) -> Result<Option<String>> {
+pub fn find_unindexed_place(
+    conn: &mut Connection,
+    community: &CommunityId,
+) -> Result<Option<String>> {
     let rows =
         rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::is_indexed.eq(false));
     // An older release may have added an unindexed version, in which case indexing starts over.

@@ -1,12 +1,17 @@
 //! Records staff answers about whether owners with the same name are the same person.
 
-use crate::ids::{CommunityId, OwnerId};
 use crate::base::prelude::*;
 use crate::base::schema::roll_namesakes;
+use crate::ids::{CommunityId, OwnerId};
 use crate::{BATCH_SIZE, Connection, Result};
 
 /// Records that an answer covers this right holder.
-pub fn add(conn: &mut Connection, community: &CommunityId, holder: &OwnerId, answer: &str) -> Result<()> {
+pub fn add(
+    conn: &mut Connection,
+    community: &CommunityId,
+    holder: &OwnerId,
+    answer: &str,
+) -> Result<()> {
     let row = (
         roll_namesakes::community_id.eq(community),
         roll_namesakes::holder.eq(holder),

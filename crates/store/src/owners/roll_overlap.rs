@@ -1,8 +1,8 @@
 //! Decisions about voters who have some, but not all, of their right holders in common.
 
-use crate::ids::{AccountId, CommunityId};
 use crate::base::prelude::*;
 use crate::base::schema::roll_overlaps;
+use crate::ids::{AccountId, CommunityId};
 use crate::{Connection, Millis, Result};
 
 /// A decision about two voters who have right holders in common. Only the latest decision for a

@@ -1,9 +1,9 @@
 //! Units (专有部分) of owner rolls, each valid for a range of versions.
 
-use crate::ids::{CommunityId, UnitId};
 use crate::base::prelude::*;
 use crate::base::schema::{roll_units, rolls};
 use crate::base::stored_bytes;
+use crate::ids::{CommunityId, UnitId};
 use crate::owners::roll;
 use crate::{BATCH_SIZE, Connection, Result, StoreError, insert_many, load_where_in};
 
@@ -148,7 +148,11 @@ pub fn list_rooms(
 }
 
 /// Finds a unit by id in the newest version of the roll.
-pub fn by_id(conn: &mut Connection, community: &CommunityId, id: &UnitId) -> Result<Option<UnitRow>> {
+pub fn by_id(
+    conn: &mut Connection,
+    community: &CommunityId,
+    id: &UnitId,
+) -> Result<Option<UnitRow>> {
     let number = roll::latest_version_number(conn, community)?;
     let rows = units!(community, number).filter(roll_units::id.eq(id));
     Ok(rows.select(UnitRow::as_select()).first(conn).optional()?)
@@ -250,7 +254,11 @@ pub fn find_in_version(
 }
 
 /// Returns the rows that the version with this number added or ended.
-pub fn list_changed(conn: &mut Connection, community: &CommunityId, number: i64) -> Result<Vec<UnitRow>> {
+pub fn list_changed(
+    conn: &mut Connection,
+    community: &CommunityId,
+    number: i64,
+) -> Result<Vec<UnitRow>> {
     let rows = roll_units::table
         .filter(roll_units::community_id.eq(community))
         .filter(roll_units::since.eq(number).or(roll_units::until.eq(number)));
@@ -322,7 +330,11 @@ fn count_by_building(
 }
 
 /// Caches a version's unit counts for [`buildings`]. Call it after writing all the units.
-pub fn cache_building_counts(conn: &mut Connection, community: &CommunityId, number: i64) -> Result<()> {
+pub fn cache_building_counts(
+    conn: &mut Connection,
+    community: &CommunityId,
+    number: i64,
+) -> Result<()> {
     let counts = serde_json::json!(count_by_building(conn, community, number)?).to_string();
     let version =
         rolls::table.filter(rolls::community_id.eq(community)).filter(rolls::number.eq(number));

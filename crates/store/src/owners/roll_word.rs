@@ -1,8 +1,8 @@
 //! Saved replacements for words in a community's roll files.
 
-use crate::ids::{CommunityId, ImportId};
 use crate::base::prelude::*;
 use crate::base::schema::roll_words;
+use crate::ids::{CommunityId, ImportId};
 use crate::{Connection, Result};
 
 /// A saved rule that replaces a word in imported roll files.

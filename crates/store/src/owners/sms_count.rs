@@ -3,10 +3,10 @@
 use diesel::dsl::sql;
 use diesel::sql_types::BigInt;
 
-use crate::ids::CommunityId;
 use crate::base::budget_limit::SERVICE_SCOPE;
 use crate::base::prelude::*;
 use crate::base::schema::sms_counts::{self, dsl};
+use crate::ids::CommunityId;
 use crate::{Connection, Result, column_enum, column_plus};
 
 column_enum! {

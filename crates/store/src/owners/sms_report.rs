@@ -1,8 +1,8 @@
 //! Messages whose delivery report is fetched from the SMS provider.
 
-use crate::ids::{CommunityId, MessageId};
 use crate::base::prelude::*;
 use crate::base::schema::sms_reports;
+use crate::ids::{CommunityId, MessageId};
 use crate::{Connection, Millis, Result};
 
 /// A message that the provider accepted.

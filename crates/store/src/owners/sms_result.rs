@@ -2,9 +2,9 @@
 
 use diesel::dsl::min;
 
-use crate::ids::MessageId;
 use crate::base::prelude::*;
 use crate::base::schema::sms_results;
+use crate::ids::MessageId;
 use crate::{Connection, Millis, Result, column_enum};
 
 column_enum! {

@@ -1,8 +1,8 @@
 //! Announced and finished erasures, and the legal holds that block them.
 
-use crate::ids::CommunityId;
 use crate::base::prelude::*;
 use crate::base::schema::{erasure_holds, erasures};
+use crate::ids::CommunityId;
 use crate::{Connection, Millis, Result, column_enum};
 
 column_enum! {

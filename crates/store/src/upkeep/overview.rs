@@ -4,7 +4,6 @@ use diesel::dsl::{count_star, min, sql};
 use diesel::sql_types::Bool;
 use yepiao_assembly::course::Phase;
 
-use crate::ids::{AccountId, CommunityId, NamedListId, PollId};
 use crate::accounts::invitation::Grant;
 use crate::accounts::membership::Role;
 use crate::base::prelude::*;
@@ -17,6 +16,7 @@ use crate::governance::duty_tick::DutyHolder;
 use crate::governance::issue::IssueState;
 use crate::governance::petition::PetitionRow;
 use crate::governance::term::TermRow;
+use crate::ids::{AccountId, CommunityId, NamedListId, PollId};
 use crate::owners::roll::Version;
 use crate::voting::poll::Poll;
 use crate::voting::poll_agenda::PollAgenda;
@@ -94,7 +94,10 @@ pub fn active_polls(conn: &mut Connection, communities: &[&CommunityId]) -> Resu
 }
 
 /// Returns the community and account of each chair, most recently appointed first.
-pub fn list_chairs(conn: &mut Connection, communities: &[&CommunityId]) -> Result<Vec<(CommunityId, AccountId)>> {
+pub fn list_chairs(
+    conn: &mut Connection,
+    communities: &[&CommunityId],
+) -> Result<Vec<(CommunityId, AccountId)>> {
     let rows = memberships::table
         .filter(memberships::community_id.eq_any(communities))
         .filter(memberships::role.eq(Role::Chair));
@@ -127,7 +130,10 @@ pub fn handed_in_petitions(
     Ok(rows.select(PetitionRow::as_select()).load(conn)?)
 }
 
-pub fn list_duty_ticks(conn: &mut Connection, communities: &[&CommunityId]) -> Result<Vec<TickRow>> {
+pub fn list_duty_ticks(
+    conn: &mut Connection,
+    communities: &[&CommunityId],
+) -> Result<Vec<TickRow>> {
     let rows = duty_ticks::table.filter(duty_ticks::community_id.eq_any(communities));
     Ok(rows
         .select((
@@ -141,7 +147,10 @@ pub fn list_duty_ticks(conn: &mut Connection, communities: &[&CommunityId]) -> R
 
 /// Counts each community's new and open issues. Covers the same states as
 /// [`crate::governance::issue::load_overdue_backlog`].
-pub fn count_issues(conn: &mut Connection, communities: &[&CommunityId]) -> Result<Vec<IssueBacklog>> {
+pub fn count_issues(
+    conn: &mut Connection,
+    communities: &[&CommunityId],
+) -> Result<Vec<IssueBacklog>> {
     let rows = issues::table.filter(issues::community_id.eq_any(communities)).filter(
         issues::state
             .eq(IssueState::New)

@@ -6,7 +6,6 @@ use yepiao_assembly::board::Origin;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::Purpose;
 
-use crate::ids::{CommunityId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::{
     board_entries, claims, duty_ticks, erasures, messages, named_lists, nominations, notices,
@@ -14,6 +13,7 @@ use crate::base::schema::{
 };
 use crate::governance::duty_tick::DutyHolder;
 use crate::governance::named_list::{ListRow, StoredListState};
+use crate::ids::{CommunityId, PollId};
 use crate::owners::claim::ClaimStatus;
 use crate::owners::message::{MessageStatus, Topic};
 use crate::owners::roll_import::ImportStatus;
@@ -104,7 +104,11 @@ pub fn unposted_notice_backlog(conn: &mut Connection, poll: &PollId) -> Result<B
 
 /// Returns the ids of up to `limit` active polls of a community, oldest first. A filed poll is active
 /// again while a ruling on it awaits confirmation.
-pub fn active_poll_ids(conn: &mut Connection, community: &CommunityId, limit: i64) -> Result<Vec<PollId>> {
+pub fn active_poll_ids(
+    conn: &mut Connection,
+    community: &CommunityId,
+    limit: i64,
+) -> Result<Vec<PollId>> {
     let with_proposal =
         rulings::table.filter(rulings::state.eq(RulingState::Proposed)).select(rulings::poll_id);
     let rows = polls::table.filter(polls::community_id.eq(community)).filter(

@@ -3,7 +3,6 @@
 
 use std::collections::HashSet;
 
-use crate::ids::{CommunityId, FileId, NamedListId, PollId};
 use crate::base::guards;
 use crate::base::prelude::*;
 use crate::base::schema::{
@@ -25,6 +24,7 @@ use crate::base::schema::{
     trustee_seats, trustee_shares, turnouts, voter_lists, voter_reminders, voter_requests,
 };
 use crate::base::stored_bytes::{release_community, release_door_photos};
+use crate::ids::{CommunityId, FileId, NamedListId, PollId};
 use crate::{Connection, Result};
 
 /// Deletes from each listed table the rows that belong to the given polls or community.
@@ -77,7 +77,11 @@ fn delete_personal_rows(conn: &mut Connection, ids: &[PollId]) -> Result<()> {
 /// Deletes a poll's rows with personal data, their files, and the text of log entries about
 /// individual voters. Keeps the entries' hashes, and everything that the result and its certificate
 /// need.
-pub fn delete_personal_data(conn: &mut Connection, community: &CommunityId, poll: &PollId) -> Result<()> {
+pub fn delete_personal_data(
+    conn: &mut Connection,
+    community: &CommunityId,
+    poll: &PollId,
+) -> Result<()> {
     let mut file_owner_ids: HashSet<String> = nominations::table
         .filter(nominations::poll_id.eq(poll))
         .select(nominations::id)

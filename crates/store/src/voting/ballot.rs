@@ -3,9 +3,9 @@
 use yepiao_election::channels::line::Channel;
 use yepiao_election::rules::Identification;
 
-use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::ballots;
+use crate::ids::PollId;
 use crate::{Connection, Result, insert_many};
 
 #[derive(Queryable, Selectable, Insertable)]
@@ -45,7 +45,11 @@ pub fn index_by_digest(conn: &mut Connection, poll: &PollId, digest: &str) -> Re
 }
 
 /// The digests that begin with these hexadecimal digits.
-pub fn digests_with_prefix(conn: &mut Connection, poll: &PollId, prefix: &str) -> Result<Vec<String>> {
+pub fn digests_with_prefix(
+    conn: &mut Connection,
+    poll: &PollId,
+    prefix: &str,
+) -> Result<Vec<String>> {
     // Use a range, because `LIKE` would not use the index. The bounds are padded with hex digits
     // instead of punctuation, because PostgreSQL's collations do not sort punctuation in byte
     // order.
@@ -59,7 +63,11 @@ pub fn digests_with_prefix(conn: &mut Connection, poll: &PollId, prefix: &str) -
 
 /// Returns the digest of the last ballot cast with a credential, even if that ballot is not
 /// counted.
-pub fn last_digest(conn: &mut Connection, poll: &PollId, credential: &str) -> Result<Option<String>> {
+pub fn last_digest(
+    conn: &mut Connection,
+    poll: &PollId,
+    credential: &str,
+) -> Result<Option<String>> {
     let rows =
         ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::credential.eq(credential));
     Ok(rows.order(ballots::idx.desc()).select(ballots::digest).first(conn).optional()?)
@@ -199,7 +207,11 @@ pub fn list_voided(conn: &mut Connection, poll: &PollId) -> Result<Vec<(String, 
 }
 
 /// Returns the indexes of the leaves that voided one voter's ballots.
-pub fn list_void_indexes(conn: &mut Connection, poll: &PollId, credential: &str) -> Result<Vec<i64>> {
+pub fn list_void_indexes(
+    conn: &mut Connection,
+    poll: &PollId,
+    credential: &str,
+) -> Result<Vec<i64>> {
     let rows =
         ballots::table.filter(ballots::poll_id.eq(poll)).filter(ballots::credential.eq(credential));
     let indexes: Vec<Option<i64>> =

@@ -1,8 +1,8 @@
 //! Random draws that decide the order of candidates.
 
-use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::candidate_draws;
+use crate::ids::PollId;
 use crate::{Connection, Millis, Result};
 
 /// A random draw. The announcement never changes; the seed is added once.

@@ -1,8 +1,8 @@
 //! The rule for the order of the published candidates.
 
-use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::candidate_orders;
+use crate::ids::PollId;
 use crate::{Connection, Result, column_enum};
 
 column_enum! {

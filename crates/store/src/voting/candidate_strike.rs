@@ -1,8 +1,8 @@
 //! Candidates who were removed from the list after the announcement.
 
-use crate::ids::{AccountId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::candidate_strikes;
+use crate::ids::{AccountId, PollId};
 use crate::{Connection, Millis, Result};
 
 /// The removal of a candidate from the list.
@@ -36,7 +36,12 @@ pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<CandidateRemoval
 }
 
 /// Stores the index of the log entry that contains the document's digest.
-pub fn set_log_index(conn: &mut Connection, poll: &PollId, candidate: i64, index: i64) -> Result<()> {
+pub fn set_log_index(
+    conn: &mut Connection,
+    poll: &PollId,
+    candidate: i64,
+    index: i64,
+) -> Result<()> {
     let row = candidate_strikes::table.find((poll, candidate));
     diesel::update(row).set(candidate_strikes::log_idx.eq(index)).execute(conn)?;
     Ok(())

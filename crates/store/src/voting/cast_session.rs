@@ -3,9 +3,9 @@
 use diesel::dsl::exists;
 use yepiao_election::rules::Identification;
 
-use crate::ids::{CastSessionId, IdentityCheckId, MandateId, PollId, SlipId};
 use crate::base::prelude::*;
 use crate::base::schema::{cast_sessions, mandates, slips, used_nonces};
+use crate::ids::{CastSessionId, IdentityCheckId, MandateId, PollId, SlipId};
 use crate::voting::mandate::MandateKind;
 use crate::{Connection, Millis, Result, load_where_in, plus_one};
 
@@ -100,7 +100,10 @@ pub struct SessionWithStatus {
 }
 
 /// Finds sessions by their ids, in no particular order.
-pub fn list_with_status(conn: &mut Connection, ids: &[&CastSessionId]) -> Result<Vec<SessionWithStatus>> {
+pub fn list_with_status(
+    conn: &mut Connection,
+    ids: &[&CastSessionId],
+) -> Result<Vec<SessionWithStatus>> {
     // Subqueries for a single value are always index lookups. For `EXISTS`, PostgreSQL may read the
     // rows of all polls instead.
     let void_at = slips::table

@@ -2,9 +2,9 @@
 
 use diesel::sql_types::{BigInt, Bool, Text};
 
-use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::{closing_signatures, counts, results, trustee_shares};
+use crate::ids::PollId;
 use crate::{Connection, Millis, Result, plus_one};
 
 /// The progress of counting a poll's votes.
@@ -200,7 +200,11 @@ pub fn find_counted_at(conn: &mut Connection, poll: &PollId) -> Result<Option<Mi
     Ok(results::table.find(poll).select(results::counted_at).first(conn).optional()?)
 }
 
-pub fn add_signature(conn: &mut Connection, poll: &PollId, submission: &SubmissionRow) -> Result<()> {
+pub fn add_signature(
+    conn: &mut Connection,
+    poll: &PollId,
+    submission: &SubmissionRow,
+) -> Result<()> {
     let row = (
         closing_signatures::poll_id.eq(poll),
         closing_signatures::place.eq(submission.place),

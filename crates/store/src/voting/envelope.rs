@@ -1,9 +1,9 @@
 //! Envelope entries that wait for a second teller, the box in which each envelope was found, and
 //! the notes about envelopes that go into the poll's record.
 
-use crate::ids::{AccountId, PaperId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::{box_scans, envelope_entries as entries, envelope_notes as notes};
+use crate::ids::{AccountId, PaperId, PollId};
 use crate::{Connection, Millis, Result, column_enum};
 
 column_enum! {

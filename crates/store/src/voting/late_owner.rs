@@ -2,9 +2,9 @@
 
 use yepiao_election::roll::UnitAddress;
 
-use crate::ids::{AccountId, ClaimId, LateOwnerId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::late_owners;
+use crate::ids::{AccountId, ClaimId, LateOwnerId, PollId};
 use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum, insert_many, load_where_in};
 
 column_enum! {

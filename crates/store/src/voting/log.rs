@@ -9,13 +9,13 @@ use diesel::sql_types::{Array, BigInt, Text};
 use yepiao_election::log::leaf::State as LogState;
 use yepiao_election::log::rules::{ConflictRule, RevoteRule};
 
-use crate::ids::PollId;
 use crate::base::connection::MultiBackend;
 use crate::base::prelude::*;
 use crate::base::schema::{
     ballots, clock, log_leaves, log_tiles, logs, participation, restored_logs, turnouts,
 };
 use crate::base::together::execute_together;
+use crate::ids::PollId;
 use crate::voting::ballot::{self, Ballot};
 use crate::{
     BATCH_SIZE, Connection, Millis, Result, column_plus, insert_many, load_where_in, plus_one,

@@ -1,13 +1,19 @@
 //! Receipts that owners submitted for ballots that are missing from a restored log.
 
-use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::held_receipts;
 use crate::base::schema::lost_receipts::dsl;
+use crate::ids::PollId;
 use crate::{Connection, Result};
 
 /// Stores a receipt with the index of the log entry that contains its digest.
-pub fn add(conn: &mut Connection, poll: &PollId, digest: &str, idx: i64, receipt: &str) -> Result<()> {
+pub fn add(
+    conn: &mut Connection,
+    poll: &PollId,
+    digest: &str,
+    idx: i64,
+    receipt: &str,
+) -> Result<()> {
     let row =
         (dsl::poll_id.eq(poll), dsl::digest.eq(digest), dsl::idx.eq(idx), dsl::receipt.eq(receipt));
     diesel::insert_into(dsl::lost_receipts).values(row).execute(conn)?;

@@ -1,8 +1,8 @@
 //! Mandates: proxies, guardians and helpers.
 
-use crate::ids::{AccountId, MandateId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::{mandates, poll_voters};
+use crate::ids::{AccountId, MandateId, PollId};
 use crate::{Connection, Millis, Result, column_enum};
 
 column_enum! {
@@ -85,7 +85,11 @@ pub fn find_by_voter(conn: &mut Connection, poll: &PollId, number: i64) -> Resul
 }
 
 /// Returns a poll's mandates of this kind, except those that were withdrawn.
-pub fn list_by_kind(conn: &mut Connection, poll: &PollId, kind: MandateKind) -> Result<Vec<Mandate>> {
+pub fn list_by_kind(
+    conn: &mut Connection,
+    poll: &PollId,
+    kind: MandateKind,
+) -> Result<Vec<Mandate>> {
     let rows = mandates::table.filter(mandates::poll_id.eq(poll)).filter(mandates::kind.eq(kind));
     Ok(rows.filter(mandates::withdrawn_at.is_null()).select(Mandate::as_select()).load(conn)?)
 }

@@ -1,8 +1,8 @@
 //! Staff notes about a poll.
 
-use crate::ids::{AccountId, MemoId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::memos;
+use crate::ids::{AccountId, MemoId, PollId};
 use crate::{Connection, Millis, Result, column_enum};
 
 column_enum! {
@@ -37,7 +37,11 @@ pub fn list(conn: &mut Connection, poll: &PollId, kind: MemoKind) -> Result<Vec<
 }
 
 /// Like [`list`], but for several polls.
-pub fn list_for_polls(conn: &mut Connection, polls: &[&PollId], kind: MemoKind) -> Result<Vec<Memo>> {
+pub fn list_for_polls(
+    conn: &mut Connection,
+    polls: &[&PollId],
+    kind: MemoKind,
+) -> Result<Vec<Memo>> {
     let rows = memos::table.filter(memos::poll_id.eq_any(polls)).filter(memos::kind.eq(kind));
     Ok(rows.order(memos::place).select(Memo::as_select()).load(conn)?)
 }

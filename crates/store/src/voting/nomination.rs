@@ -1,8 +1,8 @@
 //! Nominations (自荐、推荐).
 
-use crate::ids::{AccountId, CommunityId, NominationId, OwnerId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::{nominations, polls};
+use crate::ids::{AccountId, CommunityId, NominationId, OwnerId, PollId};
 use crate::{Connection, Millis, Result, column_enum, plus_one};
 
 column_enum! {
@@ -52,7 +52,11 @@ pub fn add(conn: &mut Connection, nomination: &Nomination) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, poll: &PollId, id: &NominationId) -> Result<Option<Nomination>> {
+pub fn by_id(
+    conn: &mut Connection,
+    poll: &PollId,
+    id: &NominationId,
+) -> Result<Option<Nomination>> {
     let row = nominations::table.find(id).filter(nominations::poll_id.eq(poll));
     Ok(row.select(Nomination::as_select()).first(conn).optional()?)
 }
@@ -131,7 +135,12 @@ pub fn all(conn: &mut Connection, poll: &PollId) -> Result<Vec<Nomination>> {
 }
 
 /// Up to `limit` nominations of a poll with an id greater than `after`, ordered by id.
-pub fn page(conn: &mut Connection, poll: &PollId, after: &str, limit: i64) -> Result<Vec<Nomination>> {
+pub fn page(
+    conn: &mut Connection,
+    poll: &PollId,
+    after: &str,
+    limit: i64,
+) -> Result<Vec<Nomination>> {
     let rows = nominations::table
         .filter(nominations::poll_id.eq(poll))
         .filter(nominations::form_queue.is_null())

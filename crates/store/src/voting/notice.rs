@@ -4,9 +4,9 @@ use yepiao_assembly::notice::Kind as NoticeKind;
 use yepiao_assembly::notice::posting::Seen;
 use yepiao_assembly::relay::Enterer;
 
-use crate::ids::{AccountId, CommunityId, FileId, NoticeId, PollId, PostingId};
 use crate::base::prelude::*;
 use crate::base::schema::{notices, polls, postings};
+use crate::ids::{AccountId, CommunityId, FileId, NoticeId, PollId, PostingId};
 use crate::{Connection, Millis, Result, plus_one};
 
 #[derive(Debug, Queryable, Selectable, Insertable)]
@@ -250,7 +250,11 @@ pub fn postings(
     Ok(rows.order(postings::id).limit(limit).select(Posting::as_select()).load(conn)?)
 }
 
-pub fn posting(conn: &mut Connection, notice: &NoticeId, id: &PostingId) -> Result<Option<Posting>> {
+pub fn posting(
+    conn: &mut Connection,
+    notice: &NoticeId,
+    id: &PostingId,
+) -> Result<Option<Posting>> {
     let row = postings::table.find(id).filter(postings::notice_id.eq(notice));
     Ok(row.select(Posting::as_select()).first(conn).optional()?)
 }

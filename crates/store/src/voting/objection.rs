@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use yepiao_assembly::course::Phase;
 
-use crate::ids::{ObjectionId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::{objection_findings as findings, objections, poll_counters};
+use crate::ids::{ObjectionId, PollId};
 use crate::{Connection, Millis, Result, column_enum, plus_one};
 
 column_enum! {

@@ -1,9 +1,9 @@
 //! Openings: the files that are fixed before voting starts, exactly as they appear in the poll's
 //! record.
 
-use crate::ids::{AccountId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::{announced_packages, openings};
+use crate::ids::{AccountId, PollId};
 use crate::{Connection, Millis, Result};
 
 /// The files that are fixed before voting starts, except for the credential lists.

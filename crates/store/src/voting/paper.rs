@@ -1,9 +1,9 @@
 //! Paper ballots of polls, and their count.
 
-use crate::ids::{AccountId, PaperId, PollId};
 use crate::base::guards;
 use crate::base::prelude::*;
 use crate::base::schema::{paper_counts, paper_tallies, papers};
+use crate::ids::{AccountId, PaperId, PollId};
 use crate::{Connection, Millis, Result, column_enum};
 
 column_enum! {
@@ -257,7 +257,11 @@ pub fn set_aside(conn: &mut Connection, id: &PaperId, reason: InvalidReason) -> 
 }
 
 /// Counts the unreturned papers that an account handed out, or issued if nobody recorded a hand-out.
-pub fn count_outstanding_from(conn: &mut Connection, poll: &PollId, account: &AccountId) -> Result<i64> {
+pub fn count_outstanding_from(
+    conn: &mut Connection,
+    poll: &PollId,
+    account: &AccountId,
+) -> Result<i64> {
     let only_issued = papers::handed_by.is_null().and(papers::issued_by.eq(account));
     let rows = papers::table
         .filter(papers::poll_id.eq(poll))

@@ -2,12 +2,12 @@
 
 use yepiao_assembly::course::Phase;
 
-use crate::ids::{CommunityId, PollId, RollId};
 use crate::accounts::community;
 use crate::base::cursor::TimeCursor;
 use crate::base::prelude::*;
 use crate::base::schema::{communities, polls};
 use crate::base::search::{Pattern, matches_pattern};
+use crate::ids::{CommunityId, PollId, RollId};
 use crate::{Connection, Millis, Result, plus_one};
 
 #[derive(Debug, Queryable, Selectable, Insertable)]

@@ -1,8 +1,8 @@
 //! A poll's scope and attachments, and the link from a run-off to its first round.
 
-use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::poll_agendas;
+use crate::ids::PollId;
 use crate::{Connection, Result, load_where_in};
 
 #[derive(Debug, Queryable, Selectable, Insertable)]

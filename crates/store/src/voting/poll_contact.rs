@@ -1,8 +1,8 @@
 //! The contact details that a poll shows to owners.
 
-use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::poll_contacts;
+use crate::ids::PollId;
 use crate::{Connection, Result};
 
 /// A poll's contact details. All fields are public.

@@ -1,8 +1,8 @@
 //! The signing keys of polls.
 
-use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::poll_keys;
+use crate::ids::PollId;
 use crate::{Connection, Result, column_enum};
 
 column_enum! {

@@ -3,9 +3,9 @@
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::relay::Enterer;
 
-use crate::ids::{NamedListId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::poll_origins;
+use crate::ids::{NamedListId, PollId};
 use crate::{Connection, Result};
 
 #[derive(Debug, Clone, Default, Queryable, Selectable)]

@@ -1,10 +1,10 @@
 //! Tellers and canvassers of polls.
 
-use crate::ids::{AccountId, CommunityId, PollId};
 use crate::accounts::membership::Role;
 use crate::base::cursor::StaffCursor;
 use crate::base::prelude::*;
 use crate::base::schema::{accounts, poll_offices, poll_staff, polls};
+use crate::ids::{AccountId, CommunityId, PollId};
 use crate::{Connection, Millis, Result};
 
 /// The appointment of an account to a role in a poll.
@@ -40,7 +40,11 @@ pub fn add(conn: &mut Connection, appointment: &Appointment) -> Result<()> {
 }
 
 /// Returns every role that was ever assigned in this poll. The poll must belong to the community.
-pub fn assigned_roles(conn: &mut Connection, community: &CommunityId, poll: &PollId) -> Result<Vec<Role>> {
+pub fn assigned_roles(
+    conn: &mut Connection,
+    community: &CommunityId,
+    poll: &PollId,
+) -> Result<Vec<Role>> {
     let rows = poll_offices::table.inner_join(polls::table.on(polls::id.eq(poll_offices::poll_id)));
     Ok(rows
         .filter(polls::id.eq(poll))
@@ -50,7 +54,11 @@ pub fn assigned_roles(conn: &mut Connection, community: &CommunityId, poll: &Pol
 }
 
 /// The polls of all communities in which an account has this role.
-pub fn polls_by_account(conn: &mut Connection, account: &AccountId, role: Role) -> Result<Vec<PollId>> {
+pub fn polls_by_account(
+    conn: &mut Connection,
+    account: &AccountId,
+    role: Role,
+) -> Result<Vec<PollId>> {
     let rows = poll_staff::table
         .filter(poll_staff::account_id.eq(account))
         .filter(poll_staff::role.eq(role));
@@ -86,6 +94,11 @@ pub fn page(
 }
 
 /// Removes an appointment. Returns whether there was one.
-pub fn remove(conn: &mut Connection, poll: &PollId, account: &AccountId, role: Role) -> Result<bool> {
+pub fn remove(
+    conn: &mut Connection,
+    poll: &PollId,
+    account: &AccountId,
+    role: Role,
+) -> Result<bool> {
     Ok(diesel::delete(poll_staff::table.find((poll, account, role))).execute(conn)? == 1)
 }

@@ -2,9 +2,9 @@
 
 use yepiao_assembly::course::{Action, Phase};
 
-use crate::ids::{AccountId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::poll_steps;
+use crate::ids::{AccountId, PollId};
 use crate::{Connection, Millis, Result, column_enum};
 
 column_enum! {

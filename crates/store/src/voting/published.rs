@@ -1,9 +1,9 @@
 //! What a poll publishes. The masked roll is public for a limited time, and the announced package
 //! is public permanently.
 
-use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::{announced_packages, published_rolls};
+use crate::ids::PollId;
 use crate::{Connection, Millis, Result};
 
 /// The masked roll of a poll.

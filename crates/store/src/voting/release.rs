@@ -1,9 +1,9 @@
 //! One-time secrets. A voter gets one together with the credential, as proof that the second factor
 //! was checked.
 
-use crate::ids::SlipId;
 use crate::base::prelude::*;
 use crate::base::schema::releases;
+use crate::ids::SlipId;
 use crate::{BATCH_SIZE, Connection, Millis, Result};
 
 /// The one-time secret issued with a credential.

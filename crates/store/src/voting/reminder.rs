@@ -1,9 +1,9 @@
 //! Reminders that voters requested, and reminders sent to all homes of a stairwell (单元). Callers
 //! must lock the poll before writing.
 
-use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::{stair_reminders, voter_reminders};
+use crate::ids::PollId;
 use crate::{Connection, Millis, Result};
 
 /// A reminder that was sent to the voters of one stairwell (单元).

@@ -2,10 +2,10 @@
 
 use diesel::dsl::max;
 
-use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::{audit_entries, logs, poll_timers, restorations, restored_logs};
 use crate::base::{clock, identity};
+use crate::ids::PollId;
 use crate::voting::log;
 use crate::voting::timer::TimerAction;
 use crate::{Connection, Millis, Result};

@@ -1,8 +1,8 @@
 //! Re-votes (再次表决). Each row links a re-vote to the earlier poll that ended in a tie.
 
-use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::revotes;
+use crate::ids::PollId;
 use crate::{Connection, Result};
 
 /// Inserts a re-vote.

@@ -1,8 +1,8 @@
 //! Rulings on a poll's result, and proposals for them.
 
-use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::rulings;
+use crate::ids::PollId;
 use crate::{Connection, Result, column_enum};
 
 column_enum! {

@@ -1,8 +1,8 @@
 //! Slips (投票通知单) of polls.
 
-use crate::ids::{AccountId, MessageId, PollId, SlipId};
 use crate::base::prelude::*;
 use crate::base::schema::{slip_printers, slips};
+use crate::ids::{AccountId, MessageId, PollId, SlipId};
 use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum, insert_many, load_where_in};
 
 column_enum! {
@@ -122,7 +122,12 @@ pub fn list_sent_by_sms(
 }
 
 /// Stores the id of the SMS in which a voter's valid slip was sent.
-pub fn set_message_id(conn: &mut Connection, poll: &PollId, number: i64, message: &MessageId) -> Result<()> {
+pub fn set_message_id(
+    conn: &mut Connection,
+    poll: &PollId,
+    number: i64,
+    message: &MessageId,
+) -> Result<()> {
     let row = slips::table
         .filter(slips::poll_id.eq(poll))
         .filter(slips::number.eq(number))
@@ -157,7 +162,11 @@ pub fn voided_ids(conn: &mut Connection, ids: &[&SlipId]) -> Result<Vec<SlipId>>
     Ok(rows.select(slips::id).load(conn)?)
 }
 
-pub fn has_exported_credentials(conn: &mut Connection, poll: &PollId, account: &AccountId) -> Result<bool> {
+pub fn has_exported_credentials(
+    conn: &mut Connection,
+    poll: &PollId,
+    account: &AccountId,
+) -> Result<bool> {
     Ok(diesel::select(diesel::dsl::exists(slip_printers::table.find((poll, account))))
         .get_result(conn)?)
 }
@@ -170,14 +179,23 @@ pub fn list_exporters(conn: &mut Connection, poll: &PollId) -> Result<Vec<Accoun
 
 /// Records that an account has exported a poll's credentials. Returns `StoreError::Duplicate` if
 /// this is already recorded.
-pub fn record_credential_export(conn: &mut Connection, poll: &PollId, account: &AccountId) -> Result<()> {
+pub fn record_credential_export(
+    conn: &mut Connection,
+    poll: &PollId,
+    account: &AccountId,
+) -> Result<()> {
     let row = (slip_printers::poll_id.eq(poll), slip_printers::account_id.eq(account));
     diesel::insert_into(slip_printers::table).values(row).execute(conn)?;
     Ok(())
 }
 
 /// All slips, valid or void, of the voters with numbers in `from..=to`.
-pub fn list_in_range(conn: &mut Connection, poll: &PollId, from: i64, to: i64) -> Result<Vec<Slip>> {
+pub fn list_in_range(
+    conn: &mut Connection,
+    poll: &PollId,
+    from: i64,
+    to: i64,
+) -> Result<Vec<Slip>> {
     let rows = slips::table
         .filter(slips::poll_id.eq(poll))
         .filter(slips::number.ge(from))

@@ -1,9 +1,9 @@
 //! Records of slip deliveries, and retractions of wrong records. Rows are never changed or deleted
 //! ([`crate::base::guards`]).
 
-use crate::ids::{AccountId, DeliveryId, PollId, SlipId};
 use crate::base::prelude::*;
 use crate::base::schema::{papers, slip_deliveries, slip_deliveries_taken_back, slips};
+use crate::ids::{AccountId, DeliveryId, PollId, SlipId};
 use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum, load_where_in};
 
 /// An SQL condition that is true if `slip` has an unretracted delivery. It is a macro so that it
@@ -156,7 +156,11 @@ pub fn list_voters_with_paper(
 }
 
 /// The delivery records of the voters with these numbers, in no order.
-pub fn list_by_voters(conn: &mut Connection, poll: &PollId, numbers: &[i64]) -> Result<Vec<Delivery>> {
+pub fn list_by_voters(
+    conn: &mut Connection,
+    poll: &PollId,
+    numbers: &[i64],
+) -> Result<Vec<Delivery>> {
     let mut all = Vec::new();
     for numbers in numbers.chunks(BATCH_SIZE) {
         let rows = slip_deliveries::table

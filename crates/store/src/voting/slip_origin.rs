@@ -2,9 +2,9 @@
 
 use yepiao_assembly::course::Phase;
 
-use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::{polls, slip_origins};
+use crate::ids::PollId;
 use crate::{Connection, Result};
 
 /// Stored instead of an origin for slips that were issued before origins were recorded.

@@ -1,8 +1,8 @@
 //! The three people who run a poll.
 
-use crate::ids::{AccountId, InvitationId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::team_members;
+use crate::ids::{AccountId, InvitationId, PollId};
 use crate::{Connection, Result, column_enum};
 
 column_enum! {
@@ -42,7 +42,10 @@ pub fn list(conn: &mut Connection, poll: &PollId) -> Result<Vec<TeamMember>> {
     Ok(rows.order(team_members::place).select(TeamMember::as_select()).load(conn)?)
 }
 
-pub fn by_invitation(conn: &mut Connection, invitation: &InvitationId) -> Result<Option<TeamMember>> {
+pub fn by_invitation(
+    conn: &mut Connection,
+    invitation: &InvitationId,
+) -> Result<Option<TeamMember>> {
     let row = team_members::table.filter(team_members::invitation_id.eq(invitation));
     Ok(row.select(TeamMember::as_select()).first(conn).optional()?)
 }

@@ -1,8 +1,8 @@
 //! Random draws that break ties.
 
-use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::tie_lots;
+use crate::ids::PollId;
 use crate::{Connection, Millis, Result};
 
 /// A random draw that breaks a tie. The announcement never changes; the seed is added once.

@@ -2,9 +2,9 @@
 
 use std::ops::RangeInclusive;
 
-use crate::ids::{CommunityId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::time_stamps;
+use crate::ids::{CommunityId, PollId};
 use crate::{Connection, Millis, Result, column_enum};
 
 column_enum! {
@@ -48,7 +48,10 @@ pub fn delete_untried_checkpoints(conn: &mut Connection, community: &CommunityId
 }
 
 /// When the authority was last asked for a checkpoint of this board.
-pub fn find_last_board_attempt(conn: &mut Connection, community: &CommunityId) -> Result<Option<Millis>> {
+pub fn find_last_board_attempt(
+    conn: &mut Connection,
+    community: &CommunityId,
+) -> Result<Option<Millis>> {
     let rows = time_stamps::table
         .filter(time_stamps::community_id.eq(community))
         .filter(time_stamps::kind.eq(StampedKind::Board));

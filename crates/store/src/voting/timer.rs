@@ -1,9 +1,9 @@
 //! Timers that move polls to their next state.
 
-use crate::ids::PollId;
 use crate::base::cursor::TimeCursor;
 use crate::base::prelude::*;
 use crate::base::schema::poll_timers::{self, dsl};
+use crate::ids::PollId;
 use crate::{Connection, Millis, Result, column_enum};
 
 column_enum! {
@@ -67,7 +67,12 @@ pub fn list_due_timers(
 
 /// Claims a due timer. If several instances try, only one succeeds. The claim takes effect when its
 /// transaction commits.
-pub fn claim(conn: &mut Connection, poll: &PollId, action: TimerAction, now: Millis) -> Result<bool> {
+pub fn claim(
+    conn: &mut Connection,
+    poll: &PollId,
+    action: TimerAction,
+    now: Millis,
+) -> Result<bool> {
     let row = dsl::poll_timers
         .find((poll, action))
         .filter(dsl::done_at.is_null())

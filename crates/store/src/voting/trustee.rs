@@ -1,8 +1,8 @@
 //! Trustees of polls, their access links, and the messages of the key ceremony.
 
-use crate::ids::{AccountId, PollId};
 use crate::base::prelude::*;
 use crate::base::schema::{trustee_boards, trustee_messages, trustee_seats};
+use crate::ids::{AccountId, PollId};
 use crate::{Connection, Millis, Result, plus_one};
 
 /// The state of a poll's key ceremony.
@@ -116,7 +116,12 @@ pub fn by_link_digest(conn: &mut Connection, digest: &str) -> Result<Option<Trus
 }
 
 /// Replaces a trustee's link. Returns whether there is such a trustee.
-pub fn replace_link(conn: &mut Connection, poll: &PollId, number: i64, digest: &str) -> Result<bool> {
+pub fn replace_link(
+    conn: &mut Connection,
+    poll: &PollId,
+    number: i64,
+    digest: &str,
+) -> Result<bool> {
     let row = trustee_seats::table.find((poll, number));
     Ok(diesel::update(row).set(trustee_seats::link_digest.eq(digest)).execute(conn)? == 1)
 }

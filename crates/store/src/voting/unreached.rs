@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use diesel::dsl::sql;
 use diesel::sql_types::{BigInt, Bool};
 
-use crate::ids::PollId;
 use crate::base::prelude::*;
 use crate::base::schema::{
     poll_voters, slip_deliveries, slip_deliveries_taken_back as retractions, slips,
 };
+use crate::ids::PollId;
 use crate::voting::slip_delivery;
 use crate::voting::voter::{Voter, VoterSummary};
 use crate::{BATCH_SIZE, Connection, Result};
@@ -79,7 +79,11 @@ pub fn count_by_scan(conn: &mut Connection, poll: &PollId) -> Result<i64> {
     Ok(voters.filter(sql::<Bool>(IS_UNREACHED_SQL)).count().get_result(conn)?)
 }
 
-pub fn count_in_buildings(conn: &mut Connection, poll: &PollId, buildings: &[String]) -> Result<i64> {
+pub fn count_in_buildings(
+    conn: &mut Connection,
+    poll: &PollId,
+    buildings: &[String],
+) -> Result<i64> {
     let voters = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::building.eq_any(buildings));

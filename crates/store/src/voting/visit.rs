@@ -1,8 +1,8 @@
 //! Home visits, their photos, and the rule for which deliveries need a photo.
 
-use crate::ids::{AccountId, DeliveryId, PollId, SlipId, VisitId};
 use crate::base::prelude::*;
 use crate::base::schema::{door_photos, door_visits, photo_rules};
+use crate::ids::{AccountId, DeliveryId, PollId, SlipId, VisitId};
 use crate::voting::slip_delivery::DeliveryMethod;
 use crate::{BATCH_SIZE, Connection, Millis, Result, column_enum, load_where_in};
 
@@ -107,7 +107,12 @@ pub fn by_id(conn: &mut Connection, id: &VisitId) -> Result<Option<Visit>> {
 }
 
 /// The visits to the voters with numbers in `from..=to`, oldest first.
-pub fn list_in_range(conn: &mut Connection, poll: &PollId, from: i64, to: i64) -> Result<Vec<Visit>> {
+pub fn list_in_range(
+    conn: &mut Connection,
+    poll: &PollId,
+    from: i64,
+    to: i64,
+) -> Result<Vec<Visit>> {
     let rows = door_visits::table.filter(door_visits::poll_id.eq(poll));
     let rows = rows.filter(door_visits::number.ge(from)).filter(door_visits::number.le(to));
     Ok(rows

@@ -6,9 +6,9 @@ use std::collections::{BTreeSet, HashMap};
 use yepiao_election::log::opening::Maker;
 use yepiao_election::roll::UnitAddress;
 
-use crate::ids::{AccountId, PollId, RollId, VoterId};
 use crate::base::prelude::*;
 use crate::base::schema::{poll_voters, slips, voter_lists};
+use crate::ids::{AccountId, PollId, RollId, VoterId};
 use crate::{BATCH_SIZE, Connection, Millis, Result, insert_many, load_where_in};
 
 /// The frozen voter list of a poll.
@@ -259,7 +259,12 @@ pub fn clear_credentials(conn: &mut Connection, poll: &PollId) -> Result<()> {
 }
 
 /// Sets a voter's public credential. Returns whether the voter exists.
-pub fn set_credential(conn: &mut Connection, poll: &PollId, id: &VoterId, point: &str) -> Result<bool> {
+pub fn set_credential(
+    conn: &mut Connection,
+    poll: &PollId,
+    id: &VoterId,
+    point: &str,
+) -> Result<bool> {
     let row = poll_voters::table.find(id).filter(poll_voters::poll_id.eq(poll));
     Ok(diesel::update(row).set(poll_voters::point.eq(point)).execute(conn)? == 1)
 }
@@ -273,7 +278,12 @@ pub fn erase_secrets(conn: &mut Connection, poll: &PollId) -> Result<()> {
     Ok(())
 }
 
-pub fn set_masked_name(conn: &mut Connection, poll: &PollId, number: i64, name: &str) -> Result<()> {
+pub fn set_masked_name(
+    conn: &mut Connection,
+    poll: &PollId,
+    number: i64,
+    name: &str,
+) -> Result<()> {
     let row = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::number.eq(number));
@@ -282,7 +292,11 @@ pub fn set_masked_name(conn: &mut Connection, poll: &PollId, number: i64, name: 
 }
 
 /// Finds the number of the voter whose slip is delivered to this address.
-pub fn find_number(conn: &mut Connection, poll: &PollId, unit: &UnitAddress) -> Result<Option<i64>> {
+pub fn find_number(
+    conn: &mut Connection,
+    poll: &PollId,
+    unit: &UnitAddress,
+) -> Result<Option<i64>> {
     let row = poll_voters::table
         .filter(poll_voters::poll_id.eq(poll))
         .filter(poll_voters::building.eq(&unit.building))

@@ -4,9 +4,9 @@ use diesel::dsl::sql;
 use diesel::sql_types::Bool;
 use yepiao_assembly::course::Phase;
 
-use crate::ids::{CommunityId, OwnerId, PollId, VoterRequestId};
 use crate::base::prelude::*;
 use crate::base::schema::{poll_voters, polls, voter_requests};
+use crate::ids::{CommunityId, OwnerId, PollId, VoterRequestId};
 use crate::voting::slip_delivery::is_delivered_sql;
 use crate::voting::voter::VoterSummary;
 use crate::{Connection, Millis, Result, column_enum};
@@ -51,7 +51,11 @@ pub fn add(conn: &mut Connection, request: &VoterRequest) -> Result<()> {
     Ok(())
 }
 
-pub fn by_id(conn: &mut Connection, poll: &PollId, id: &VoterRequestId) -> Result<Option<VoterRequest>> {
+pub fn by_id(
+    conn: &mut Connection,
+    poll: &PollId,
+    id: &VoterRequestId,
+) -> Result<Option<VoterRequest>> {
     let row = voter_requests::table.find(id).filter(voter_requests::poll_id.eq(poll));
     Ok(row.select(VoterRequest::as_select()).first(conn).optional()?)
 }
@@ -112,7 +116,11 @@ pub fn list_in_range(
 }
 
 /// The ids of a community's polls that are in one of these states.
-pub fn list_polls(conn: &mut Connection, community: &CommunityId, states: &[Phase]) -> Result<Vec<PollId>> {
+pub fn list_polls(
+    conn: &mut Connection,
+    community: &CommunityId,
+    states: &[Phase],
+) -> Result<Vec<PollId>> {
     let rows =
         polls::table.filter(polls::community_id.eq(community)).filter(polls::state.eq_any(states));
     Ok(rows.select(polls::id).load(conn)?)

@@ -22,7 +22,7 @@ use super::{CLOCK, timeline};
 use crate::cli::client::Client;
 use crate::cli::service::{cors, describe_start_fault};
 use crate::cli::terminal::{print, print_error};
-use crate::cli::{Exit, CommandError, files, random, unix_seconds, version};
+use crate::cli::{CommandError, Exit, files, random, unix_seconds, version};
 use crate::pages::PAGES;
 
 /// 2 March 2026, 10:00 in Beijing. Deadlines need the year's holidays, and an early date leaves

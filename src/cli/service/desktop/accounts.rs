@@ -57,7 +57,10 @@ pub(super) fn reset_password(desktop: &Desktop, service: &Service) -> Result<(),
     Ok(())
 }
 
-pub(super) fn remove_authenticator(desktop: &Desktop, service: &Service) -> Result<(), CommandError> {
+pub(super) fn remove_authenticator(
+    desktop: &Desktop,
+    service: &Service,
+) -> Result<(), CommandError> {
     let Desktop { home, dialogue, lang, .. } = desktop;
     let mut connection = home.current()?.connect(*lang)?;
     let mut accounts: Vec<Account> = Vec::new();

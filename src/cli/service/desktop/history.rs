@@ -3,11 +3,11 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use yepiao_store::ids::PollId;
 use yepiao_election::language::Language;
 use yepiao_flows::accounts::audit::SERVICE_CHAIN;
 use yepiao_store::accounts::audit;
 use yepiao_store::accounts::community::Community;
+use yepiao_store::ids::PollId;
 use yepiao_store::upkeep::contents::{self, Contents};
 use yepiao_store::voting::{log, poll};
 use yepiao_store::{Connection, StoreError};

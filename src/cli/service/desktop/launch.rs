@@ -4,12 +4,12 @@ use std::fs;
 use std::io;
 use std::net::{Ipv4Addr, TcpListener};
 
-use yepiao_store::ids::PollId;
 use yepiao_api::{Keys, Rates, Running, Service, Settings, Sms, StartFault, Time};
 use yepiao_api_routes::ROUTES;
 use yepiao_election::log::note::Note;
 use yepiao_flows::voting::log::RestoreVerdict;
 use yepiao_flows::voting::log::continuity::Replication;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::poll;
 use yepiao_store::{self as store, MigrationError};
 
@@ -95,7 +95,11 @@ fn bind(preferred_port: u16) -> io::Result<TcpListener> {
 
 /// Resumes the polls that a restore has paused, and publishes any loss that a saved checkpoint
 /// proves. It runs on every start, in case the window was closed just after a restore.
-fn resume_polls(desktop: &Desktop, data: &DataFolder, service: &Service) -> Result<(), CommandError> {
+fn resume_polls(
+    desktop: &Desktop,
+    data: &DataFolder,
+    service: &Service,
+) -> Result<(), CommandError> {
     let lang = desktop.lang;
 
     for id in service.list_waiting_polls().explain(lang)? {
@@ -125,7 +129,10 @@ fn resume_polls(desktop: &Desktop, data: &DataFolder, service: &Service) -> Resu
 }
 
 /// Collects a poll's readable checkpoints from this computer and from every stick.
-pub(super) fn find_checkpoints(desktop: &Desktop, poll: &PollId) -> Result<Vec<Note>, CommandError> {
+pub(super) fn find_checkpoints(
+    desktop: &Desktop,
+    poll: &PollId,
+) -> Result<Vec<Note>, CommandError> {
     let folders = desktop.all_data_folders()?;
     let files =
         folders.iter().filter_map(|data| fs::read(data.backups().checkpoint_path(poll)).ok());

@@ -28,7 +28,7 @@ use self::dialogue::Dialogue;
 use self::drives::Drives;
 use self::home::{Home, Instance};
 use crate::cli::service::describe_start_fault;
-use crate::cli::{Exit, CommandError, version};
+use crate::cli::{CommandError, Exit, version};
 
 pub(super) fn command(lang: Language) -> Command {
     let folder = |name: &'static str| {
@@ -110,7 +110,11 @@ pub(super) fn run(matches: &ArgMatches, lang: Language) -> Result<Exit, CommandE
     Err(CommandError(lang.pick("业票已经退出", "Yepiao has stopped").into()))
 }
 
-fn open_window(matches: &ArgMatches, dialogue: Dialogue, lang: Language) -> Result<(), CommandError> {
+fn open_window(
+    matches: &ArgMatches,
+    dialogue: Dialogue,
+    lang: Language,
+) -> Result<(), CommandError> {
     let folder = matches.get_one::<PathBuf>("folder").cloned();
     let Some(folder) = folder.or_else(platform::desktop::data_folder) else {
         let message = lang.pick("找不到当前用户的文件夹", "your home folder cannot be found");

@@ -313,7 +313,11 @@ fn count_missing_entries(desktop: &Desktop, data: &DataFolder) -> Result<i64, Co
     Ok(count)
 }
 
-fn check_secrets(data: &DataFolder, secrets_text: &str, lang: Language) -> Result<(), CommandError> {
+fn check_secrets(
+    data: &DataFolder,
+    secrets_text: &str,
+    lang: Language,
+) -> Result<(), CommandError> {
     let vault = Secrets::read(secrets_text).ok().and_then(|secrets| Vault::new(&secrets).ok());
     if let Some(vault) = vault {
         let verdict = keys::check_at_start(&mut data.connect(lang)?, &vault).explain(lang)?;

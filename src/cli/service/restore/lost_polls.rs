@@ -3,9 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use yepiao_store::ids::PollId;
 use yepiao_election::language::Language;
 use yepiao_election::log::note::Note;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::{log, poll, restoration};
 use yepiao_store::{Connection, StoreError};
 

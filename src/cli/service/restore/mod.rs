@@ -29,7 +29,7 @@ use super::backup::{describe_store_error, read_clock};
 use super::{describe_start_fault, options, rotate};
 use crate::cli::files::folder_of;
 use crate::cli::terminal::{print, shown};
-use crate::cli::{Exit, CommandError, random};
+use crate::cli::{CommandError, Exit, random};
 
 pub(super) fn command(lang: Language) -> Command {
     let flag =
@@ -98,11 +98,18 @@ trait Engine {
     fn save_copy(&mut self, path: &Path) -> Result<(), CommandError>;
 
     /// Verifies the backup and puts it in place in one step. Returns the time of its last activity.
-    fn replace(&mut self, source: &Source, mark: &RestoreMark) -> Result<Option<Millis>, CommandError>;
+    fn replace(
+        &mut self,
+        source: &Source,
+        mark: &RestoreMark,
+    ) -> Result<Option<Millis>, CommandError>;
 }
 
 /// Restores a backup without printing anything.
-pub(in crate::cli) fn restore(request: &Request<'_>, lang: Language) -> Result<Restored, CommandError> {
+pub(in crate::cli) fn restore(
+    request: &Request<'_>,
+    lang: Language,
+) -> Result<Restored, CommandError> {
     let source = Source::open(request.file, &request.work_folder(), lang)?;
 
     restore_from(&source, request, lang)
@@ -113,7 +120,8 @@ fn restore_from(
     request: &Request<'_>,
     lang: Language,
 ) -> Result<Restored, CommandError> {
-    let refuse = |message| CommandError(format!("{}: {}", shown(&source.name), lang.select(message)));
+    let refuse =
+        |message| CommandError(format!("{}: {}", shown(&source.name), lang.select(message)));
     let sqlite_path = store::sqlite_path(request.url).map(Path::new);
     let mut engine: Box<dyn Engine + '_> = match (&source.data, sqlite_path) {
         (Data::Sqlite(copy), Some(path)) => Box::new(sqlite::Sqlite::new(path, copy, lang)),
@@ -181,7 +189,10 @@ fn create_mark(source: &str, lang: Language) -> Result<RestoreMark, CommandError
 }
 
 /// Fails if only a part of a backup was loaded into the database.
-pub(super) fn check_complete(connection: &mut Connection, lang: Language) -> Result<(), CommandError> {
+pub(super) fn check_complete(
+    connection: &mut Connection,
+    lang: Language,
+) -> Result<(), CommandError> {
     match restoring::find_partial_restore(connection) {
         Ok(None) => Ok(()),
         Ok(Some(message)) => Err(CommandError(lang.select(message))),

@@ -20,7 +20,11 @@ pub(super) struct Postgres<'p> {
 }
 
 impl<'p> Postgres<'p> {
-    pub(super) fn connect(url: &'p str, dump: &'p Dump, lang: Language) -> Result<Self, CommandError> {
+    pub(super) fn connect(
+        url: &'p str,
+        dump: &'p Dump,
+        lang: Language,
+    ) -> Result<Self, CommandError> {
         let connection =
             Connection::open(url).map_err(|error| words::describe_target_error(error, lang))?;
 
@@ -47,7 +51,11 @@ impl Engine for Postgres<'_> {
         sync_and_rename(file, path, self.lang)
     }
 
-    fn replace(&mut self, source: &Source, mark: &RestoreMark) -> Result<Option<Millis>, CommandError> {
+    fn replace(
+        &mut self,
+        source: &Source,
+        mark: &RestoreMark,
+    ) -> Result<Option<Millis>, CommandError> {
         let result: Result<_, RestoreError> = store::write(&mut self.connection, |connection| {
             self.dump.load(connection)?;
             restoring::adopt(connection, mark)

@@ -43,7 +43,11 @@ pub(super) struct Source {
 
 impl Source {
     /// Opens a backup, or standard input if `name` is `-`. Temporary files go into `work_folder`.
-    pub(super) fn open(name: &Path, work_folder: &Path, lang: Language) -> Result<Self, CommandError> {
+    pub(super) fn open(
+        name: &Path,
+        work_folder: &Path,
+        lang: Language,
+    ) -> Result<Self, CommandError> {
         let read_error = |error: io::Error| cannot_read(name, &error, lang);
         let write_error = |error: io::Error| cannot_write(work_folder, &error, lang);
 
@@ -134,6 +138,7 @@ pub(in crate::cli) fn find_newest(
         }
     }
 
-    without_communities
-        .ok_or_else(|| CommandError(format!("{}: {}", shown(folder), lang.select(words::NO_BACKUP))))
+    without_communities.ok_or_else(|| {
+        CommandError(format!("{}: {}", shown(folder), lang.select(words::NO_BACKUP)))
+    })
 }

@@ -92,7 +92,11 @@ impl Engine for Sqlite<'_> {
         Ok(())
     }
 
-    fn replace(&mut self, source: &Source, mark: &RestoreMark) -> Result<Option<Millis>, CommandError> {
+    fn replace(
+        &mut self,
+        source: &Source,
+        mark: &RestoreMark,
+    ) -> Result<Option<Millis>, CommandError> {
         let url = format!("sqlite:{}", self.copy.display());
         let mut copy = Connection::open(&url)
             .map_err(|error| words::describe_target_error(error, self.lang))?;

@@ -24,7 +24,8 @@ pub(in crate::cli) fn check_startup(
     let Ok(Some(advice)) = restoring::find_partial_restore(&mut connection) else { return opened };
     let advice = lang.select(advice);
 
-    let service = opened.map_err(|CommandError(cause)| CommandError(format!("{cause}\n{advice}")))?;
+    let service =
+        opened.map_err(|CommandError(cause)| CommandError(format!("{cause}\n{advice}")))?;
     if looks_restored(&mut connection).unwrap_or(true) {
         return Err(CommandError(advice));
     }

@@ -43,7 +43,8 @@ pub(super) fn read_chain(
     domain: &Domain,
     lang: Language,
 ) -> Result<CertificateChain, CommandError> {
-    let fault = |zh, en| CommandError(format!("{}: {}", printable(typed_path, 200), lang.pick(zh, en)));
+    let fault =
+        |zh, en| CommandError(format!("{}: {}", printable(typed_path, 200), lang.pick(zh, en)));
     let pem = read_pem(typed_path, lang)?;
     let certificates: Vec<_> = CertificateDer::pem_slice_iter(pem.as_bytes())
         .collect::<Result<_, _>>()

@@ -159,7 +159,11 @@ impl Dialogue<'_> {
     }
 
     /// Asks a yes/no question. In non-interactive mode, returns `default`.
-    pub(super) fn confirm(&self, question: Text<&str>, default: bool) -> Result<bool, CommandError> {
+    pub(super) fn confirm(
+        &self,
+        question: Text<&str>,
+        default: bool,
+    ) -> Result<bool, CommandError> {
         self.ask("", question, if default { "y" } else { "n" }, |typed_answer| {
             parse_yes_or_no(typed_answer).ok_or_else(|| {
                 CommandError(self.lang.pick("请输入 y（是）或 n（否）", "type y or n").into())

@@ -96,7 +96,8 @@ impl SetupPlan {
 }
 
 fn install_program(machine: &Machine, lang: Language) -> Result<(), CommandError> {
-    let running_program = std::env::current_exe().map_err(|error| CommandError(error.to_string()))?;
+    let running_program =
+        std::env::current_exe().map_err(|error| CommandError(error.to_string()))?;
     if machine.path(PROGRAM).canonicalize().ok().as_ref() != Some(&running_program) {
         machine.write(PROGRAM, &files::read(&running_program, lang)?, 0o755, None)?;
     }

@@ -23,7 +23,7 @@ use dialogue::Dialogue;
 use machine::Machine;
 use yepiao_election::language::Language;
 
-use crate::cli::{Exit, CommandError};
+use crate::cli::{CommandError, Exit};
 
 pub(super) fn command(lang: Language) -> Command {
     let answer = |name: &'static str, value: &'static str, zh, en| {

@@ -106,7 +106,10 @@ pub(super) fn parse_text(typed_text: &str, lang: Language) -> Result<String, Com
 }
 
 /// Parses a filing number, and removes any label before a colon, as copied from a website.
-pub(super) fn parse_filing_number(typed_text: &str, lang: Language) -> Result<String, CommandError> {
+pub(super) fn parse_filing_number(
+    typed_text: &str,
+    lang: Language,
+) -> Result<String, CommandError> {
     parse_text(
         &remove_spaces(typed_text).rsplit(':').next().unwrap_or_default().to_uppercase(),
         lang,

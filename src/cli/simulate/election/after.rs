@@ -172,7 +172,10 @@ pub(super) fn pack(
         file.rewind()?;
         writer.stream(name, |out| Ok::<_, SimulationError>(io::copy(file, out).map(drop)?))?;
     }
-    writer.file(files::CHANNELS, &channels::line::to_bytes(&log.lines).map_err(SimulationError::own)?)?;
+    writer.file(
+        files::CHANNELS,
+        &channels::line::to_bytes(&log.lines).map_err(SimulationError::own)?,
+    )?;
     writer.file(files::PAPER, sheet)?;
     writer.file(files::TURNOUT, &participation.to_bytes()?)?;
     writer.file(files::CHECKPOINT, &checkpoint(poll, history)?)?;
@@ -183,7 +186,8 @@ pub(super) fn pack(
     };
     writer.file(files::CLOSING, &decrypted.closing)?;
     for (owner, proof) in &decrypted.strong {
-        writer.file(&files::strong(usize::try_from(*owner).map_err(SimulationError::own)?), proof)?;
+        writer
+            .file(&files::strong(usize::try_from(*owner).map_err(SimulationError::own)?), proof)?;
     }
 
     let sheet = Sheet::open(sheet, &poll.opening.keys.paper).map_err(SimulationError::own)?;

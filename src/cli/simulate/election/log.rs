@@ -41,11 +41,13 @@ impl Log {
     }
 
     fn append(&mut self, time: u64, entry: Entry) -> Result<u64, SimulationError> {
-        let replay = self.replay.as_mut().ok_or_else(|| SimulationError::own("the log was closed"))?;
+        let replay =
+            self.replay.as_mut().ok_or_else(|| SimulationError::own("the log was closed"))?;
         let index = replay.tree().size();
         let number = u32::try_from(index).map_err(SimulationError::own)?;
         let nonce = Nonce::random(&mut Source(self.source).of("nonce", number));
-        let leaf = replay.append(Leaf { index, nonce, time, entry }).map_err(SimulationError::own)?;
+        let leaf =
+            replay.append(Leaf { index, nonce, time, entry }).map_err(SimulationError::own)?;
         self.leaves.extend_from_slice(&leaf);
         self.leaves.push(b'\n');
         Ok(index)
@@ -70,8 +72,10 @@ impl Log {
             VoteEvent::Cast { voter, .. } => (voter, Channel::Electronic),
             VoteEvent::Paper { voter } => (voter, Channel::Paper),
             VoteEvent::Void { voter } => {
-                let voided =
-                    *self.first.get(&voter).ok_or_else(|| SimulationError::own("no ballot to take out"))?;
+                let voided = *self
+                    .first
+                    .get(&voter)
+                    .ok_or_else(|| SimulationError::own("no ballot to take out"))?;
                 let reason = "本人说没有投过".to_owned();
                 let authority = "筹备组组长".to_owned();
                 return self.append(time, Entry::Void { voided, reason, authority }).map(drop);
@@ -118,7 +122,8 @@ impl Log {
             self.append(after(3), Entry::State { state: State::Counted, reason: None })?;
         }
 
-        let replay = self.replay.take().ok_or_else(|| SimulationError::own("the log was closed"))?;
+        let replay =
+            self.replay.take().ok_or_else(|| SimulationError::own("the log was closed"))?;
         Ok(replay.finish())
     }
 }

@@ -60,7 +60,11 @@ pub(super) struct Poll {
 }
 
 impl Poll {
-    pub(super) fn prepare(plan: &Plan, source: &Source, close: Timestamp) -> Result<Self, SimulationError> {
+    pub(super) fn prepare(
+        plan: &Plan,
+        source: &Source,
+        close: Timestamp,
+    ) -> Result<Self, SimulationError> {
         let mut rng = source.of("uuid", 0);
         let uuid: String = (0..22).map(|_| char::from(base58_character(&mut rng))).collect();
         let origin = format!("vote.example.cn/{uuid}");
@@ -132,7 +136,8 @@ impl Poll {
 
         Ok(Self {
             election: Election::parse(&election_json)?,
-            log_signer: NoteSigner::new(&origin, KeyKind::Note, log).map_err(SimulationError::own)?,
+            log_signer: NoteSigner::new(&origin, KeyKind::Note, log)
+                .map_err(SimulationError::own)?,
             witness: NoteSigner::new(WITNESS, KeyKind::Cosignature, witness)
                 .map_err(SimulationError::own)?,
             certificate_key: certificate,

@@ -18,11 +18,11 @@ use yepiao_election::log::note::MAX_NOTE;
 use yepiao_election::record::container::Container;
 
 use super::Style;
-use super::input::{Input, FileError};
+use super::input::{FileError, Input};
 use super::subject::Source;
 use crate::cli::files::{as_link, as_utf8};
 use crate::cli::terminal::print;
-use crate::cli::{Exit, CommandError};
+use crate::cli::{CommandError, Exit};
 
 /// The results of all checks.
 pub(super) struct Checked {

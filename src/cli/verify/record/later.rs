@@ -6,7 +6,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use serde::Deserialize;
 
-use crate::cli::verify::input::{Input, FileError};
+use crate::cli::verify::input::{FileError, Input};
 
 /// The size limit for a page of 200 entries, each with a reason of up to 1,000 characters.
 const MAX_PAGE_BYTES: usize = 4 << 20;

@@ -33,13 +33,13 @@ use yepiao_election::record::{
 use self::beside::{SidecarFiles, SidecarResults};
 use self::kept::{Agreement, KeptCheckpoint, KeptReceipt};
 use super::Style;
-use super::input::{Input, FileError};
+use super::input::{FileError, Input};
 use super::progress::Line;
 use super::subject::{Contents, Source, Subject};
 use crate::cli::files::{as_link, as_utf8};
 use crate::cli::terminal::print;
 use crate::cli::vault::read_small;
-use crate::cli::{Exit, CommandError};
+use crate::cli::{CommandError, Exit};
 
 /// Opens and audits a record for use by another command.
 pub(in crate::cli) fn audited(

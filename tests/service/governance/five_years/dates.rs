@@ -91,16 +91,18 @@ pub(super) fn assert_same_dates(community: &Simulation<'_>, list: &Value) {
 
     for task in tasks {
         if task["area"] == "meeting" && task["kind"] != "regular_meeting" {
-            let meeting =
-                chair.get(&format!("{}/meetings/{}", community.path, text(&task["subject"]))).ok(200);
+            let meeting = chair
+                .get(&format!("{}/meetings/{}", community.path, text(&task["subject"])))
+                .ok(200);
             let deadline = items(&meeting["deadlines"])
                 .iter()
                 .find(|deadline| deadline["duty"] == task["kind"])
                 .unwrap();
             assert_eq!(deadline["due"], task["due"], "{task}");
         } else if STAGES[1].contains(&text(&task["kind"])) {
-            let timeline =
-                chair.get(&format!("{}/polls/{}/road", community.path, text(&task["poll"]))).ok(200);
+            let timeline = chair
+                .get(&format!("{}/polls/{}/road", community.path, text(&task["poll"])))
+                .ok(200);
             let filing =
                 items(&timeline["plan"]).iter().find(|stage| stage["state"] == "filed").unwrap();
             assert_eq!(filing["until"], task["due"], "the road and {task}");

@@ -149,8 +149,10 @@ fn measure_poll(costs: &mut Costs, flats: u32) {
     let community = operator.create_community("湖光小区");
     let chair = operator.add_staff(&community, "chair");
     let begun = Instant::now();
-    let version =
-        chair.import_roll(&community, large_roll(flats).as_bytes())["id"].as_str().unwrap().to_owned();
+    let version = chair.import_roll(&community, large_roll(flats).as_bytes())["id"]
+        .as_str()
+        .unwrap()
+        .to_owned();
     eprintln!("{flats} flats: on the roll after {:.1?}", begun.elapsed());
 
     let polls = format!("/api/v1/communities/{community}/polls");

@@ -29,8 +29,13 @@ fn elect<'s>(
         term["id"].as_str().unwrap()
     );
     let draft = chair.post(&path, &json!({ "purpose": purpose })).ok(201);
-    let (poll, candidates) =
-        announce_draft(server, community, draft["id"].as_str().unwrap().to_owned(), nominees, *waited);
+    let (poll, candidates) = announce_draft(
+        server,
+        community,
+        draft["id"].as_str().unwrap().to_owned(),
+        nominees,
+        *waited,
+    );
 
     let mut voting = Voting::new(Open::with_plan(server, poll, &json!({})), candidates);
     let teller = voting.open.poll.appoints("teller");
@@ -65,7 +70,8 @@ fn a_by_election_fills_the_seat_and_a_full_election_begins_the_next_term(server:
     let first = community.chair.post(&terms, &typed).ok(201);
 
     let mut waited = 0;
-    let filled = elect(server, &community, "by_election", &["钱八", "冯十"], &["冯十"], &mut waited);
+    let filled =
+        elect(server, &community, "by_election", &["钱八", "冯十"], &["冯十"], &mut waited);
     assert_eq!(names(&filled, "sitting"), ["张三", "李四", "王小明", "欧阳春", "冯十"]);
     assert_eq!((&filled["id"], &filled["ends_on"]), (&first["id"], &first["ends_on"]));
 
@@ -87,7 +93,10 @@ fn a_by_election_fills_the_seat_and_a_full_election_begins_the_next_term(server:
     let community_path = format!("/api/v1/communities/{}", community.id);
     let print = || {
         chair
-            .get(&format!("{community_path}/polls/{}/sheets/members", next["poll"].as_str().unwrap()))
+            .get(&format!(
+                "{community_path}/polls/{}/sheets/members",
+                next["poll"].as_str().unwrap()
+            ))
             .text
     };
     let director = &next["members"][0];

@@ -6,9 +6,9 @@ mod community;
 mod lot;
 mod papers;
 mod quorum;
-mod timeline;
 mod rulings;
 mod struck;
+mod timeline;
 mod votes;
 
 use serde_json::{Value, json};

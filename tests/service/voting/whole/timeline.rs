@@ -91,8 +91,7 @@ pub(super) fn announce_draft<'s>(
     let chair = sign_in_again(&community.chair);
     let members = community.members.each_ref().map(sign_in_again);
     let version = &community.version;
-    let mut election =
-        Election { server, community: community.id.clone(), chair, members, poll };
+    let mut election = Election { server, community: community.id.clone(), chair, members, poll };
     let mut wait = |election: &mut Election<'s>, days: u32| {
         server.wait(days * DAY);
         waited += days * DAY;

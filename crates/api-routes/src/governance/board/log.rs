@@ -2,7 +2,6 @@
 
 use serde::Serialize;
 use utoipa::ToSchema;
-use yepiao_store::ids::CommunityId;
 use yepiao_api::http::reply;
 use yepiao_api::{
     Answer, Call, CommunityPath, PathParams, PendingAnswer, Router, add_routes, to_rfc3339,
@@ -15,6 +14,7 @@ use yepiao_flows::governance::board::evidence;
 use yepiao_flows::governance::board::log::{self, BoardLog};
 use yepiao_flows::governance::lists;
 use yepiao_flows::{Context, Error};
+use yepiao_store::ids::CommunityId;
 
 use crate::governance::board::views::EntryPath;
 
@@ -39,7 +39,11 @@ struct BoardCheckpoint {
 }
 
 impl BoardCheckpoint {
-    fn new(ctx: &Context<'_>, community: &CommunityId, board_log: &BoardLog) -> Result<Self, Error> {
+    fn new(
+        ctx: &Context<'_>,
+        community: &CommunityId,
+        board_log: &BoardLog,
+    ) -> Result<Self, Error> {
         let signer = log::derive_signer(ctx.vault, community)?;
         Ok(Self {
             key: signer.key().to_string(),

@@ -6,7 +6,6 @@ mod views;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{BoardEntryId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::render::print::board::{render_entry, render_stair_poster};
 use yepiao_api::views::agenda::{Annex, convert_all};
@@ -26,6 +25,7 @@ use yepiao_flows::voting::shares;
 use yepiao_flows::{Error, Permission};
 use yepiao_store::TextEnum as _;
 use yepiao_store::governance::take_down::{Ground, Scope, Subject};
+use yepiao_store::ids::{BoardEntryId, PollId};
 
 use crate::governance::board::views::{
     BoardAccounts, BoardEntry, BoardFeedItem, BoardPeriod, BoardQuery, EntryPath, LastAccounts,

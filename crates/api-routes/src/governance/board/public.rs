@@ -3,7 +3,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{BoardEntryId, CommunityId};
 use yepiao_api::http::download::send_annex;
 use yepiao_api::http::reply;
 use yepiao_api::render::print::board::render_entry;
@@ -21,6 +20,7 @@ use yepiao_flows::owners::{claims, rolls};
 use yepiao_flows::voting::polls;
 use yepiao_store::accounts::community::Community;
 use yepiao_store::base::cursor::TimeCursor;
+use yepiao_store::ids::{BoardEntryId, CommunityId};
 
 use crate::governance::board::views::{
     BoardEntry, BoardFeedItem, BoardQuery, EntryPath, LastAccounts,
@@ -173,7 +173,8 @@ fn list_communities(call: Call, query: QueryParams<SearchQuery>) -> PendingAnswe
         let limit = page.fetch_limit()?;
         let [after] = page.after_key()?;
 
-        let to_view = |Community { id, name, address, .. }| CommunityInList { id: id.into(), name, address };
+        let to_view =
+            |Community { id, name, address, .. }| CommunityInList { id: id.into(), name, address };
         let rows = communities::public_page(ctx, query.q.as_deref(), &after, limit)?;
         let page = Page::new(rows, limit, |community| [community.id.to_string()], to_view);
         Ok(reply::with_one_minute_cache(reply::json(200, &page)?))

@@ -3,7 +3,6 @@
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{BoardEntryId, CommunityId};
 use yepiao_api::views::agenda::{Annex, convert_all};
 use yepiao_api::views::take_downs::TakeDownMark;
 use yepiao_api::{Page, PageQuery, Result, parse_cursor_key, to_rfc3339};
@@ -17,6 +16,7 @@ use yepiao_flows::{Context, Error};
 use yepiao_store::Millis;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::board::EntryState;
+use yepiao_store::ids::{BoardEntryId, CommunityId};
 
 /// Path parameters of an entry.
 #[derive(Deserialize, utoipa::IntoParams)]
@@ -239,13 +239,21 @@ pub(super) struct LastAccounts {
 }
 
 impl LastAccounts {
-    pub(super) fn find(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<Self>, Error> {
+    pub(super) fn find(
+        ctx: &mut Context<'_>,
+        community: &CommunityId,
+    ) -> Result<Option<Self>, Error> {
         let Some((entry, (period, accounts))) = board::find_last_accounts(ctx, community)? else {
             return Ok(None);
         };
         let posted = board::load_entry(ctx, community, &entry)?;
         let changed = board::find_first_figures(ctx, &posted)?.is_some();
-        Ok(Some(Self { entry: entry.into(), period: period.into(), accounts: accounts.into(), changed }))
+        Ok(Some(Self {
+            entry: entry.into(),
+            period: period.into(),
+            accounts: accounts.into(),
+            changed,
+        }))
     }
 }
 

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_api::http::reply;
 use yepiao_api::{
     Call, CommunityPath, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, QueryParams, Router,
@@ -12,6 +11,7 @@ use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::governance::issues::company;
 use yepiao_store::accounts::company_staff::CompanyAccount;
+use yepiao_store::ids::{AccountId, CommunityId};
 
 /// Path parameters of an account of the property company.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

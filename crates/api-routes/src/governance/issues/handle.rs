@@ -3,7 +3,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, FileId, NamedListId};
 use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::views::law::DueDay;
@@ -21,6 +20,7 @@ use yepiao_flows::governance::take_downs::{self, Request};
 use yepiao_flows::{Context, Permission};
 use yepiao_store::governance::issue::Issue;
 use yepiao_store::governance::take_down::{Scope, Subject};
+use yepiao_store::ids::{CommunityId, FileId, NamedListId};
 
 use crate::governance::issues::{
     IssueCounts, IssuePath, PublicIssue, build_issue_page, parse_number,

@@ -10,7 +10,6 @@ mod public;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::CommunityId;
 use yepiao_api::views::take_downs::TakeDownMark;
 use yepiao_api::{Page, Router, to_rfc3339};
 use yepiao_assembly::relay::Enterer;
@@ -18,6 +17,7 @@ use yepiao_flows::governance::issues::links::{Link, LinkKind, LinkStage, LinkTar
 use yepiao_flows::governance::issues::{self, IssueCount, IssueProgress, PublishedReply};
 use yepiao_flows::{Context, Error};
 use yepiao_store::governance::issue::{Issue, IssueState, Party};
+use yepiao_store::ids::CommunityId;
 
 pub(crate) fn routes(router: &mut Router) {
     public::routes(router);

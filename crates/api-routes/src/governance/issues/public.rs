@@ -3,7 +3,6 @@
 use actix_web::web::Payload;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::NamedListId;
 use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::state::limits::Submission;
@@ -18,6 +17,7 @@ use yepiao_flows::base::statement::Statement;
 use yepiao_flows::governance::issues::raise::{self, IssueInput};
 use yepiao_flows::governance::issues::{self, links};
 use yepiao_flows::owners::raisers;
+use yepiao_store::ids::NamedListId;
 use zeroize::Zeroizing;
 
 use crate::governance::issues::{

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_api::http::reply;
 use yepiao_api::views::lists::ListPath;
 use yepiao_api::views::take_downs::TakeDownMark;
@@ -11,6 +10,7 @@ use yepiao_flows::accounts::access;
 use yepiao_flows::governance::lists;
 use yepiao_flows::governance::lists::comments::{self, AnswerInput, Comment};
 use yepiao_flows::{self as flows, Context, Permission};
+use yepiao_store::ids::{CommunityId, NamedListId};
 
 /// A comment on a draft, without the owner's name.
 #[derive(Serialize, ToSchema)]

@@ -4,7 +4,6 @@
 use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, FileId, NamedListId};
 use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::parse_time_field;
@@ -27,6 +26,7 @@ use yepiao_flows::governance::lists::{self, scans};
 use yepiao_flows::{Error, Permission};
 use yepiao_store::Millis;
 use yepiao_store::base::file::{File, StoredMediaType};
+use yepiao_store::ids::{CommunityId, FileId, NamedListId};
 
 /// A free-text comment by an owner.
 #[derive(Serialize, Deserialize, ToSchema)]

@@ -11,7 +11,6 @@ mod table;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::CommunityId;
 use yepiao_api::http::body::{IgnoredField, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
 use yepiao_api::views::agenda::{Annex, ScopePart, convert_all};
@@ -27,7 +26,8 @@ use yepiao_election::outcome::Subject;
 use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::governance::lists::{self, NamedList, draft, ending, steps};
-use yepiao_flows::{Context, Refusal, Permission};
+use yepiao_flows::{Context, Permission, Refusal};
+use yepiao_store::ids::CommunityId;
 
 const DEFAULT_DAYS: u16 = 7;
 
@@ -157,7 +157,8 @@ pub(crate) fn routes(router: &mut Router) {
 async fn close_due_lists(call: &Call, community: &CommunityId) {
     let due =
         call.query_anonymous_value(|ctx| Ok(ending::list_due(ctx)?)).await.unwrap_or_default();
-    for (community_id, id) in due.into_iter().filter(|(community_id, _)| community_id == community) {
+    for (community_id, id) in due.into_iter().filter(|(community_id, _)| community_id == community)
+    {
         if call
             .write_anonymous_value(move |ctx| Ok(ending::close_due_list(ctx, &community_id, &id)?))
             .await

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_api::http::download::send_annex;
 use yepiao_api::http::reply;
 use yepiao_api::views::agenda::convert_all;
@@ -16,6 +15,7 @@ use yepiao_assembly::list::{LineMark, Way};
 use yepiao_flows::governance::lists;
 use yepiao_flows::governance::lists::lines::{OwnerComment, RankedLine, Response};
 use yepiao_flows::governance::lists::own::{self, Participation};
+use yepiao_store::ids::{CommunityId, NamedListId};
 
 use crate::governance::lists::comments::ListComment;
 use crate::governance::lists::lines::ListRemark;

@@ -2,7 +2,6 @@
 
 use serde::Deserialize;
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_api::http::reply;
 use yepiao_api::render::print::lists::{ListSheets, TableData};
 use yepiao_api::render::workbook::XLSX_MEDIA_TYPE;
@@ -12,6 +11,7 @@ use yepiao_api::{Answer, Call, PathParams, Result, Router, add_routes};
 use yepiao_flows::accounts::access;
 use yepiao_flows::governance::lists::{self, NamedList, table};
 use yepiao_flows::{CommunityAccess, Context, Permission, write_error};
+use yepiao_store::ids::{CommunityId, NamedListId};
 
 /// Path parameters of a sheet of a list.
 #[derive(Deserialize, utoipa::IntoParams)]
@@ -81,8 +81,11 @@ fn render_sheet(
     responses((status = 200, description = "HTML", body = String, content_type = "text/html"))
 )]
 async fn print_list_sheet(call: Call, path: PathParams<ListSheetPath>) -> Answer {
-    let permission =
-        if matches!(path.sheet, ListSheetName::Table) { Permission::SeeLines } else { Permission::See };
+    let permission = if matches!(path.sheet, ListSheetName::Table) {
+        Permission::SeeLines
+    } else {
+        Permission::See
+    };
     let service = call.shared_service();
     let html_future = call.write_signed_in_value(move |ctx, caller| {
         let access = access::authorize(ctx, caller, &path.community, permission)?;

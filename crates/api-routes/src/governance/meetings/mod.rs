@@ -6,7 +6,6 @@ use actix_web::web::{Bytes, Payload};
 use serde::Deserialize;
 use utoipa::ToSchema;
 use views::{CommitteeMeeting, MeetingAttendance, MeetingSummary, respond_with_meeting};
-use yepiao_store::ids::{CommunityId, FileId, MeetingId};
 use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::render::print::minutes::render_minutes;
@@ -23,7 +22,8 @@ use yepiao_flows::governance::duties;
 use yepiao_flows::governance::meetings::minutes::{self, MinutesInput};
 use yepiao_flows::governance::meetings::plan::{self, PlanInput};
 use yepiao_flows::governance::meetings::{self, Meeting, evidence};
-use yepiao_flows::{Error, Refusal, Permission};
+use yepiao_flows::{Error, Permission, Refusal};
+use yepiao_store::ids::{CommunityId, FileId, MeetingId};
 
 pub(crate) fn routes(router: &mut Router) {
     add_routes!(

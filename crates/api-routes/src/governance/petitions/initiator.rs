@@ -4,7 +4,6 @@
 use actix_web::web::Bytes;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, ListLineId, NamedListId};
 use yepiao_api::http::reply;
 use yepiao_api::http::visitor_cookie::VisitorCookie;
 use yepiao_api::render::print::petitions::render_table;
@@ -18,6 +17,7 @@ use yepiao_flows::governance::petitions::proof::Claimant;
 use yepiao_flows::governance::petitions::{Petition, evidence, initiator, remembered};
 use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
 use yepiao_flows::{Context, Result};
+use yepiao_store::ids::{CommunityId, ListLineId, NamedListId};
 use zeroize::Zeroizing;
 
 use crate::governance::petitions::PetitionPath;

@@ -6,8 +6,8 @@ mod staff;
 mod views;
 
 use serde::Deserialize;
-use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_api::Router;
+use yepiao_store::ids::{CommunityId, NamedListId};
 
 /// Path parameters of a petition.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

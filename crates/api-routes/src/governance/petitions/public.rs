@@ -343,7 +343,8 @@ async fn open_petition(
                 let (secret, until) = initiator.write_long_lived_pass(ctx, &path.community)?;
                 let pass = PetitionPass::new(secret, until);
                 let new_cookie = remembered::remember(ctx, &path.community, &petition.row.id)?;
-                let response = reply::json(201, &OpenedPetition { id: petition.row.id.into(), pass })?;
+                let response =
+                    reply::json(201, &OpenedPetition { id: petition.row.id.into(), pass })?;
                 Ok(Ok(cookie.set(response, &path.community, &new_cookie, ctx.now)))
             }
             Err(refusal) => Ok(Err(refusal)),

@@ -10,7 +10,6 @@ use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use views::Term;
-use yepiao_store::ids::{AccountId, CommunityId, TermId};
 use yepiao_api::http::body::{Body, IgnoredField, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
 use yepiao_api::views::agenda::{Annex, convert_all};
@@ -26,7 +25,8 @@ use yepiao_flows::accounts::access::{self, Caller, CommunityAccess};
 use yepiao_flows::accounts::committee::{self, PollPurpose, StoredTerm};
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::governance::terms::{self, CommitteePollRequest, NewMember, Submission};
-use yepiao_flows::{Context, Error, Refusal, Permission};
+use yepiao_flows::{Context, Error, Permission, Refusal};
+use yepiao_store::ids::{AccountId, CommunityId, TermId};
 
 /// Path parameters of a term.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_api::http::reply;
 use yepiao_api::{Call, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, add_routes};
 use yepiao_assembly::term::proposal::{Change, Side};
@@ -12,6 +11,7 @@ use yepiao_flows::governance::terms::{self, OpenProposal};
 use yepiao_flows::{Context, Error, Permission};
 use yepiao_store::accounts::account;
 use yepiao_store::accounts::membership::Role;
+use yepiao_store::ids::{AccountId, CommunityId};
 
 /// Path parameters of a proposal.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

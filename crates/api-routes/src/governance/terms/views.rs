@@ -2,7 +2,6 @@
 
 use serde::Serialize;
 use utoipa::ToSchema;
-use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_api::Result;
 use yepiao_api::views::law::Citation;
 use yepiao_api::views::rolls::Address;
@@ -12,6 +11,7 @@ use yepiao_flows::accounts::committee::{self, PollPurpose, RunningPoll, StoredTe
 use yepiao_flows::governance::duties::list_term_duties;
 use yepiao_flows::{CommunityAccess, Context, Error};
 use yepiao_store::accounts::membership;
+use yepiao_store::ids::{AccountId, CommunityId};
 
 /// The term of a committee (一届业主委员会).
 #[derive(Serialize, ToSchema)]
@@ -188,11 +188,17 @@ pub(super) fn build_photo_url(member: &Member) -> Option<String> {
 }
 
 impl TermMember {
-    fn load(ctx: &mut Context<'_>, community: &CommunityId, member: &Member) -> Result<Self, Error> {
+    fn load(
+        ctx: &mut Context<'_>,
+        community: &CommunityId,
+        member: &Member,
+    ) -> Result<Self, Error> {
         let account = match &member.account {
-            Some(account) => membership::list_in_community(ctx.conn, community, &AccountId::new(account))?
-                .pop()
-                .map(|membership| membership.account_id),
+            Some(account) => {
+                membership::list_in_community(ctx.conn, community, &AccountId::new(account))?
+                    .pop()
+                    .map(|membership| membership.account_id)
+            }
             None => None,
         };
 

@@ -36,6 +36,12 @@ pub(crate) struct StoredFile {
 impl From<File> for StoredFile {
     fn from(row: File) -> Self {
         let created_at = to_rfc3339(row.created_at);
-        Self { id: row.id.into(), media: row.media, bytes: row.bytes, digest: row.digest, created_at }
+        Self {
+            id: row.id.into(),
+            media: row.media,
+            bytes: row.bytes,
+            digest: row.digest,
+            created_at,
+        }
     }
 }

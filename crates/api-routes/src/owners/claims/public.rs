@@ -4,7 +4,6 @@
 use actix_web::web::Payload;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::FileId;
 use yepiao_api::http::reply;
 use yepiao_api::state::limits::Submission;
 use yepiao_api::state::uploads::Uploader;
@@ -15,6 +14,7 @@ use yepiao_flows::base::fields;
 use yepiao_flows::base::files::Kind;
 use yepiao_flows::owners::claims::{self, ClaimInput};
 use yepiao_flows::voting::late_owners;
+use yepiao_store::ids::FileId;
 use yepiao_store::owners::claim::{ClaimStatus, RejectionReason};
 use yepiao_store::voting::late_owner::LateOwnerState;
 use zeroize::Zeroizing;

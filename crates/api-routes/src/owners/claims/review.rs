@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{ClaimId, CommunityId, FileId, RollId};
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::views::claims::SecondReview;
@@ -20,7 +19,8 @@ use yepiao_flows::accounts::access;
 use yepiao_flows::owners::claims::{self, DocumentData, RollChange};
 use yepiao_flows::owners::rolls::{Owner, UnitContent};
 use yepiao_flows::voting::late_owners;
-use yepiao_flows::{Context, Error, FieldError, Refusal, Permission};
+use yepiao_flows::{Context, Error, FieldError, Permission, Refusal};
+use yepiao_store::ids::{ClaimId, CommunityId, FileId, RollId};
 use yepiao_store::owners::claim;
 use zeroize::Zeroizing;
 

@@ -16,7 +16,7 @@ use yepiao_assembly::roll_import::{Field, Preview, RowPosition, Topic};
 use yepiao_flows::accounts::access;
 use yepiao_flows::owners::rolls::decide_batch::{self, NewBatchDecision};
 use yepiao_flows::owners::rolls::import::{self, ImportDraft, RecordedDecision};
-use yepiao_flows::{FieldError, Refusal, Permission};
+use yepiao_flows::{FieldError, Permission, Refusal};
 
 use crate::owners::rolls::decisions::{check_change, parse_action};
 use crate::owners::rolls::imports::ImportPath;

@@ -2,18 +2,19 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, ImportId};
 use yepiao_api::http::problem::{Code, Problem};
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::serde_name;
 use yepiao_api::{
-    Answer, Body, Call, HandlerError, NO_BODY, PathParams, PendingAnswer, Result, Router, add_routes,
+    Answer, Body, Call, HandlerError, NO_BODY, PathParams, PendingAnswer, Result, Router,
+    add_routes,
 };
 use yepiao_assembly::roll_import::{self, Field, RowCode, RowPosition};
 use yepiao_flows::accounts::access::{self, Caller};
 use yepiao_flows::owners::rolls::decide;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
-use yepiao_flows::{FieldError, Refusal, Permission};
+use yepiao_flows::{FieldError, Permission, Refusal};
+use yepiao_store::ids::{CommunityId, ImportId};
 
 use crate::owners::rolls::imports::ImportPath;
 use crate::owners::rolls::views::ColumnMapping;

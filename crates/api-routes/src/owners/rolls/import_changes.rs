@@ -10,7 +10,7 @@ use yepiao_api::{
 use yepiao_election::roll::Change;
 use yepiao_flows::accounts::access;
 use yepiao_flows::owners::rolls::import_changes::{compare_with_latest, predict_import};
-use yepiao_flows::{FieldError, Refusal, Permission};
+use yepiao_flows::{FieldError, Permission, Refusal};
 
 use crate::owners::rolls::imports::ImportPath;
 use crate::owners::rolls::rows::load_preview;

@@ -6,7 +6,6 @@ use std::sync::Arc;
 use actix_web::web;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, ImportId, RollId};
 use yepiao_api::http::problem::{Code, Problem};
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::Weights;
@@ -23,8 +22,9 @@ use yepiao_flows::owners::rolls::complete::{CheckedImport, PreparedImport, Repla
 use yepiao_flows::owners::rolls::create::SavedVersion;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
 use yepiao_flows::owners::rolls::{complete, upload};
-use yepiao_flows::{Error, Refusal, Permission};
+use yepiao_flows::{Error, Permission, Refusal};
 use yepiao_store::TextEnum;
+use yepiao_store::ids::{CommunityId, ImportId, RollId};
 use yepiao_store::owners::roll_import::{Import, ImportStatus, ImportSummary};
 
 use crate::owners::rolls::decisions::CheckedChange;
@@ -148,7 +148,16 @@ impl RollImport {
     fn new(row: Import, preview: Option<ImportPreview>) -> Self {
         let begun_at = to_rfc3339(row.begun_at);
         let Import { id, state, file_digest, begun_by, roll_id, base_id, .. } = row;
-        Self { id: id.into(), state, file_digest, begun_by: begun_by.into(), begun_at, base: base_id.map(String::from), roll: roll_id.map(String::from), preview }
+        Self {
+            id: id.into(),
+            state,
+            file_digest,
+            begun_by: begun_by.into(),
+            begun_at,
+            base: base_id.map(String::from),
+            roll: roll_id.map(String::from),
+            preview,
+        }
     }
 }
 
@@ -293,7 +302,8 @@ pub(super) async fn start_import(
     // Check the caller's permissions before reading the large request body.
     let path_copy = path.clone();
     call.query_signed_in_value(move |ctx, caller| {
-        Ok(access::authorize(ctx, caller, &path_copy.community, Permission::ImportRoll).map(drop)?)
+        Ok(access::authorize(ctx, caller, &path_copy.community, Permission::ImportRoll)
+            .map(drop)?)
     })
     .await?;
 

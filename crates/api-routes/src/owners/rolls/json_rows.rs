@@ -101,7 +101,10 @@ impl OwnerRow {
 fn read_rows(body: &[u8]) -> Result<upload::File> {
     let OwnerRows { rows } = parse_json(body)?;
     if rows.is_empty() {
-        return Err(HandlerError::malformed("/rows", ["至少要有一行", "Expected at least one row"]));
+        return Err(HandlerError::malformed(
+            "/rows",
+            ["至少要有一行", "Expected at least one row"],
+        ));
     }
 
     // The importer would complete a blank address from the row above, as it does for merged cells.

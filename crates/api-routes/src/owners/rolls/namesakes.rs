@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::RollId;
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::Address;
 use yepiao_api::{
@@ -11,6 +10,7 @@ use yepiao_api::{
 use yepiao_flows::accounts::access;
 use yepiao_flows::owners::rolls::namesakes::{self, QuestionDetails, Verdict};
 use yepiao_flows::{Error, Permission};
+use yepiao_store::ids::RollId;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, list_namesakes, answer_namesakes);

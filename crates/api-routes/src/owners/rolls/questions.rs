@@ -11,7 +11,7 @@ use yepiao_api::{Answer, Call, PathParams, QueryParams, Router, add_routes};
 use yepiao_assembly::roll_import::{self, RowPosition};
 use yepiao_flows::accounts::access;
 use yepiao_flows::owners::rolls::{decide_batch, import};
-use yepiao_flows::{ResultExt as _, Permission};
+use yepiao_flows::{Permission, ResultExt as _};
 
 use crate::owners::rolls::causes::BulkDecisionResult;
 use crate::owners::rolls::decisions::check_change;
@@ -58,7 +58,8 @@ async fn download_questions(
 ) -> Answer {
     let import_path = path.clone();
     let draft = call.query_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &import_path.community, Permission::ImportRoll)?;
+        let access =
+            access::authorize(ctx, caller, &import_path.community, Permission::ImportRoll)?;
         Ok(import::load_draft(ctx, &access, &import_path.import)?)
     });
     let draft = draft.await?;
@@ -110,7 +111,8 @@ async fn upload_answers(call: Call, path: PathParams<ImportPath>, payload: web::
     // Check the caller's permissions before reading the large request body.
     let import_path = path.clone();
     call.query_signed_in_value(move |ctx, caller| {
-        Ok(access::authorize(ctx, caller, &import_path.community, Permission::ImportRoll).map(drop)?)
+        Ok(access::authorize(ctx, caller, &import_path.community, Permission::ImportRoll)
+            .map(drop)?)
     })
     .await?;
 

@@ -14,7 +14,7 @@ use yepiao_assembly::roll_import::{self, Preview, RowPosition as Row};
 use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::owners::rolls::import::{self, ImportDraft};
-use yepiao_flows::{FieldError, Refusal, Permission};
+use yepiao_flows::{FieldError, Permission, Refusal};
 
 use crate::owners::rolls::imports::ImportPath;
 use crate::owners::rolls::names::{NameMasker, respond_with_names};
@@ -346,7 +346,8 @@ async fn list_corrections(
 async fn show_row(call: Call, path: PathParams<ImportPath>, body: Body<RowSelector>) -> Answer {
     let import_path = path.clone();
     let draft = call.query_signed_in_value(move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &import_path.community, Permission::ImportRoll)?;
+        let access =
+            access::authorize(ctx, caller, &import_path.community, Permission::ImportRoll)?;
         Ok(import::load_draft(ctx, &access, &import_path.import)?)
     });
     let draft = draft.await?;

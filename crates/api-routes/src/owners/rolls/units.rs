@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, UnitId};
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::views::rolls::Address;
@@ -20,6 +19,7 @@ use yepiao_flows::owners::rolls::correct::{
 use yepiao_flows::owners::rolls::units::{self, UnitSummary};
 use yepiao_flows::{Context, Error, Permission};
 use yepiao_store::TextEnum;
+use yepiao_store::ids::{CommunityId, UnitId};
 use zeroize::Zeroizing;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, pad_for_sorting, send_list};

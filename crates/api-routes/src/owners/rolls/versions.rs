@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, RollId};
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::{RollChange, RollVoter, Weights};
 use yepiao_api::{
@@ -17,6 +16,7 @@ use yepiao_flows::owners::rolls;
 use yepiao_flows::owners::rolls::create::SavedVersion;
 use yepiao_flows::owners::rolls::version::{self, Version};
 use yepiao_flows::owners::rolls::{overlaps, restore, voters};
+use yepiao_store::ids::{CommunityId, RollId};
 use yepiao_store::owners::roll::RollOrigin;
 
 use crate::owners::rolls::views::RollEffects;

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::CommunityId;
 use yepiao_api::http::reply;
 use yepiao_api::{
     Call, Code, CommunityPath, NO_BODY, PathParams, PendingAnswer, Router, add_routes,
@@ -10,6 +9,7 @@ use yepiao_api::{
 use yepiao_flows::accounts::access;
 use yepiao_flows::accounts::roles::Permission;
 use yepiao_flows::owners::rolls::words;
+use yepiao_store::ids::CommunityId;
 
 /// Path parameters of a saved word replacement.
 #[derive(Debug, Deserialize, utoipa::IntoParams)]

@@ -28,7 +28,6 @@ use std::sync::Arc;
 use actix_web::HttpResponse;
 use actix_web::http::Method;
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::http::session::session_response;
 use yepiao_api::http::visitor_cookie::VisitorCookie;
@@ -45,6 +44,7 @@ use yepiao_flows::owners::claimed_identity::ClaimedIdentity;
 use yepiao_flows::owners::{claims, pass, remembered};
 use yepiao_flows::upkeep::demo::{self, CandidacyStep, TourStage};
 use yepiao_flows::{Context, Error, Refusal};
+use yepiao_store::ids::{CommunityId, PollId};
 use zeroize::Zeroizing;
 
 pub(crate) fn routes(router: &mut Router, tour: Option<&Arc<Tour>>) {
@@ -207,7 +207,12 @@ fn load_candidacy<'s>(
         None => None,
     };
 
-    Ok(Some(CandidacyStatus { community: candidacy.community.into(), poll, step: candidacy.step, owner }))
+    Ok(Some(CandidacyStatus {
+        community: candidacy.community.into(),
+        poll,
+        step: candidacy.step,
+        owner,
+    }))
 }
 
 fn get_tour(call: Call, tour: &Tour) -> PendingAnswer {

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::PollId;
 use yepiao_api::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
 use yepiao_api::{Answer, Call, Code, PathParams, PublicPollPath, Result, Router, add_routes};
@@ -12,6 +11,7 @@ use yepiao_election::ballot::Ballot;
 use yepiao_flows::base::expiry;
 use yepiao_flows::voting::casting::cast::{self, IncomingBallot};
 use yepiao_flows::{Error, FieldError, Refusal};
+use yepiao_store::ids::PollId;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, cast_ballot, find_receipt, find_trackers);

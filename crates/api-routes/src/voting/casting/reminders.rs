@@ -124,8 +124,13 @@ fn remind_stair(
 )]
 fn list_reminders(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeeTurnout)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::SeeTurnout,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let (requested, stairs) = reminders::reminder_summary(ctx, &access, &poll)?;
         reply::json(

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, PollId, VoterRequestId};
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::{
@@ -17,6 +16,7 @@ use yepiao_flows::accounts::access;
 use yepiao_flows::voting::casting::callbacks;
 use yepiao_flows::voting::casting::requests::{self, PendingRequest, RequestKind, Way};
 use yepiao_flows::voting::polls;
+use yepiao_store::ids::{CommunityId, PollId, VoterRequestId};
 use zeroize::Zeroizing;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, send_list};
@@ -252,8 +252,13 @@ fn list_requests(
     query: QueryParams<ListQuery<PendingRequest>>,
 ) -> PendingAnswer {
     send_list(call, query.into_inner(), VoterRequest::from, move |ctx, caller, list| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::DeliverSlips)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::DeliverSlips,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         list.read(ctx, access, |ctx, access, [after], limit| {
             let remaining = requests::list(ctx, access, &poll)?
@@ -276,8 +281,13 @@ fn list_requests(
 )]
 fn show_callbacks(call: Call, path: PathParams<VoterRequestPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::DeliverSlips)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::DeliverSlips,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let callbacks =
@@ -302,8 +312,13 @@ fn show_callbacks(call: Call, path: PathParams<VoterRequestPath>) -> PendingAnsw
 )]
 fn finish_request(call: Call, path: PathParams<VoterRequestPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::DeliverSlips)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::DeliverSlips,
+        )?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         requests::mark_done(ctx, &access, &poll, &path.request)?;
         Ok(reply::no_content())

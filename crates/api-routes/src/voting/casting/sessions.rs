@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::PollId;
 use yepiao_api::http::problem::{Code, refusal_code};
 use yepiao_api::http::reply;
 use yepiao_api::views::polls::BilingualText;
@@ -10,7 +9,8 @@ use yepiao_api::views::rolls::Address;
 use yepiao_api::views::shares::OwnShare;
 use yepiao_api::views::sms::SmsUnavailable;
 use yepiao_api::{
-    Answer, Body, Call, HandlerError, PathParams, PublicPollPath, Result, Router, add_routes, to_rfc3339,
+    Answer, Body, Call, HandlerError, PathParams, PublicPollPath, Result, Router, add_routes,
+    to_rfc3339,
 };
 use yepiao_assembly::message::set::CodeUse;
 use yepiao_crypto::hash::Digest;
@@ -20,6 +20,7 @@ use yepiao_flows::Context;
 use yepiao_flows::owners::codes::SentCode;
 use yepiao_flows::voting::casting::session::{IdentifiedVoter, PossessionProofInput};
 use yepiao_flows::voting::casting::{self, advance_check, factor, session};
+use yepiao_store::ids::PollId;
 use zeroize::Zeroizing;
 
 pub(super) fn routes(router: &mut Router) {
@@ -293,7 +294,8 @@ fn parse_possession_proof(
     ];
     let scalar = ["应为小于群的阶的十进制数", "Expected a decimal number below the group's order"];
 
-    let credential = credential.parse().map_err(|_| HandlerError::malformed("/credential", point))?;
+    let credential =
+        credential.parse().map_err(|_| HandlerError::malformed("/credential", point))?;
     let challenge =
         proof.challenge.parse().map_err(|_| HandlerError::malformed("/proof/challenge", scalar))?;
     let response =

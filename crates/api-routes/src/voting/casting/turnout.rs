@@ -147,8 +147,13 @@ async fn show_turnout(call: Call, path: PathParams<PublicPollPath>) -> Answer {
 )]
 async fn count_by_stair(call: Call, path: PathParams<PollPath>) -> Answer {
     let stairs = call.query_signed_in_value(move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeeTurnout)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::SeeTurnout,
+        )?;
         let stairs = turnout::by_stair(ctx, &access, &path.poll)?.into_iter();
         let canvassers_by_building = staff::canvassers_by_building(ctx, &access)?;
 
@@ -181,8 +186,13 @@ async fn count_by_stair(call: Call, path: PathParams<PollPath>) -> Answer {
 )]
 fn count_by_day(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeeTurnout)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::SeeTurnout,
+        )?;
         let turnout::DailyTurnout { took_part, entitled } =
             turnout::daily_turnout(ctx, &access, &path.poll)?;
 

@@ -2,13 +2,13 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::{Body, Call, PathParams, PendingAnswer, Router, add_routes};
 use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::voting::casting::void;
 use yepiao_flows::voting::polls;
+use yepiao_store::ids::{CommunityId, PollId};
 
 /// Path parameters of a voter.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

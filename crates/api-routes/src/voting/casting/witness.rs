@@ -62,7 +62,8 @@ async fn look_up_voter(call: Call, path: PathParams<PollPath>, body: Body<Attest
         let Attestation { serial, pairing } = body.read()?;
         Ok(witness::look_up(ctx, &access, &path.poll, &serial, &pairing)?)
     });
-    let (unit, owners) = result.await?.map_err(|refusal| call.problem(HandlerError::from(refusal)))?;
+    let (unit, owners) =
+        result.await?.map_err(|refusal| call.problem(HandlerError::from(refusal)))?;
 
     let voter = ExpectedVoter {
         unit: unit.into(),

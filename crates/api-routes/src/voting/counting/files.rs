@@ -4,11 +4,11 @@
 
 use actix_web::http::Method;
 use actix_web::web;
-use yepiao_store::ids::PollId;
 use yepiao_api::background::counting::{FileKind, get_or_build_record, readers};
 use yepiao_api::http::download::Download;
 use yepiao_api::{Answer, Call, Code, PathParams, PublicPollPath, QueryParams, Router, add_routes};
 use yepiao_flows::voting::counting::{Edition, RecordStage};
+use yepiao_store::ids::PollId;
 
 use crate::voting::counting::EditionQuery;
 

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::PollId;
 use yepiao_api::http::reply;
 use yepiao_api::views::rolls::{RollVoter, VotersFilter, VotersQuery, Weights};
 use yepiao_api::{
@@ -11,6 +10,7 @@ use yepiao_api::{
 };
 use yepiao_flows::Error;
 use yepiao_flows::voting::casting::participants;
+use yepiao_store::ids::PollId;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, list_participants, download_extract);

@@ -61,8 +61,13 @@ impl ExposedVoters {
 )]
 async fn show_secrecy(call: Call, path: PathParams<PollPath>) -> Answer {
     let pending = call.query_signed_in_value(move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeePapers)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::SeePapers,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let areas = secrecy::read_areas(ctx, &poll.row.id)?;
         Ok((secrecy::read_totals(ctx, &poll, &areas)?, areas))

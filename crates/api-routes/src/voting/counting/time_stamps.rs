@@ -2,7 +2,6 @@
 
 use serde::Serialize;
 use utoipa::ToSchema;
-use yepiao_store::ids::PollId;
 use yepiao_api::http::reply;
 use yepiao_api::{
     Answer, Call, PathParams, PendingAnswer, PublicPollPath, Router, add_routes, to_rfc3339,
@@ -11,6 +10,7 @@ use yepiao_election::stamp::Stamp;
 use yepiao_flows::voting::polls::{self, Poll};
 use yepiao_flows::voting::time_stamps;
 use yepiao_flows::{Context, Error, ResultExt as _};
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::time_stamp::StampedKind;
 
 pub(super) fn routes(router: &mut Router) {

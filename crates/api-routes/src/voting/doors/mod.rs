@@ -71,8 +71,13 @@ pub(crate) fn routes(router: &mut Router) {
 )]
 fn list_doors(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeeTurnout)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::SeeTurnout,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let households = doors::list(ctx, &access, &poll, Filter::default())?;
         let notice_index = DeliveryNotices::read(ctx, &poll)?;

@@ -50,8 +50,13 @@ fn print_lists(
 ) -> PendingAnswer {
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeeTurnout)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::SeeTurnout,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let households = doors::list(ctx, &access, &poll, query.filter())?;
         let frame = Frame::for_poll(ctx, &service, &poll)?;
@@ -77,8 +82,13 @@ async fn print_register(
 ) -> Answer {
     let service = call.shared_service();
     let page = call.write_signed_in_value(move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::LookAtOwners)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::LookAtOwners,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let lines = register::read(ctx, &access, &poll, query.filter())?;
         let frame = Frame::for_poll(ctx, &service, &poll)?;

@@ -5,7 +5,6 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde::Deserialize;
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, PollId, SlipId, VisitId};
 use yepiao_api::http::body::{Body, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::parse_time_field;
@@ -15,7 +14,8 @@ use yepiao_flows::base::files;
 use yepiao_flows::voting::doors::photos;
 use yepiao_flows::voting::doors::visits::{self, Recipient, VisitReport};
 use yepiao_flows::voting::polls;
-use yepiao_flows::{FieldError, Refusal, Permission};
+use yepiao_flows::{FieldError, Permission, Refusal};
+use yepiao_store::ids::{CommunityId, PollId, SlipId, VisitId};
 use yepiao_store::voting::visit::Outcome;
 
 use crate::voting::doors::views::HouseholdView;
@@ -150,8 +150,13 @@ async fn record_visit(
     };
 
     call.write_signed_in(raw, move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::DeliverSlips)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::DeliverSlips,
+        )?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         reply::json(
             200,
@@ -175,8 +180,13 @@ async fn record_visit(
 )]
 fn withdraw_visit(call: Call, path: PathParams<VisitPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::DeliverSlips)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::DeliverSlips,
+        )?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         reply::json(200, &HouseholdView::from(visits::withdraw(ctx, &access, &poll, &path.visit)?))
     })
@@ -200,8 +210,13 @@ fn withdraw_visit(call: Call, path: PathParams<VisitPath>) -> PendingAnswer {
 )]
 async fn show_visit_photo(call: Call, path: PathParams<VisitPath>) -> Answer {
     let photo = call.write_signed_in_value(move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::LookAtOwners)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::LookAtOwners,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         Ok(photos::open(ctx, &access, &poll, &path.visit)?)
     });

@@ -3,7 +3,6 @@
 use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, FileId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::state::uploads::Uploader;
 use yepiao_api::{
@@ -16,6 +15,7 @@ use yepiao_flows::voting::documents::{self, Operation};
 use yepiao_flows::voting::polls;
 use yepiao_flows::{Error, Permission};
 use yepiao_store::base::file::{File, StoredMediaType};
+use yepiao_store::ids::{CommunityId, FileId, PollId};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, list_documents, add_document, download_document, remove_document);
@@ -91,7 +91,8 @@ struct PollFolder {
 )]
 fn list_documents(call: Call, path: PathParams<FolderPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::See)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::See)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         documents::check_access(ctx, &access, &poll, &path.folder, Operation::View)?;
         let documents = documents::list(ctx, &poll, &path.folder)?
@@ -136,8 +137,13 @@ fn list_documents(call: Call, path: PathParams<FolderPath>) -> PendingAnswer {
 async fn add_document(call: Call, path: PathParams<FolderPath>, payload: Payload) -> Answer {
     let path_copy = path.clone();
     call.query_signed_in_value(move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path_copy.community, &path_copy.poll, Permission::See)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path_copy.community,
+            &path_copy.poll,
+            Permission::See,
+        )?;
         let poll = polls::load(ctx, &access, &path_copy.poll)?;
         Ok(documents::check_access(ctx, &access, &poll, &path_copy.folder, Operation::Add)?)
     })
@@ -145,7 +151,8 @@ async fn add_document(call: Call, path: PathParams<FolderPath>, payload: Payload
 
     let upload = call.receive_upload(payload, files::Kind::Document, Uploader::Staff).await?;
     call.write_signed_in(Bytes::from(upload.digest()), move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::See)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::See)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         reply::json(
             201,
@@ -171,7 +178,8 @@ async fn add_document(call: Call, path: PathParams<FolderPath>, payload: Payload
 )]
 async fn download_document(call: Call, path: PathParams<DocumentPath>) -> Answer {
     let pending = call.write_signed_in_value(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::See)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::See)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         documents::check_access(ctx, &access, &poll, &path.folder, Operation::View)?;
         let document = documents::open(ctx, &poll, &path.folder, &path.file)?;
@@ -198,7 +206,8 @@ async fn download_document(call: Call, path: PathParams<DocumentPath>) -> Answer
 )]
 fn remove_document(call: Call, path: PathParams<DocumentPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::See)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::See)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         documents::remove(ctx, &access, &poll, &path.folder, &path.file)?;
         Ok(reply::no_content())

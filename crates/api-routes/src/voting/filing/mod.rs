@@ -6,7 +6,6 @@ mod sheets;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, MemoId, PollId};
 use yepiao_api::http::body::IgnoredField;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
@@ -16,7 +15,8 @@ use yepiao_flows::voting::documents::list as list_documents;
 use yepiao_flows::voting::filing::{self, ChecklistItem, OfficeEvent, OfficeExchange};
 use yepiao_flows::voting::memos::Memo;
 use yepiao_flows::voting::polls;
-use yepiao_flows::{FieldError, Refusal, Permission};
+use yepiao_flows::{FieldError, Permission, Refusal};
+use yepiao_store::ids::{CommunityId, MemoId, PollId};
 
 /// The keys that can appear in `gaps`. Clients consider the filing complete if `gaps` is empty, so
 /// checks that were added in later releases are reported in `warnings` instead.
@@ -142,7 +142,15 @@ impl OfficeContactView {
     ) -> Self {
         let before_count = counted_at.is_some_and(|counted_at| content.predates(counted_at));
         let OfficeExchange { event, at, office, text } = content;
-        Self { id: id.into(), event, at: to_rfc3339(at), office, text, recorded_by: author, before_count }
+        Self {
+            id: id.into(),
+            event,
+            at: to_rfc3339(at),
+            office,
+            text,
+            recorded_by: author,
+            before_count,
+        }
     }
 }
 

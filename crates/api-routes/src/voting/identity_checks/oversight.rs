@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::IdentityCheckId;
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::views::identity_checks::AdvanceCheck;
@@ -17,6 +16,7 @@ use yepiao_flows::Permission;
 use yepiao_flows::accounts::access;
 use yepiao_flows::owners::identity_checks::{self, Check, CheckState, RevocationScope};
 use yepiao_flows::voting::casting::ballot_access;
+use yepiao_store::ids::IdentityCheckId;
 use yepiao_store::owners::identity_check;
 
 use crate::list::{Column, ListPage, ListQuery, ListRow, Order, send_list};

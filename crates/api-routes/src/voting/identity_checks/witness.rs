@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::views::polls::BilingualText;
 use yepiao_api::views::rolls::Address;
@@ -13,7 +12,8 @@ use yepiao_flows::accounts::access;
 use yepiao_flows::voting::casting::advance_check::{self, Step};
 use yepiao_flows::voting::casting::ballot_access;
 use yepiao_flows::voting::polls::check_offer;
-use yepiao_flows::{Refusal, Permission};
+use yepiao_flows::{Permission, Refusal};
+use yepiao_store::ids::{CommunityId, PollId};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, look_up_check, confirm_check, decline_check);
@@ -50,7 +50,9 @@ fn run_step(
 ) -> PendingAnswer {
     call.write_signed_in_or_refuse(body.raw_bytes(), move |ctx, caller| {
         let mut access = match &poll {
-            Some(poll) => access::authorize_poll(ctx, caller, &community, poll, Permission::Attest)?,
+            Some(poll) => {
+                access::authorize_poll(ctx, caller, &community, poll, Permission::Attest)?
+            }
             None => access::authorize(ctx, caller, &community, Permission::CheckOwners)?,
         };
         let CheckSerial { serial } = body.read()?;
@@ -66,11 +68,11 @@ fn run_step(
             poll = Some(running);
         }
 
-        let owner =
-            match advance_check::handle_request(ctx, &access, poll.as_ref(), &serial, step)? {
-                Ok(owner) => owner,
-                Err(refusal) => return Ok(Err(refusal)),
-            };
+        let owner = match advance_check::handle_request(ctx, &access, poll.as_ref(), &serial, step)?
+        {
+            Ok(owner) => owner,
+            Err(refusal) => return Ok(Err(refusal)),
+        };
 
         let hindrance = ballot_access::find_owners_hindrance(ctx, access.community(), &owner)?;
         let view = OwnerToCheck {

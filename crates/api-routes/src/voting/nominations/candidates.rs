@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::views::polls::{Poll, WarningView, poll_reply};
 use yepiao_api::views::{NewLot, NewSeed};
@@ -15,7 +14,8 @@ use yepiao_flows::accounts::access;
 use yepiao_flows::voting::nominations::order::{self, CandidateDraw, ListedCandidate};
 use yepiao_flows::voting::nominations::{self, OrderMethod};
 use yepiao_flows::voting::polls;
-use yepiao_flows::{Error, FieldError, Refusal, Permission};
+use yepiao_flows::{Error, FieldError, Permission, Refusal};
+use yepiao_store::ids::{CommunityId, PollId};
 
 /// Why sorting names by stroke count (姓氏笔画) does not give a definite order.
 #[derive(Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -124,7 +124,11 @@ struct DoubtedCandidate {
 
 impl From<nominations::DoubtedCandidate> for DoubtedCandidate {
     fn from(candidate: nominations::DoubtedCandidate) -> Self {
-        Self { nomination: candidate.nomination.into(), name: candidate.name, doubt: candidate.doubt }
+        Self {
+            nomination: candidate.nomination.into(),
+            name: candidate.name,
+            doubt: candidate.doubt,
+        }
     }
 }
 

@@ -107,7 +107,8 @@ fn record_nomination(
     body: Body<NewNomination>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Permission::ReviewNominations)?;
+        let access =
+            access::authorize(ctx, caller, &path.community, Permission::ReviewNominations)?;
         polls::load(ctx, &access, &path.poll)?;
 
         let NewNomination { origin, unit, name, id_number, phone, form } = body.read()?;
@@ -151,7 +152,8 @@ fn record_identity(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Permission::ReviewNominations)?;
+        let access =
+            access::authorize(ctx, caller, &path.community, Permission::ReviewNominations)?;
         polls::load(ctx, &access, &path.poll)?;
 
         let version = version?;
@@ -195,8 +197,12 @@ async fn record_photo(call: Call, path: PathParams<NominationPath>, payload: Pay
     let version = call.if_match_version();
     let version = call
         .query_signed_in_value(move |ctx, caller| {
-            let access =
-                access::authorize(ctx, caller, &path_copy.community, Permission::ReviewNominations)?;
+            let access = access::authorize(
+                ctx,
+                caller,
+                &path_copy.community,
+                Permission::ReviewNominations,
+            )?;
             let version = version?;
             nominations::check_unchanged(
                 ctx,
@@ -211,7 +217,8 @@ async fn record_photo(call: Call, path: PathParams<NominationPath>, payload: Pay
 
     let upload = call.receive_upload(payload, Kind::Nomination, Uploader::Staff).await?;
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Permission::ReviewNominations)?;
+        let access =
+            access::authorize(ctx, caller, &path.community, Permission::ReviewNominations)?;
         nomination_reply(nominations::replace_photo(
             ctx,
             &access,
@@ -246,7 +253,8 @@ async fn record_photo(call: Call, path: PathParams<NominationPath>, payload: Pay
 fn record_withdrawal(call: Call, path: PathParams<NominationPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Permission::ReviewNominations)?;
+        let access =
+            access::authorize(ctx, caller, &path.community, Permission::ReviewNominations)?;
         polls::load(ctx, &access, &path.poll)?;
         nomination_reply(nominations::record_paper_withdrawal(
             ctx,

@@ -12,11 +12,11 @@ mod unchecked;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, NominationId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::{Result, Router, to_rfc3339};
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::voting::nominations::{self, StoredNomination};
+use yepiao_store::ids::{CommunityId, NominationId, PollId};
 use yepiao_store::voting::nomination::{Nomination as Row, NominationStatus, OriginKind};
 use zeroize::Zeroizing;
 

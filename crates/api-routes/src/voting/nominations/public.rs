@@ -3,13 +3,13 @@
 use actix_web::http::header;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::PollId;
 use yepiao_api::http::reply;
 use yepiao_api::views::polls::{Candidate, WarningView, candidate_view};
 use yepiao_api::{
     Answer, Call, PathParams, PendingAnswer, PublicPollPath, Router, add_routes, to_rfc3339,
 };
 use yepiao_flows::voting::nominations::{self, order};
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::candidate_order::OrderRule;
 use yepiao_store::voting::nomination::NominationStatus;
 

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, FileId, NominationId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::{
@@ -20,6 +19,7 @@ use yepiao_flows::voting::polls;
 use yepiao_flows::{Context, Error, Permission};
 use yepiao_store::Millis;
 use yepiao_store::accounts::membership::Role;
+use yepiao_store::ids::{CommunityId, FileId, NominationId, PollId};
 use yepiao_store::voting::nomination::Nomination as Row;
 use zeroize::Zeroizing;
 
@@ -339,8 +339,10 @@ fn show_nomination(call: Call, path: PathParams<NominationPath>) -> PendingAnswe
         let details = nominations::get_details(ctx, &access, &path.poll, &path.nomination)?;
         let version = details.stored.row.version;
 
-        let photos =
-            details.photos.into_iter().map(|file| StoredPhoto { id: file.id.into(), digest: file.digest });
+        let photos = details
+            .photos
+            .into_iter()
+            .map(|file| StoredPhoto { id: file.id.into(), digest: file.digest });
         let view = NominationDetails {
             nomination: details.stored.row.into(),
             nominee: details
@@ -379,7 +381,8 @@ fn show_nomination(call: Call, path: PathParams<NominationPath>) -> PendingAnswe
 async fn show_photo(call: Call, path: PathParams<PhotoPath>) -> Answer {
     let (row, bytes) = call
         .write_signed_in_value(move |ctx, caller| {
-            let access = access::authorize(ctx, caller, &path.community, Permission::SeeNominations)?;
+            let access =
+                access::authorize(ctx, caller, &path.community, Permission::SeeNominations)?;
             Ok(nominations::get_photo(ctx, &access, &path.poll, &path.nomination, &path.photo)?)
         })
         .await?;
@@ -415,7 +418,8 @@ fn review_nomination(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Permission::ReviewNominations)?;
+        let access =
+            access::authorize(ctx, caller, &path.community, Permission::ReviewNominations)?;
         polls::load(ctx, &access, &path.poll)?;
         let version = version?;
 
@@ -456,7 +460,8 @@ fn review_nomination(
 fn reopen_review(call: Call, path: PathParams<NominationPath>) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Permission::ReviewNominations)?;
+        let access =
+            access::authorize(ctx, caller, &path.community, Permission::ReviewNominations)?;
         polls::load(ctx, &access, &path.poll)?;
         nomination_reply(nominations::reset_reviews(
             ctx,

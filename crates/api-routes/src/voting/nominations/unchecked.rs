@@ -209,7 +209,8 @@ fn dismiss_form(
 ) -> PendingAnswer {
     let version = call.if_match_version();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize(ctx, caller, &path.community, Permission::ReviewNominations)?;
+        let access =
+            access::authorize(ctx, caller, &path.community, Permission::ReviewNominations)?;
         polls::load(ctx, &access, &path.poll)?;
         let version = version?;
 

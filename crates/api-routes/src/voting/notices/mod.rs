@@ -8,7 +8,6 @@ mod views;
 use serde::Deserialize;
 use utoipa::ToSchema;
 use views::{DateRange, Notice, NoticeListItem};
-use yepiao_store::ids::{CommunityId, NoticeId, PollId};
 use yepiao_api::http::body::{Body, IgnoredField, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
 use yepiao_api::outside::gateway::host;
@@ -25,6 +24,7 @@ use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::voting::notices::Audience;
 use yepiao_flows::voting::{notices, polls};
 use yepiao_flows::{Context, Permission};
+use yepiao_store::ids::{CommunityId, NoticeId, PollId};
 
 /// Path parameters of a notice.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

@@ -5,7 +5,6 @@ use actix_web::http::header;
 use actix_web::web::{Bytes, Payload};
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, NoticeId, PollId, PostingId};
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_rfc3339, to_rfc3339};
 use yepiao_api::state::uploads::Uploader;
@@ -17,7 +16,8 @@ use yepiao_assembly::notice::posting::Seen;
 use yepiao_flows::accounts::access;
 use yepiao_flows::base::files;
 use yepiao_flows::voting::{notices, polls};
-use yepiao_flows::{FieldError, Refusal, Permission};
+use yepiao_flows::{FieldError, Permission, Refusal};
+use yepiao_store::ids::{CommunityId, NoticeId, PollId, PostingId};
 use yepiao_store::voting::notice as rows;
 
 use crate::voting::notices::NoticePath;
@@ -173,8 +173,13 @@ async fn record_posting(
     ));
 
     call.write_signed_in(request_bytes, move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::PostNotices)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::PostNotices,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let notice = notices::load(ctx, &poll, &path.notice)?;
 
@@ -210,8 +215,13 @@ async fn record_posting(
 )]
 async fn show_photo(call: Call, path: PathParams<PostingPath>) -> Answer {
     let pending = call.write_signed_in_value(move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::PostNotices)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::PostNotices,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let notice = notices::load(ctx, &poll, &path.notice)?;
         Ok::<_, HandlerError>(notices::open_photo(ctx, &access, &notice, &path.posting)?)

@@ -8,8 +8,8 @@ use serde::Deserialize;
 use yepiao_api::http::reply;
 use yepiao_api::render::print::notice_data;
 use yepiao_api::{
-    Answer, Call, HandlerError, Page, PageQuery, PathParams, PendingAnswer, PublicPollPath, QueryParams,
-    Router, add_routes,
+    Answer, Call, HandlerError, Page, PageQuery, PathParams, PendingAnswer, PublicPollPath,
+    QueryParams, Router, add_routes,
 };
 use yepiao_flows::voting::notices::{self, Audience, Notice};
 use yepiao_flows::voting::polls;
@@ -81,8 +81,10 @@ async fn load_public_notice(
     call: &Call,
     digest: String,
 ) -> Result<Notice, yepiao_api::http::problem::Problem> {
-    call.query_anonymous_value(move |ctx| Ok::<_, HandlerError>(notices::load_public(ctx, &digest)?))
-        .await
+    call.query_anonymous_value(move |ctx| {
+        Ok::<_, HandlerError>(notices::load_public(ctx, &digest)?)
+    })
+    .await
 }
 
 /// Download the exact bytes of the notice.

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{AccountId, CommunityId, DeliveryId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
@@ -22,6 +21,7 @@ use yepiao_flows::voting::opening::deliveries::{
 };
 use yepiao_flows::voting::opening::to_address;
 use yepiao_flows::voting::polls;
+use yepiao_store::ids::{AccountId, CommunityId, DeliveryId, PollId};
 
 use crate::list::{
     Column, ListPage, ListQuery, ListRow, Order, label_cell, pad_for_sorting, send_list,
@@ -199,8 +199,13 @@ fn record_delivery(
     body: Body<NewDelivery>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::DeliverSlips)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::DeliverSlips,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let NewDelivery { serial, how: method, at, by: delivered_by } = body.read()?;
@@ -245,8 +250,13 @@ fn withdraw_delivery(
     body: Body<DeliveryMistake>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::DeliverSlips)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::DeliverSlips,
+        )?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         visits::withdraw_delivery(ctx, &access, &poll, &path.delivery, body.read()?.because)?;
         Ok(reply::no_content())
@@ -266,8 +276,13 @@ fn withdraw_delivery(
 )]
 fn count_deliveries(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeeTurnout)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::SeeTurnout,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let stairs = deliveries::count_slips_by_stairwell(ctx, &access, &poll)?.into_iter().map(
@@ -324,8 +339,13 @@ fn list_deliveries(
     query: QueryParams<ListQuery<SlipSummary>>,
 ) -> PendingAnswer {
     send_list(call, query.into_inner(), SlipListItem::from, move |ctx, caller, list| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeeTurnout)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::SeeTurnout,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let filter = deliveries::Filter {

@@ -11,7 +11,6 @@ mod voters;
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::PollId;
 use yepiao_api::background::counting::readers;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
@@ -23,6 +22,7 @@ use yepiao_flows::accounts::access;
 use yepiao_flows::voting::opening::schedule;
 use yepiao_flows::voting::{opening, polls};
 use yepiao_flows::{Context, Error, Permission};
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::opening::Opening as Row;
 use yepiao_store::voting::timer::TimerAction;
 

@@ -3,7 +3,6 @@
 use actix_web::HttpResponse;
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::render::print::frame::Frame;
 use yepiao_api::render::print::shares::describe_own_shares;
@@ -26,7 +25,8 @@ use yepiao_flows::voting::opening::voters::VoterFilter;
 use yepiao_flows::voting::opening::{remote, slip_origins};
 use yepiao_flows::voting::polls::Poll;
 use yepiao_flows::voting::{polls, shares};
-use yepiao_flows::{Context, Error, Refusal, ResultExt as _, Permission};
+use yepiao_flows::{Context, Error, Permission, Refusal, ResultExt as _};
+use yepiao_store::ids::{CommunityId, PollId};
 use zeroize::Zeroizing;
 
 /// Selects the slips to print, and sets the contact details printed on them for owners who do not

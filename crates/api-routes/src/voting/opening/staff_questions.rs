@@ -122,7 +122,8 @@ fn confirm_staff_question(
     body: Body<StaffConfirmation>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::Rule)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::Rule)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         team::confirm_question(ctx, &access, &poll, &body.read()?.question)?;
         reply::json(200, &load_questions(ctx, &access, &poll)?)

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{AccountId, CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::state::service::Service;
 use yepiao_api::{
@@ -15,6 +14,7 @@ use yepiao_flows::voting::team::{
     self, Colleague, KeyHolders, Member, MemberState, Person, TeamInput,
 };
 use yepiao_flows::{Error, Permission};
+use yepiao_store::ids::{AccountId, CommunityId, PollId};
 use yepiao_store::voting::team::Side;
 
 use super::trustees::{TrusteeLink, to_trustee_link};

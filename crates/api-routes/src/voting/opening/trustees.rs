@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::state::service::Service;
 use yepiao_api::{
@@ -14,6 +13,7 @@ use yepiao_flows::accounts::access;
 use yepiao_flows::voting::opening::trustees::{self, CeremonyState, Link};
 use yepiao_flows::voting::polls;
 use yepiao_flows::{Error, Permission};
+use yepiao_store::ids::{CommunityId, PollId};
 
 /// The trustees to appoint for a poll.
 #[derive(Deserialize, ToSchema)]

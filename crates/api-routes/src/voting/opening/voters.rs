@@ -20,7 +20,7 @@ use yepiao_flows::voting::opening::voters::{
     self, CredentialSource, FrozenVoters, PreparedVoterList,
 };
 use yepiao_flows::voting::polls;
-use yepiao_flows::{Error, Refusal, Permission};
+use yepiao_flows::{Error, Permission, Refusal};
 
 /// Maximum size of `points.json`: 16 MiB, enough for 100,000 voters.
 const MAX_POINTS_FILE_BYTES: usize = 16 << 20;

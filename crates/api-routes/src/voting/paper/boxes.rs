@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::AccountId;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::{Body, Call, PathParams, PendingAnswer, PollPath, Router, add_routes};
@@ -13,6 +12,7 @@ use yepiao_flows::voting::documents;
 use yepiao_flows::voting::paper::balance::{self, BoxBalance, BoxState};
 use yepiao_flows::voting::paper::{boxes, doubles, offline, seals};
 use yepiao_flows::voting::polls::{self, Poll};
+use yepiao_store::ids::AccountId;
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, show_boxes, confirm_box, record_box_opening);
@@ -180,8 +180,13 @@ impl BallotBox {
 )]
 fn show_boxes(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeePapers)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::SeePapers,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let openings = boxes::list(ctx, &poll)?.into_iter().map(|opening| {
@@ -236,8 +241,13 @@ fn show_boxes(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 )]
 fn confirm_box(call: Call, path: PathParams<PollPath>, body: Body<NewBoxSeal>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::EmptyBoxes)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::EmptyBoxes,
+        )?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
         let NewBoxSeal { name, sealed_at, envelopes, late, reason } = body.read()?;
@@ -267,8 +277,13 @@ fn record_box_opening(
     body: Body<BoxOpening>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::EmptyBoxes)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::EmptyBoxes,
+        )?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
         let BoxOpening { opened_at, place, boxes, witnesses, seals_intact, remark } =

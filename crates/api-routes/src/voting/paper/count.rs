@@ -308,8 +308,13 @@ pub(super) fn routes(router: &mut Router) {
 )]
 fn show_papers(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeePapers)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::SeePapers,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let own_step = paper::find_own_step(ctx, &access, &poll)?;
@@ -410,8 +415,13 @@ fn submit_totals(
 )]
 fn show_totals(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeePapers)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::SeePapers,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let totals = paper::totals(ctx, &poll)?;
@@ -438,8 +448,13 @@ fn show_totals(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 fn print_sheet(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeePapers)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::SeePapers,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let paper::SheetData { serials, tellers, ballot_questions, questions } =
@@ -507,8 +522,13 @@ async fn upload_scan(call: Call, path: PathParams<PollPath>, payload: Payload) -
 )]
 async fn show_scan(call: Call, path: PathParams<PollPath>) -> Answer {
     let pending = call.write_signed_in_value(move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeePapers)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::SeePapers,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let scan = paper::scan(ctx, &poll)?;
         audit::record_in_community(ctx, &access, Action::LookedAtPaperSheet, &path.poll, &[])?;

@@ -47,8 +47,13 @@ fn print_forms(
     let FormsQuery { lists } = query.into_inner();
     let service = call.shared_service();
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::HandlePapers)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::HandlePapers,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let (package, forms) =

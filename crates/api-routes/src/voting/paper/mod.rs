@@ -29,7 +29,7 @@ use yepiao_flows::voting::paper::{
     Verdict,
 };
 use yepiao_flows::voting::polls;
-use yepiao_flows::{FieldError, Refusal, Permission};
+use yepiao_flows::{FieldError, Permission, Refusal};
 use yepiao_store::voting::paper::{InvalidReason, PaperStatus};
 
 use crate::list::{
@@ -279,8 +279,13 @@ pub(crate) fn routes(router: &mut Router) {
 )]
 fn create_papers(call: Call, path: PathParams<PollPath>, body: Body<NewPapers>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::HandlePapers)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::HandlePapers,
+        )?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         let serials = paper::create_stock(ctx, &access, &poll, body.read()?.count)?;
@@ -307,8 +312,13 @@ fn create_papers(call: Call, path: PathParams<PollPath>, body: Body<NewPapers>) 
 )]
 fn issue_papers(call: Call, path: PathParams<PollPath>, body: Body<NewIssue>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::HandlePapers)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::HandlePapers,
+        )?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
@@ -402,8 +412,13 @@ fn receive_paper(
     body: Body<ReturnedPaperBody>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::EmptyBoxes)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::EmptyBoxes,
+        )?;
         polls::load(ctx, &access, &path.poll)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
@@ -438,8 +453,13 @@ fn list_papers(
     query: QueryParams<ListQuery<PaperSummary>>,
 ) -> PendingAnswer {
     send_list(call, query.into_inner(), PaperListItem::from, move |ctx, caller, list| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::HandlePapers)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::HandlePapers,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let total = paper::count_printed(ctx, &poll)?;

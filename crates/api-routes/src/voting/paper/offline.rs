@@ -78,8 +78,13 @@ enum EnvelopeEntryResult {
 )]
 fn show_offline(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::HandlePapers)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::HandlePapers,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
 
         let waiting = offline::list_pending_serials(ctx, &access, &poll)?.into_iter();
@@ -108,8 +113,13 @@ fn show_offline(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 )]
 fn prepare_offline(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.write_signed_in(NO_BODY, move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::HandlePapers)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::HandlePapers,
+        )?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         offline::record_form_request(ctx, &access, &poll)?;
         Ok(reply::no_content())
@@ -135,8 +145,13 @@ fn enter_envelope(
     body: Body<NewEnvelopeEntry>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::HandlePapers)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::HandlePapers,
+        )?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
         let NewEnvelopeEntry { serial, envelope, received_at } = body.read()?;
@@ -171,8 +186,13 @@ fn discard_entries(
     body: Body<PaperSerialBody>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::HandlePapers)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::HandlePapers,
+        )?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
         offline::discard(ctx, &access, &poll, &body.read()?.serial)?;
         Ok(reply::no_content())

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::AccountId;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::to_rfc3339;
 use yepiao_api::views::rolls::Address;
@@ -13,6 +12,7 @@ use yepiao_flows::voting::paper::doubles::{self, Double};
 use yepiao_flows::voting::paper::rejections::{self, Rejection};
 use yepiao_flows::voting::polls::{self, Poll};
 use yepiao_flows::{Context, Error, Permission};
+use yepiao_store::ids::AccountId;
 use yepiao_store::voting::paper::InvalidReason;
 
 use super::{PaperSerialBody, ReceivedPaperView};
@@ -154,8 +154,13 @@ struct NewReversal {
 )]
 fn show_envelope_review(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::EmptyBoxes)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::EmptyBoxes,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let account = &access.caller().account;
 
@@ -192,8 +197,13 @@ fn reverse_rejection(
     body: Body<NewReversal>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::EmptyBoxes)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::EmptyBoxes,
+        )?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
         let NewReversal { serial, envelope } = body.read()?;
@@ -220,8 +230,13 @@ fn choose_envelope(
     body: Body<PaperSerialBody>,
 ) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::EmptyBoxes)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::EmptyBoxes,
+        )?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
         doubles::choose(ctx, &access, &poll, &body.read()?.serial)?;

@@ -19,10 +19,9 @@ use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
 use utoipa::openapi::extensions::Extensions;
 use utoipa::openapi::{Object, ObjectBuilder, Type};
-use yepiao_store::ids::NamedListId;
 use yepiao_api::http::body::{Body, IgnoredField, LARGE_BODY_LIMIT};
 use yepiao_api::http::reply;
-use yepiao_api::views::agenda::{Annex, ScopePart, NewOffer, convert_all};
+use yepiao_api::views::agenda::{Annex, NewOffer, ScopePart, convert_all};
 use yepiao_api::views::meaning::ItemMeaning;
 use yepiao_api::views::polls::{ElectionScope, Poll, poll_reply};
 use yepiao_api::{
@@ -39,6 +38,7 @@ use yepiao_flows::accounts::access::{Caller, CommunityAccess};
 use yepiao_flows::voting::polls;
 use yepiao_flows::{Context, Permission};
 use yepiao_store::base::cursor::TimeCursor;
+use yepiao_store::ids::NamedListId;
 
 /// A poll's texts and questions.
 #[derive(Deserialize, ToSchema)]

@@ -91,10 +91,17 @@ impl Handover {
 
         let to_roll = |roll: next_vote::CurrentRoll| {
             let (since, changed_units) = roll.changed_since.unzip();
-            HandoverRoll { version: roll.version.into(), since: since.map(String::from), changed_units }
+            HandoverRoll {
+                version: roll.version.into(),
+                since: since.map(String::from),
+                changed_units,
+            }
         };
-        let to_staff =
-            |next_vote::StaffMember { account, name, role }| HandoverStaff { account: account.into(), name, role };
+        let to_staff = |next_vote::StaffMember { account, name, role }| HandoverStaff {
+            account: account.into(),
+            name,
+            role,
+        };
 
         Self {
             title: last.row.title.clone(),

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::render::workbook::Cell;
 use yepiao_api::state::limits::Submission;
@@ -25,6 +24,7 @@ use yepiao_flows::voting::objections::{self, ObjectionInput, is_after_announceme
 use yepiao_flows::voting::polls;
 use yepiao_flows::{Context, Error, Permission};
 use yepiao_store::TextEnum;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::voting::objection::{Objection, ObjectionDecision, ObjectionTopic};
 use zeroize::Zeroizing;
 

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::PollId;
 use yepiao_api::http::reply;
 use yepiao_api::views::own_statements::{NewAddition, OwnObjectionView};
 use yepiao_api::{
@@ -12,6 +11,7 @@ use yepiao_flows::Error;
 use yepiao_flows::accounts::communities;
 use yepiao_flows::owners::pass;
 use yepiao_flows::voting::own_objections;
+use yepiao_store::ids::PollId;
 
 /// Path parameters of an objection to a public poll.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]

@@ -3,7 +3,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::RollId;
 use yepiao_api::http::reply;
 use yepiao_api::outside::gateway::host;
 use yepiao_api::state::clock::parse_time_field;
@@ -18,6 +17,7 @@ use yepiao_flows::voting::polls::Meeting;
 use yepiao_flows::voting::review::ReviewOptions;
 use yepiao_flows::voting::{disclosure, notices, polls, review};
 use yepiao_flows::{Error, Permission};
+use yepiao_store::ids::RollId;
 
 use crate::voting::polls::lock_for_update;
 use crate::voting::polls::reasons::{OverrideReasons, merge_reasons};

@@ -2,7 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::{AccountId, CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::{
     Call, NO_BODY, Page, PageQuery, PathParams, PendingAnswer, PollPath, QueryParams, Router,
@@ -13,6 +12,7 @@ use yepiao_flows::accounts::access;
 use yepiao_flows::voting::polls;
 use yepiao_store::accounts::membership::Role;
 use yepiao_store::base::cursor::StaffCursor;
+use yepiao_store::ids::{AccountId, CommunityId, PollId};
 use yepiao_store::voting::poll_staff::Appointment;
 
 /// Path parameters of an account's role in a poll.

@@ -3,7 +3,6 @@
 
 use serde::{Deserialize, Serialize};
 use utoipa::ToSchema;
-use yepiao_store::ids::RollId;
 use yepiao_api::http::reply;
 use yepiao_api::state::clock::{parse_time_field, to_rfc3339};
 use yepiao_api::views::polls::{Poll, poll_reply};
@@ -18,6 +17,7 @@ use yepiao_flows::governance::terms;
 use yepiao_flows::voting::opening::schedule;
 use yepiao_flows::voting::polls;
 use yepiao_flows::voting::polls::{Meeting, WaiverReasons};
+use yepiao_store::ids::RollId;
 use yepiao_store::voting::poll_step::{Step, StepAction};
 
 use crate::voting::polls::lock_for_update;

@@ -15,7 +15,7 @@ use yepiao_flows::voting::repeat::{self, Repeat};
 use yepiao_flows::voting::review::ReviewOptions;
 use yepiao_flows::voting::timeline::{PhaseProgress, Timeline, UpcomingStep};
 use yepiao_flows::voting::{polls, review, timeline};
-use yepiao_flows::{Refusal, Permission};
+use yepiao_flows::{Permission, Refusal};
 use yepiao_store::voting::poll_step::StepAction;
 
 /// The timeline of a poll.
@@ -232,7 +232,8 @@ pub(super) fn routes(router: &mut Router) {
 fn show_next_steps(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     let service = call.shared_service();
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::See)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::See)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         let Timeline { milestones, next, progress: phase_progress } =
             timeline::load_timeline(ctx, &access, &poll)?;

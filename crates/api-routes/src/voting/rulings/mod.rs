@@ -5,7 +5,6 @@ mod views;
 use actix_web::web::{Bytes, Payload};
 use serde::Deserialize;
 use views::{NewRuling, Rulings};
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::state::uploads::Uploader;
 use yepiao_api::{
@@ -15,6 +14,7 @@ use yepiao_flows::accounts::access::{self, Caller};
 use yepiao_flows::base::files;
 use yepiao_flows::voting::{polls, rulings};
 use yepiao_flows::{CommunityAccess, Context, Error, Permission};
+use yepiao_store::ids::{CommunityId, PollId};
 
 /// Path parameters of a ruling.
 #[derive(Debug, Clone, Deserialize, utoipa::IntoParams)]
@@ -64,7 +64,8 @@ pub(crate) fn routes(router: &mut Router) {
 )]
 fn show_rulings(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
     call.query_signed_in(move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::Rule)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::Rule)?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         reply::json(200, &Rulings::from(rulings::load_overview(ctx, &access, &poll)?))
     })
@@ -85,7 +86,8 @@ fn show_rulings(call: Call, path: PathParams<PollPath>) -> PendingAnswer {
 )]
 fn propose_ruling(call: Call, path: PathParams<PollPath>, body: Body<NewRuling>) -> PendingAnswer {
     call.write_signed_in(body.raw_bytes(), move |ctx, caller| {
-        let access = access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::Rule)?;
+        let access =
+            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::Rule)?;
         let poll = polls::lock(ctx, &access, &path.poll)?;
 
         rulings::propose(ctx, &access, &poll, body.read()?.into())?;

@@ -11,11 +11,11 @@ use std::time::Duration;
 
 use actix_web::web;
 use ring::digest::{SHA256, digest};
-use yepiao_store::ids::PollId;
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::note::Note;
 use yepiao_flows::voting::log;
 use yepiao_flows::{Error, Refusal};
+use yepiao_store::ids::PollId;
 
 use crate::background::backups::{BackupFolder, write_atomically};
 use crate::state::service::Service;

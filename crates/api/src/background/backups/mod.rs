@@ -11,9 +11,9 @@ use std::path::{Path, PathBuf};
 
 pub(crate) use checkpoints::save_checkpoints;
 use tempfile::NamedTempFile;
-use yepiao_store::ids::PollId;
 use yepiao_election::time::HOUR_MS;
 use yepiao_flows::accounts::audit;
+use yepiao_store::ids::PollId;
 use yepiao_store::upkeep::moving;
 use yepiao_store::{Connection, Millis};
 

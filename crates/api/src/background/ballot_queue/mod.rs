@@ -26,12 +26,12 @@ use in_flight::{InFlightGuard, InFlightSet};
 use limiter::CastLimiter;
 use queue::Queue;
 use tokio::sync::oneshot;
-use yepiao_store::ids::PollId;
 use yepiao_election::ballot::Ballot;
 use yepiao_election::ballot::hints::{HintedBallot, Submission};
 use yepiao_flows::voting::casting::cast::IncomingBallot;
 use yepiao_flows::voting::casting::{self, CastingPoll};
 use yepiao_flows::{Error, Refusal};
+use yepiao_store::ids::PollId;
 
 use crate::Result;
 use crate::http::problem::Code;

@@ -1,7 +1,6 @@
 //! A bounded queue between threads. It groups its items by poll, and consumers take them in
 //! batches. Items of one poll keep their order, and polls take turns.
 
-
 use std::collections::{HashSet, VecDeque};
 use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};

@@ -3,10 +3,10 @@
 
 use std::sync::{Mutex, PoisonError};
 
-use yepiao_store::ids::PollId;
 use yepiao_election::time::HOUR_MS;
 use yepiao_flows::voting::polls::MissingHolidays;
 use yepiao_store::Millis;
+use yepiao_store::ids::PollId;
 
 /// The time of the last full scan, and the ids of the polls that were missing a holiday calendar.
 #[derive(Debug, Default)]

@@ -1,10 +1,10 @@
 //! Decides who may download a record, and logs downloads of records that are no longer public.
 
 use actix_web::http::header;
-use yepiao_store::ids::PollId;
 use yepiao_flows::Refusal;
 use yepiao_flows::upkeep::retention::record::{self, Audience};
 use yepiao_flows::voting::polls;
+use yepiao_store::ids::PollId;
 
 use crate::http::call::Call;
 use crate::http::problem::Problem;

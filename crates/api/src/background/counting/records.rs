@@ -5,12 +5,12 @@ use std::fs::File;
 use std::io::{self, Read as _, Seek as _};
 use std::sync::Arc;
 
-use yepiao_store::ids::PollId;
 use yepiao_crypto::hash::{Digest, Hasher};
 use yepiao_flows::base::cache::Cached;
 use yepiao_flows::voting::counting::{self, Edition, OutputFiles, RecordStage};
 use yepiao_flows::{Error, write_error};
 use yepiao_platform::files::read_at;
+use yepiao_store::ids::PollId;
 
 use crate::Result;
 use crate::state::service::Service;

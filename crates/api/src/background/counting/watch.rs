@@ -4,9 +4,9 @@ use std::collections::HashMap;
 use std::time::{Duration, Instant};
 
 use actix_web::web;
-use yepiao_store::ids::PollId;
 use yepiao_flows::voting::counting::{self, DueStep, Edition, RecordStage, Step};
 use yepiao_flows::{Error, InternalError, write_error};
+use yepiao_store::ids::PollId;
 
 use crate::Result;
 use crate::background::counting::records::{

@@ -22,11 +22,11 @@ use actix_web::http::Method;
 use actix_web::http::header::{self, HeaderMap};
 use actix_web::web::{self, Bytes};
 use actix_web::{FromRequest, HttpRequest, HttpResponse};
-use yepiao_store::ids::PollId;
 use yepiao_flows::Refusal;
 use yepiao_flows::accounts::idempotency::Reply;
 use yepiao_flows::base::submission_limits::Submitter;
 use yepiao_flows::voting::casting;
+use yepiao_store::ids::PollId;
 use zeroize::Zeroizing;
 
 use crate::Result;

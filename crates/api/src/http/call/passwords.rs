@@ -40,6 +40,8 @@ impl Call {
             return Err(self.problem(Code::Busy.into()));
         };
         let result = run_blocking(move || job(&mut transaction::new_rng()?)).await;
-        result.unwrap_or(Err(HandlerError::Code(Code::Busy))).map_err(|failure| self.problem(failure))
+        result
+            .unwrap_or(Err(HandlerError::Code(Code::Busy)))
+            .map_err(|failure| self.problem(failure))
     }
 }

@@ -80,7 +80,9 @@ fn describe_callers(callers: Callers, operation: &str) -> String {
 fn list_holders(permissions: &[Permission]) -> Vec<&'static str> {
     let mut names: Vec<&'static str> = Role::ALL
         .iter()
-        .filter(|&&role| permissions.iter().any(|&permission| roles::has_permission(role, permission)))
+        .filter(|&&role| {
+            permissions.iter().any(|&permission| roles::has_permission(role, permission))
+        })
         .map(|role| role.as_str())
         .collect();
 

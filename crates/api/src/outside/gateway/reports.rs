@@ -46,7 +46,8 @@ pub(super) fn pull_next(service: &Service) -> Result<bool, Error> {
 
     let sent = provider.list_sent(&query.phone, query.sent_at, service.now()).unwrap_or_default();
     let copies = sent.iter().filter(|sent| {
-        sent.id == query.id.as_str() || (!sent.reference.is_empty() && sent.reference == query.reference)
+        sent.id == query.id.as_str()
+            || (!sent.reference.is_empty() && sent.reference == query.reference)
     });
     let code = copies
         .clone()

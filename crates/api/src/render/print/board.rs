@@ -1,7 +1,6 @@
 //! Prints an entry of the community's board, and the stairwell poster with its permanent QR code.
 
 use maud::html;
-use yepiao_store::ids::CommunityId;
 use yepiao_assembly::board::{Balance, Remainder};
 use yepiao_assembly::fund::Yuan;
 use yepiao_assembly::notice::Part;
@@ -11,6 +10,7 @@ use yepiao_flows::governance::board::{self, PostedEntry, log};
 use yepiao_flows::{Context, Error, Refusal};
 use yepiao_store::accounts::community::Community;
 use yepiao_store::governance::board::{BoardEntryRow, EntryState};
+use yepiao_store::ids::CommunityId;
 
 use crate::render::print::frame::{Closing, Frame, Sheet};
 use crate::render::print::notice::{NoticePage, part_text};
@@ -32,7 +32,10 @@ fn page_url(service: &Service, community: &Community) -> String {
 }
 
 /// The labelled fingerprint of the community's key, printed on every notice and on the poster.
-pub(crate) fn describe_fingerprint(ctx: &Context<'_>, community: &CommunityId) -> Result<String, Error> {
+pub(crate) fn describe_fingerprint(
+    ctx: &Context<'_>,
+    community: &CommunityId,
+) -> Result<String, Error> {
     Ok(format!("小区印记 {}", fingerprint(log::derive_signer(ctx.vault, community)?.key())))
 }
 

@@ -125,8 +125,7 @@ fn render_annexes(
     frame: &Frame,
 ) -> Result<Markup, Error> {
     let package = polls::package(ctx, poll)?;
-    let frame =
-        &frame.clone().with_subject(&heading(&package.community, &poll.title_with_scope()));
+    let frame = &frame.clone().with_subject(&heading(&package.community, &poll.title_with_scope()));
 
     let listed = notices::list_annexes(ctx, poll, notice, reader)?;
     let mut pages = Vec::new();

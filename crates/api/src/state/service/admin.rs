@@ -1,10 +1,10 @@
 //! Administrative actions, which the command line runs without an HTTP request.
 
-use yepiao_store::ids::CommunityId;
 use yepiao_flows::accounts::invite;
 use yepiao_flows::accounts::roles::Role;
 use yepiao_flows::upkeep::retention::community;
 use yepiao_flows::{self as flows, Context, Error, InternalError};
+use yepiao_store::ids::CommunityId;
 use yepiao_store::{self as store, StoreError, TextEnum};
 use zeroize::Zeroizing;
 

@@ -1,9 +1,9 @@
 //! Resumes the public logs after the database was restored from a backup.
 
-use yepiao_store::ids::PollId;
 use yepiao_election::log::note::Note;
 use yepiao_flows::voting::log::RestoreVerdict;
 use yepiao_flows::{self as flows, Context, Error, Refusal};
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::restoration;
 
 use crate::http::problem;

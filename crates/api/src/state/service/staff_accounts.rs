@@ -1,13 +1,13 @@
 //! Staff account operations that run outside a request's transaction: SMS messages and the `yepiao
 //! admin` commands.
 
-use yepiao_store::ids::AccountId;
 use yepiao_assembly::message::set::StaffText;
 use yepiao_flows::accounts::authenticator;
 use yepiao_flows::accounts::second_factor::{self, CodeRecipient, Readiness};
 use yepiao_flows::owners::codes::staff::{self, IssuedCode};
 use yepiao_flows::{Error, Refusal};
 use yepiao_store::accounts::account;
+use yepiao_store::ids::AccountId;
 use zeroize::Zeroizing;
 
 use crate::SmsError;

@@ -21,7 +21,7 @@ use yepiao_flows::voting::polls::Contact;
 use crate::Result;
 use crate::http::reply;
 use crate::state::clock::to_rfc3339;
-use crate::views::agenda::{Annex, ScopePart, Offer, convert_all};
+use crate::views::agenda::{Annex, Offer, ScopePart, convert_all};
 use crate::views::meaning::ItemMeaning;
 
 /// A human-readable text in Chinese and English.

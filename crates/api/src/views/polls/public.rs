@@ -2,10 +2,10 @@
 
 use serde::Serialize;
 use utoipa::ToSchema;
-use yepiao_store::ids::PollId;
 use yepiao_election::log::loss::Loss;
 use yepiao_flows::upkeep::retention::record::Audience;
 use yepiao_flows::voting::polls;
+use yepiao_store::ids::PollId;
 
 use crate::state::clock::to_rfc3339;
 use crate::views::polls::PollSummary;

@@ -16,8 +16,8 @@ pub use actions::Action;
 
 use ring::digest::{SHA256, digest};
 use serde_json::{Map, Value};
-use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_store::accounts::audit::{self, Entry};
+use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_store::{self as store, Connection, StoreError, text_enum};
 
 use crate::{CommunityAccess, Context, InternalError, Result};

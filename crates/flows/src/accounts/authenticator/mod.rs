@@ -8,12 +8,12 @@ mod totp;
 use rand_core::Rng as _;
 use serde::{Deserialize, Serialize};
 use subtle::ConstantTimeEq as _;
-use yepiao_store::ids::AccountId;
 use yepiao_election::serial::typed_characters;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::accounts::session::SessionEndReason;
 use yepiao_store::accounts::{account, authenticator};
+use yepiao_store::ids::AccountId;
 use zeroize::Zeroizing;
 
 use crate::accounts::access::Caller;
@@ -198,6 +198,11 @@ pub fn remove_lost(ctx: &mut Context<'_>, account: &AccountId) -> Result<bool> {
     Ok(true)
 }
 
-fn log(ctx: &mut Context<'_>, by: Option<&AccountId>, action: Action, account: &AccountId) -> Result<()> {
+fn log(
+    ctx: &mut Context<'_>,
+    by: Option<&AccountId>,
+    action: Action,
+    account: &AccountId,
+) -> Result<()> {
     audit::record_in_service(ctx, by, action, account, &[])
 }

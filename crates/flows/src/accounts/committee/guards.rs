@@ -8,19 +8,19 @@
 
 use std::collections::BTreeSet;
 
-use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::spelling::name;
 use yepiao_assembly::term::Member;
 use yepiao_election::package::Part;
 use yepiao_store::accounts::{account, membership};
+use yepiao_store::ids::{AccountId, CommunityId};
 
 use crate::accounts::committee::sides::{self, CommitteeStatus};
 use crate::accounts::committee::{
     PollPurpose, RunningPoll, StoredTerm, find_current, list_running_polls, load_law_and_today,
     lock_current, roles,
 };
-use crate::{CommunityAccess, Context, Refusal, Result, Permission};
+use crate::{CommunityAccess, Context, Permission, Refusal, Result};
 
 /// Lists the committee seats for which a recall would restrict this account.
 ///
@@ -195,7 +195,10 @@ pub(crate) fn check_permission_not_suspended(
     ctx: &mut Context<'_>,
     access: &CommunityAccess,
 ) -> Result<()> {
-    if matches!(access.permission(), Permission::ImportRoll | Permission::DecideClaims | Permission::Change) {
+    if matches!(
+        access.permission(),
+        Permission::ImportRoll | Permission::DecideClaims | Permission::Change
+    ) {
         check_not_under_recall(ctx, access)
     } else {
         Ok(())

@@ -23,12 +23,12 @@ pub use roles::{hand_over, invite_member, list_leaving_staff, needs_caretaker};
 pub(crate) use running_polls::note_recall_drafts;
 pub use running_polls::{PollPurpose, RunningPoll, list_running_polls};
 pub(crate) use titles::{Titles, is_link_to_committee, load_titles};
-use yepiao_store::ids::{CommunityId, TermId};
 use yepiao_assembly::duties::Law;
 use yepiao_assembly::term::Term;
 use yepiao_store::Millis;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::term::{self, TermRow};
+use yepiao_store::ids::{CommunityId, TermId};
 
 use crate::accounts::communities;
 use crate::base::law;
@@ -80,7 +80,10 @@ pub(crate) fn load_law_and_day(
 }
 
 /// The community's law and today's date.
-pub fn load_law_and_today(ctx: &mut Context<'_>, community: &CommunityId) -> Result<(&'static Law, Date)> {
+pub fn load_law_and_today(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+) -> Result<(&'static Law, Date)> {
     let now = ctx.now;
     load_law_and_day(ctx, community, now)
 }
@@ -104,26 +107,40 @@ pub fn find_current(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Op
 }
 
 /// Returns the current term. Refused if there is none or it has ended.
-pub(crate) fn require_current(ctx: &mut Context<'_>, community: &CommunityId) -> Result<StoredTerm> {
+pub(crate) fn require_current(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+) -> Result<StoredTerm> {
     let stored_term = find_current(ctx, community)?.ok_or(Refusal::NoTerm)?;
     let (_, today) = load_law_and_today(ctx, community)?;
     if stored_term.term.has_ended(today) { Err(Refusal::TermEnded.into()) } else { Ok(stored_term) }
 }
 
-pub fn load_term(ctx: &mut Context<'_>, community: &CommunityId, id: &TermId) -> Result<StoredTerm> {
+pub fn load_term(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    id: &TermId,
+) -> Result<StoredTerm> {
     let row = term::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
     StoredTerm::open(ctx, row)
 }
 
 /// Like [`find_current`], but nobody else can change or add a term until the transaction ends.
-pub(crate) fn lock_current(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<StoredTerm>> {
+pub(crate) fn lock_current(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+) -> Result<Option<StoredTerm>> {
     community::lock(ctx.conn, community)?;
     find_current(ctx, community)
 }
 
 /// Locks a term that the caller wants to change. Refused if a later one exists, or if the caller's
 /// recall is being voted on.
-pub fn lock_term(ctx: &mut Context<'_>, access: &CommunityAccess, id: &TermId) -> Result<StoredTerm> {
+pub fn lock_term(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &TermId,
+) -> Result<StoredTerm> {
     load_term(ctx, access.community(), id)?;
     let stored_term = lock_current(ctx, access.community())?
         .filter(|current| current.id == *id)

@@ -5,12 +5,12 @@
 //! possible only once a new chair can sign in.
 
 use jiff::civil::Date;
-use yepiao_store::ids::{AccountId, CommunityId, InvitationId};
 use yepiao_assembly::term::proposal::Side;
 use yepiao_assembly::term::{Caretaker, HandOver, Member, Office, Standing, Term};
 use yepiao_store::accounts::invitation::{self, Grant, Invitation};
 use yepiao_store::accounts::membership::{self, Membership, StaffRow};
 use yepiao_store::base::cursor::StaffCursor;
+use yepiao_store::ids::{AccountId, CommunityId, InvitationId};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::sides::{self, CommitteeStatus};
@@ -54,7 +54,11 @@ pub(super) fn list_roles(
     Ok(memberships)
 }
 
-pub(crate) fn is_chair(ctx: &mut Context<'_>, community: &CommunityId, account: &AccountId) -> Result<bool> {
+pub(crate) fn is_chair(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    account: &AccountId,
+) -> Result<bool> {
     Ok(list_roles(ctx, community, account)?.iter().any(|membership| membership.role == Role::Chair))
 }
 
@@ -349,7 +353,8 @@ pub fn invite_member(
             invitation::withdraw(ctx.conn, community, &InvitationId::new(&earlier.invitation))?;
         }
         let link = create_link(ctx, Role::Chair, None)?;
-        stored_term.term.caretaker = Some(Caretaker { invitation: link.id.to_string(), account: None });
+        stored_term.term.caretaker =
+            Some(Caretaker { invitation: link.id.to_string(), account: None });
         link
     };
 
@@ -372,14 +377,19 @@ pub(crate) fn find_inviter(
     id: &InvitationId,
 ) -> Result<Option<Inviter>> {
     let Some(StoredTerm { term, .. }) = find_current(ctx, community)? else { return Ok(None) };
-    if let Some(member) = term.sitting().find(|member| member.invitation.as_deref() == Some(id.as_str())) {
+    if let Some(member) =
+        term.sitting().find(|member| member.invitation.as_deref() == Some(id.as_str()))
+    {
         return Ok(Some(if member.is_invited_by_chair {
             Inviter::Chair
         } else {
             Inviter::Supervisor
         }));
     }
-    Ok(term.caretaker.filter(|caretaker| caretaker.invitation == id.as_str()).map(|_| Inviter::Supervisor))
+    Ok(term
+        .caretaker
+        .filter(|caretaker| caretaker.invitation == id.as_str())
+        .map(|_| Inviter::Supervisor))
 }
 
 /// Records a chair whom an office's staff invited without naming a seat. Such a chair is
@@ -390,8 +400,7 @@ fn note_invited_chair(
     link: &Invitation,
     account: &AccountId,
 ) -> Result<()> {
-    let Some(inviter) =
-        link.invited_by.as_ref().filter(|_| link.role == Grant::Role(Role::Chair))
+    let Some(inviter) = link.invited_by.as_ref().filter(|_| link.role == Grant::Role(Role::Chair))
     else {
         return Ok(());
     };
@@ -440,8 +449,11 @@ pub(crate) fn link_account(
     member.invitation = None;
     // Remove the role of the member's previous account. Otherwise it would keep access after the
     // member leaves.
-    if let Some(earlier) =
-        member.account.replace(account.to_string()).map(AccountId::new).filter(|earlier| earlier != account)
+    if let Some(earlier) = member
+        .account
+        .replace(account.to_string())
+        .map(AccountId::new)
+        .filter(|earlier| earlier != account)
     {
         set_role(ctx, community, Some(account), &earlier, None)?;
     }

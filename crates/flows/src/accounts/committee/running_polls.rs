@@ -1,11 +1,11 @@
 //! Finds the running polls that elect or recall members of the committee.
 
-use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::meaning::PollMeaning;
 use yepiao_election::package::{AgendaItem, Scope};
 use yepiao_store::base::cursor::TimeCursor;
+use yepiao_store::ids::PollId;
 use yepiao_store::text_enum;
 use yepiao_store::voting::poll;
 

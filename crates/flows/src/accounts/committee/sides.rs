@@ -2,10 +2,10 @@
 //! committee is functioning. A change of power needs both sides.
 
 use jiff::ToSpan as _;
-use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_assembly::term::proposal::{Proposal, Side};
 use yepiao_store::accounts::{account, membership};
 use yepiao_store::base::cursor::StaffCursor;
+use yepiao_store::ids::{AccountId, CommunityId};
 
 use crate::accounts::committee::{StoredTerm, load_law_and_day, load_law_and_today, roles};
 use crate::accounts::roles::Role;
@@ -81,7 +81,11 @@ pub(crate) fn find_side(access: &CommunityAccess, stored_term: Option<&StoredTer
 }
 
 /// Whether an account supervises the community, by its role or through an office.
-pub(crate) fn supervises(ctx: &mut Context<'_>, community: &CommunityId, account: &AccountId) -> Result<bool> {
+pub(crate) fn supervises(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    account: &AccountId,
+) -> Result<bool> {
     Ok(membership::list_in_community(ctx.conn, community, account)?
         .iter()
         .any(|held| held.role == Role::Supervisor)

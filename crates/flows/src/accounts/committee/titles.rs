@@ -1,8 +1,8 @@
 //! Chooses the display titles for the roles `chair` and `member`. They are 组长 and 成员 in a
 //! preparatory group, and 主任 and 委员 in a committee.
 
-use yepiao_store::ids::{CommunityId, InvitationId};
 use yepiao_assembly::term::Office;
+use yepiao_store::ids::{CommunityId, InvitationId};
 
 use crate::accounts::committee::{StoredTerm, find_current, load_law_and_today, sides};
 use crate::accounts::roles::Role;
@@ -59,7 +59,8 @@ pub(crate) fn is_link_to_committee(
 ) -> Result<bool> {
     let Some(stored_term) = find_current(ctx, community)? else { return Ok(false) };
     let term = &stored_term.term;
-    if term.caretaker.as_ref().is_some_and(|caretaker| caretaker.invitation == invitation.as_str()) {
+    if term.caretaker.as_ref().is_some_and(|caretaker| caretaker.invitation == invitation.as_str())
+    {
         return Ok(false);
     }
     Ok(term.sitting().any(|member| member.invitation.as_deref() == Some(invitation.as_str()))

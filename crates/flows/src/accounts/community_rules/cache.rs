@@ -7,7 +7,7 @@ use yepiao_crypto::hash::Digest;
 use yepiao_election::rules::RuleSet;
 
 use crate::base::cache::{Cache, Cached};
-use crate::{InternalError, Faults, ResultExt as _};
+use crate::{Faults, InternalError, ResultExt as _};
 
 /// The cache holds about a thousand rule sets. Polls in one region usually share a rule set, but
 /// each community can customise it.

@@ -120,7 +120,9 @@ pub(super) fn load_entered_table(
     let mut holidays = Vec::new();
     let mut working_weekends = Vec::new();
     let parse = |text: &str| {
-        text.parse::<Date>().ok().ok_or(InternalError::Impossible("a holiday on a day that is none"))
+        text.parse::<Date>()
+            .ok()
+            .ok_or(InternalError::Impossible("a holiday on a day that is none"))
     };
     for (_, days) in entered {
         for DaysOff { name, from, to } in days.holidays {
@@ -192,7 +194,8 @@ pub fn enter_year(
 
     let days = column::to_json(DAYS_COLUMN, &check_days(year, input)?)?;
     // The entry locks the service's log, so that two operators do not write at once.
-    audit::record_in_service(ctx,
+    audit::record_in_service(
+        ctx,
         Some(&caller.account),
         Action::HolidaysEntered,
         &year.to_string(),

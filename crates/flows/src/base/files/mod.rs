@@ -11,9 +11,9 @@ pub mod room;
 
 pub use media::MediaType;
 use ring::digest::{SHA256, digest};
-use yepiao_store::ids::{CommunityId, FileId};
 use yepiao_store::Millis;
 use yepiao_store::base::file::{self, File, OwnerKind, StoredMediaType};
+use yepiao_store::ids::{CommunityId, FileId};
 use zeroize::Zeroizing;
 
 use crate::base::files::room::Allowance;

@@ -1,10 +1,10 @@
 //! Disk space limits. Every upload must pass [`check`] before it is stored, but ballots are exempt.
 //! Uploads are refused early enough to leave space for the ballots of all announced and open polls.
 
-use yepiao_store::ids::CommunityId;
 use yepiao_store::base::budget_limit::{self, LimitName, SERVICE_SCOPE, StoredLimit};
 use yepiao_store::base::disk::{self, Disk};
 use yepiao_store::base::stored_bytes::{self, StoredBytes};
+use yepiao_store::ids::CommunityId;
 use yepiao_store::{Connection, StoreError};
 
 use crate::base::budgets::{Limits, mib_to_bytes};
@@ -55,8 +55,9 @@ impl Storage {
         let bytes = count.map_or(0, |count| count.bytes.max(0));
         let initial_bytes = count.map_or(0, |count| count.initial_bytes);
 
-        let has_own_quota =
-            stored.iter().any(|limit| limit.scope == community.as_str() && limit.name == LimitName::EstateMib);
+        let has_own_quota = stored
+            .iter()
+            .any(|limit| limit.scope == community.as_str() && limit.name == LimitName::EstateMib);
         let min_quota = if has_own_quota { 0 } else { initial_bytes.saturating_mul(2) };
         let quota_bytes =
             mib_to_bytes(options.with_stored(stored, community).estate_mib).max(min_quota);

@@ -1,9 +1,9 @@
 //! The board's part of `evidence.zip`.
 
-use yepiao_store::ids::{BoardEntryId, CommunityId, NamedListId};
 use yepiao_assembly::board::Origin;
 use yepiao_election::evidence::file::{self, BoardFiles, Contents};
 use yepiao_store::governance::board;
+use yepiao_store::ids::{BoardEntryId, CommunityId, NamedListId};
 
 use crate::governance::board::load_entry;
 use crate::governance::board::log::{derive_signer, load_log};
@@ -12,7 +12,11 @@ use crate::{Context, Error, Result, ResultExt as _};
 
 /// Loads the public evidence for an entry: the board's log, the entry's exact JSON, and the
 /// earliest timestamp that covers it.
-pub fn load_board_files(ctx: &mut Context<'_>, community: &CommunityId, id: &BoardEntryId) -> Result<BoardFiles> {
+pub fn load_board_files(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    id: &BoardEntryId,
+) -> Result<BoardFiles> {
     let number = board::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?.number;
     let leaves = load_log(ctx, community)?.leaves;
 
@@ -31,7 +35,11 @@ pub fn load_board_files(ctx: &mut Context<'_>, community: &CommunityId, id: &Boa
 }
 
 /// Returns the list's id if this entry announces a list's result.
-pub fn find_list(ctx: &mut Context<'_>, community: &CommunityId, id: &BoardEntryId) -> Result<Option<NamedListId>> {
+pub fn find_list(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    id: &BoardEntryId,
+) -> Result<Option<NamedListId>> {
     let entry = load_entry(ctx, community, id)?;
     let link = entry
         .figures()?

@@ -4,13 +4,13 @@
 //! the root, and contradicts the checkpoints that are printed on notices. The cost is that
 //! posting, printing and downloading evidence get slower as the board grows.
 
-use yepiao_store::ids::CommunityId;
 use yepiao_crypto::ed25519::SigningKey;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::evidence::board::{BoardHead, BoardLeaf};
 use yepiao_election::log::note::{KeyKind, Note, NoteSigner};
 use yepiao_store::accounts::community;
 use yepiao_store::governance::{board, board_mark};
+use yepiao_store::ids::CommunityId;
 use yepiao_store::{Millis, TextEnum as _};
 use zeroize::Zeroizing;
 
@@ -55,12 +55,17 @@ pub fn load_log(ctx: &mut Context<'_>, community: &CommunityId) -> Result<BoardL
 }
 
 /// The log as it was when the entry with the number `last` had just been posted.
-pub fn load_log_until(ctx: &mut Context<'_>, community: &CommunityId, last: i64) -> Result<BoardLog> {
+pub fn load_log_until(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    last: i64,
+) -> Result<BoardLog> {
     let marks = board_mark::list(ctx.conn, community)?;
     let (proved_from, next) = match marks.iter().find(|mark| !mark.is_restore) {
-        Some(start) => {
-            (start.at.ok_or(InternalError::Impossible("a board that has not started"))?, start.next_number)
-        }
+        Some(start) => (
+            start.at.ok_or(InternalError::Impossible("a board that has not started"))?,
+            start.next_number,
+        ),
         None => (community::by_id(ctx.conn, community)?.ok_or(Error::NotFound)?.created_at, 1),
     };
 

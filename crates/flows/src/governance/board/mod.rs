@@ -15,7 +15,6 @@ use std::sync::Arc;
 
 pub use poll_news::{PollChange, PollNews};
 pub use write::{FinalCost, NewEntry, post_entry, post_staff_entry};
-use yepiao_store::ids::{BoardEntryId, CommunityId, PollId};
 use yepiao_assembly::board::{Accounts, Content, EntryKind, Origin, Remainder, Settlement};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
@@ -24,6 +23,7 @@ use yepiao_assembly::relay::Enterer;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::base::file::File;
 use yepiao_store::governance::board::{self, BoardEntryRow, EntryState};
+use yepiao_store::ids::{BoardEntryId, CommunityId, PollId};
 use yepiao_store::voting::{poll, poll_origin};
 
 use crate::accounts::relay;
@@ -93,12 +93,19 @@ fn find_content(ctx: &mut Context<'_>, id: &BoardEntryId) -> Result<Option<Conte
 }
 
 /// The id of the entry that replaces this one.
-pub(crate) fn find_correction(ctx: &mut Context<'_>, id: &BoardEntryId) -> Result<Option<BoardEntryId>> {
+pub(crate) fn find_correction(
+    ctx: &mut Context<'_>,
+    id: &BoardEntryId,
+) -> Result<Option<BoardEntryId>> {
     Ok(board::find_correction(ctx.conn, id)?)
 }
 
 /// Returns an entry. The caller must already have checked that the user may see the community.
-pub fn load_entry(ctx: &mut Context<'_>, community: &CommunityId, id: &BoardEntryId) -> Result<PostedEntry> {
+pub fn load_entry(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    id: &BoardEntryId,
+) -> Result<PostedEntry> {
     let row = board::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
     let mut content = find_content(ctx, id)?;
 
@@ -112,7 +119,11 @@ pub fn load_entry(ctx: &mut Context<'_>, community: &CommunityId, id: &BoardEntr
 }
 
 /// Returns the exact JSON from which an entry's digest was computed.
-pub fn load_entry_json(ctx: &mut Context<'_>, community: &CommunityId, id: &BoardEntryId) -> Result<String> {
+pub fn load_entry_json(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    id: &BoardEntryId,
+) -> Result<String> {
     let entry = load_entry(ctx, community, id)?;
     board::find_content(ctx.conn, &entry.row.id)?.ok_or(Error::NotFound)
 }

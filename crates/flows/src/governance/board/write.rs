@@ -1,7 +1,6 @@
 //! Posts entries on the board.
 
 use jiff::civil::Date;
-use yepiao_store::ids::{AccountId, BoardEntryId, CommunityId, PollId};
 use yepiao_assembly::board::{Accounts, Content, EntryKind, Origin, Settlement};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::notice::Window;
@@ -14,6 +13,7 @@ use yepiao_election::time::DAY_MS;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::board::{self, BoardEntryRow, EntryState};
 use yepiao_store::governance::{board_mark, number_floor};
+use yepiao_store::ids::{AccountId, BoardEntryId, CommunityId, PollId};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::{communities, relay};
@@ -309,7 +309,9 @@ fn build_settlement(
     sum: &FinalCost,
 ) -> Result<Settlement> {
     let poll = match polls::load_public(ctx, &sum.poll) {
-        Ok((poll, community)) if community.id == *community_id && entry.kind == EntryKind::Fund => poll,
+        Ok((poll, community)) if community.id == *community_id && entry.kind == EntryKind::Fund => {
+            poll
+        }
         Ok(_) | Err(Error::NotFound) => return Err(Refusal::CostNotCarried.into()),
         Err(error) => return Err(error),
     };
@@ -320,7 +322,8 @@ fn build_settlement(
         if sum.may_exceed_vote { shares::split_any_final_sum } else { shares::split_final_sum };
     split(ctx, &poll, sum.item.into(), sum.amount)?;
 
-    let is_same_project = |other: &Settlement| other.poll == sum.poll.as_str() && other.item == sum.item;
+    let is_same_project =
+        |other: &Settlement| other.poll == sum.poll.as_str() && other.item == sum.item;
     let fund_entries = list_current_entries(ctx, community_id, EntryKind::Fund)?;
     if fund_entries.iter().any(|(id, other)| {
         entry.corrects.as_ref() != Some(id)

@@ -3,7 +3,6 @@
 
 use std::collections::{HashMap, HashSet};
 
-use yepiao_store::ids::{BoardEntryId, CommunityId, PollId, TermId};
 use yepiao_assembly::board::{EntryKind, Remainder};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::filing::MEMBERS_FOLDER;
@@ -14,6 +13,7 @@ use yepiao_store::Millis;
 use yepiao_store::accounts::community::Community;
 use yepiao_store::governance::board::BoardEntryRow;
 use yepiao_store::governance::duty::{self, MeetingPlanRow, PollItemsRow};
+use yepiao_store::ids::{BoardEntryId, CommunityId, PollId, TermId};
 
 use crate::accounts::committee::StoredTerm;
 use crate::base::column;
@@ -168,8 +168,7 @@ pub(super) fn load_polls(
 ) -> Result<Vec<(CommunityId, PollFacts)>> {
     let is_published =
         |row: &&PollItemsRow| matches!(row.state, Phase::Published | Phase::Final | Phase::Filed);
-    let published: Vec<&PollId> =
-        rows.iter().filter(is_published).map(|row| &row.id).collect();
+    let published: Vec<&PollId> = rows.iter().filter(is_published).map(|row| &row.id).collect();
     let mut results = HashMap::new();
     for (id, counted_at, certificate) in duty::list_certificates(ctx.conn, &published)? {
         results.insert(id, PollResult { counted_at, outcomes: read_decisions(&certificate)? });
@@ -183,8 +182,7 @@ pub(super) fn load_polls(
         member_lists.into_iter().map(|(poll, _)| poll.to_owned()).collect();
 
     let unfiled = rows.iter().filter(|row| matches!(row.state, Phase::Published | Phase::Final));
-    let filings =
-        filing::load_histories(ctx, &unfiled.map(|row| &row.id).collect::<Vec<_>>())?;
+    let filings = filing::load_histories(ctx, &unfiled.map(|row| &row.id).collect::<Vec<_>>())?;
 
     let mut polls = Vec::new();
     for PollItemsRow { community_id, id, state, public_since, items, meaning } in rows {

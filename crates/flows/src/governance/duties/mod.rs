@@ -15,7 +15,6 @@ use jiff::civil::Date;
 pub(crate) use rules::find_term_years;
 pub use rules::find_unposted_rules;
 pub(crate) use sources::list_poll_duties;
-use yepiao_store::ids::PollId;
 use yepiao_assembly::duties::{Duty, Law, Offset};
 use yepiao_assembly::notice::Window;
 use yepiao_assembly::term::TermDuty;
@@ -24,6 +23,7 @@ use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::governance::duty;
 use yepiao_store::governance::duty_tick::{self, DutyHolder, DutyTick};
 use yepiao_store::governance::petition::{self, PetitionRow};
+use yepiao_store::ids::PollId;
 use yepiao_store::upkeep::overview::TickRow;
 use yepiao_store::upkeep::task;
 use yepiao_store::{Millis, TextEnum as _};
@@ -36,7 +36,7 @@ use crate::base::law;
 use crate::governance::duties::facts::Facts;
 use crate::voting::polls;
 use crate::voting::polls::Poll;
-use crate::{CommunityAccess, Context, Error, Refusal, Result, Permission};
+use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result};
 
 /// The duties that one party has marked as done, as pairs of duty and subject.
 type Ticks = [(String, String)];
@@ -245,8 +245,13 @@ pub fn find_due_accounts(ctx: &mut Context<'_>, community: &Community) -> Result
     let Some(stored_term) = committee::find_current(ctx, &community.id)? else { return Ok(None) };
     let facts = load_community_facts(ctx, community, Some(&stored_term))?;
     let ticks = duty_tick::list(ctx.conn, &community.id, DutyHolder::Committee)?;
-    Ok(term::find_accounts_duty(&CommunityDay::new(community, ctx.now)?, &facts, &stored_term, &ticks)
-        .map(|(period, _)| period))
+    Ok(term::find_accounts_duty(
+        &CommunityDay::new(community, ctx.now)?,
+        &facts,
+        &stored_term,
+        &ticks,
+    )
+    .map(|(period, _)| period))
 }
 
 /// The data about one community that the overview of a supervising office has already loaded.
@@ -320,10 +325,14 @@ pub fn tick_duty(
     }
 
     let community = communities::get(ctx, access)?;
-    let is_active_poll =
-        task::active_poll_ids(ctx.conn, &community.id, i64::MAX)?.iter().any(|id| id.as_str() == subject);
+    let is_active_poll = task::active_poll_ids(ctx.conn, &community.id, i64::MAX)?
+        .iter()
+        .any(|id| id.as_str() == subject);
     let poll_duties = if is_active_poll {
-        list_poll_duties(law::of_community(&community)?, &polls::load(ctx, access, &PollId::new(subject))?)?
+        list_poll_duties(
+            law::of_community(&community)?,
+            &polls::load(ctx, access, &PollId::new(subject))?,
+        )?
     } else {
         Vec::new()
     };

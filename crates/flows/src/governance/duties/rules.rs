@@ -1,12 +1,12 @@
 //! Reads the rules of procedure (议事规则) and management covenant (管理规约) that the owners have adopted
 //! in polls.
 
-use yepiao_store::ids::CommunityId;
 use yepiao_assembly::term::length::read_years;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::AgendaItem;
 use yepiao_store::Millis;
 use yepiao_store::governance::duty;
+use yepiao_store::ids::CommunityId;
 
 use crate::governance::duties::facts;
 use crate::{Context, Result};

@@ -1,7 +1,6 @@
 //! Derives duties from the results of polls and from petitions.
 
 use jiff::civil::Date;
-use yepiao_store::ids::PollId;
 use yepiao_assembly::course::{LegalPeriod, Phase};
 use yepiao_assembly::duties::{Duty, Law};
 use yepiao_assembly::petition::PetitionRules;
@@ -10,6 +9,7 @@ use yepiao_election::package::Scope;
 use yepiao_election::rules::{Basis, Period, Ruled};
 use yepiao_store::accounts::community::Community;
 use yepiao_store::governance::petition::PetitionRow;
+use yepiao_store::ids::PollId;
 
 use crate::Result;
 use crate::accounts::communities;

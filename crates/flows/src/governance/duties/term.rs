@@ -1,7 +1,6 @@
 //! Derives a committee's duties from its term, meetings and financial accounts.
 
 use jiff::civil::Date;
-use yepiao_store::ids::PollId;
 use yepiao_assembly::board::EntryKind;
 use yepiao_assembly::duties::{Duty, Event, Offset, list_ended_periods};
 use yepiao_assembly::meeting::words;
@@ -11,6 +10,7 @@ use yepiao_assembly::term::TermDuty;
 use yepiao_election::rules::Ruled;
 use yepiao_store::TextEnum as _;
 use yepiao_store::governance::meeting::MeetingState;
+use yepiao_store::ids::PollId;
 
 use crate::Result;
 use crate::accounts::committee::{PollPurpose, StoredTerm};

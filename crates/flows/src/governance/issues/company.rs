@@ -4,11 +4,11 @@
 //! [`authorize`](crate::accounts::access::authorize) refuses them on every route, including future
 //! ones. Only [`authorize_issues`](crate::accounts::access::authorize_issues) accepts them.
 
-use yepiao_store::ids::AccountId;
 use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::accounts::company_staff::{self, CompanyAccount};
 use yepiao_store::accounts::invitation::Grant;
+use yepiao_store::ids::AccountId;
 use zeroize::Zeroizing;
 
 use crate::accounts::access::Caller;

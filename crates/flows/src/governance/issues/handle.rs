@@ -6,7 +6,6 @@
 
 use jiff::civil::Date;
 use serde_json::Value;
-use yepiao_store::ids::FileId;
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::relay::Body;
 use yepiao_election::rules::Ruled;
@@ -15,6 +14,7 @@ use yepiao_store::StoredDate;
 use yepiao_store::accounts::community;
 use yepiao_store::base::file::File;
 use yepiao_store::governance::issue::{self, Issue, IssueState, Party};
+use yepiao_store::ids::FileId;
 use yepiao_store::owners::code::{self, RateLimit};
 use zeroize::Zeroizing;
 
@@ -137,7 +137,8 @@ fn find_disclosure_deadline(ctx: &mut Context<'_>, row: &Issue) -> Result<Option
     }
 
     let community = community::by_id(ctx.conn, &row.community_id)?.ok_or(Error::NotFound)?;
-    let rules = community_rules::parse_rules(&community_rules::rules_for_region(ctx, &community.rules)?)?;
+    let rules =
+        community_rules::parse_rules(&community_rules::rules_for_region(ctx, &community.rules)?)?;
     Ok(law::of_community(&community)?
         .disclosure_due(rules.rules(), communities::local_date(&community, row.at)?))
 }

@@ -2,12 +2,12 @@
 //! checks the list that an issue objects to.
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{BoardEntryId, CommunityId, MeetingId, NamedListId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::list::Purpose;
 use yepiao_store::governance::issue::Issue;
 use yepiao_store::governance::meeting::{self, MeetingState};
 use yepiao_store::governance::named_list::{self, StoredListState};
+use yepiao_store::ids::{BoardEntryId, CommunityId, MeetingId, NamedListId, PollId};
 use yepiao_store::text_enum;
 use yepiao_store::voting::poll;
 
@@ -84,7 +84,11 @@ fn find_meeting_target(
 }
 
 /// Returns `None` for a petition, because staff must not learn that it exists.
-fn find_list_stage(ctx: &mut Context<'_>, community: &CommunityId, id: &NamedListId) -> Result<Option<LinkStage>> {
+fn find_list_stage(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    id: &NamedListId,
+) -> Result<Option<LinkStage>> {
     let row =
         named_list::by_id(ctx.conn, community, id)?.filter(|row| row.purpose != Purpose::Petition);
     Ok(row.map(|row| match row.state {
@@ -95,7 +99,11 @@ fn find_list_stage(ctx: &mut Context<'_>, community: &CommunityId, id: &NamedLis
     }))
 }
 
-fn find_poll_stage(ctx: &mut Context<'_>, community: &CommunityId, id: &PollId) -> Result<Option<LinkStage>> {
+fn find_poll_stage(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    id: &PollId,
+) -> Result<Option<LinkStage>> {
     let row = poll::by_id(ctx.conn, id)?.filter(|row| row.community_id == *community);
     Ok(row.map(|row| match row.state {
         Phase::Cancelled => LinkStage::Cancelled,
@@ -106,13 +114,21 @@ fn find_poll_stage(ctx: &mut Context<'_>, community: &CommunityId, id: &PollId) 
 }
 
 /// Fails with [`Error::NotFound`] unless staff can see this list.
-pub fn check_list_exists(ctx: &mut Context<'_>, community: &CommunityId, list: &NamedListId) -> Result<()> {
+pub fn check_list_exists(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    list: &NamedListId,
+) -> Result<()> {
     find_list_stage(ctx, community, list)?.map(drop).ok_or(Error::NotFound)
 }
 
 /// Fails with [`Error::NotFound`] unless this list is public. A closed list still accepts
 /// objections, because a neighbour may first hear of a project, such as a lift, from the result.
-pub fn check_list_is_public(ctx: &mut Context<'_>, community: &CommunityId, list: &NamedListId) -> Result<()> {
+pub fn check_list_is_public(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    list: &NamedListId,
+) -> Result<()> {
     find_list_stage(ctx, community, list)?
         .filter(|stage| *stage != LinkStage::Preparing)
         .map(drop)

@@ -20,12 +20,12 @@ use std::collections::HashMap;
 
 use jiff::civil::Date;
 use serde::{Deserialize, Serialize};
-use yepiao_store::StoredDate;
-use yepiao_store::ids::{CommunityId, IssueId, NamedListId};
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::relay::Enterer;
+use yepiao_store::StoredDate;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::issue::{self, Issue, IssueScope, IssueState, Party};
+use yepiao_store::ids::{CommunityId, IssueId, NamedListId};
 use yepiao_store::owners::raiser;
 use yepiao_store::{Millis, TextEnum as _, text_enum};
 
@@ -218,7 +218,11 @@ pub fn list_staff_page(
 }
 
 /// Returns an issue for the public, in any state.
-pub fn find_public_issue(ctx: &mut Context<'_>, community: &CommunityId, number: i64) -> Result<Issue> {
+pub fn find_public_issue(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    number: i64,
+) -> Result<Issue> {
     communities::load_public(ctx, community)?;
     issue::by_number(ctx.conn, community, number)?.ok_or(Error::NotFound)
 }
@@ -233,7 +237,11 @@ pub fn find_issue(ctx: &mut Context<'_>, access: &IssueAccess, number: i64) -> R
 
 /// The deadline that an issue had when it was raised. Older issues have no record of it, so it is
 /// calculated again.
-fn find_first_due(ctx: &mut Context<'_>, row: &Issue, recorded: Option<StoredDate>) -> Result<Date> {
+fn find_first_due(
+    ctx: &mut Context<'_>,
+    row: &Issue,
+    recorded: Option<StoredDate>,
+) -> Result<Date> {
     let due = Date::from(row.due);
     if recorded.is_some() || row.state == IssueState::New {
         return Ok(recorded.map_or(due, Date::from));
@@ -242,9 +250,7 @@ fn find_first_due(ctx: &mut Context<'_>, row: &Issue, recorded: Option<StoredDat
     let community = community::by_id(ctx.conn, &row.community_id)?.ok_or(Error::NotFound)?;
     let statutory_deadline = law::of_community(&community)?
         .due(Duty::AnswerIssue, communities::local_date(&community, row.at)?);
-    Ok(statutory_deadline
-        .filter(|day| *day < due)
-        .unwrap_or(due))
+    Ok(statutory_deadline.filter(|day| *day < due).unwrap_or(due))
 }
 
 pub fn is_withdrawn(row: &Issue) -> bool {
@@ -262,9 +268,7 @@ pub fn load_progress(ctx: &mut Context<'_>, row: Issue) -> Result<IssueProgress>
     // The same condition as in `issue::load_overdue_backlog`.
     let awaits_answer =
         row.state == IssueState::New || (row.state == IssueState::Open && row.list_id.is_none());
-    let today = awaits_answer
-        .then(|| load_today(ctx, &row.community_id))
-        .transpose()?;
+    let today = awaits_answer.then(|| load_today(ctx, &row.community_id)).transpose()?;
     let is_past = |due: Date| today.is_some_and(|today| due < today);
     let is_overdue = is_past(due);
     let is_past_first_due = first_due.is_some_and(is_past);

@@ -2,9 +2,9 @@
 
 use std::cmp::Reverse;
 
-use yepiao_store::ids::{CommunityId, IssueId};
 use yepiao_store::accounts::community;
 use yepiao_store::governance::issue::{self, IssueState};
+use yepiao_store::ids::{CommunityId, IssueId};
 use yepiao_store::owners::raiser::StatementKind;
 
 use crate::accounts::audit::{self, Action};
@@ -25,11 +25,14 @@ pub struct OwnIssue {
 }
 
 /// The owner's issues and objections to lists, newest first.
-pub fn list_own(ctx: &mut Context<'_>, community: &CommunityId, owner: &Owner) -> Result<Vec<OwnIssue>> {
+pub fn list_own(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    owner: &Owner,
+) -> Result<Vec<OwnIssue>> {
     let ids = raisers::list_own_ids(ctx, community, owner, StatementKind::Issue)?;
     let ids: Vec<IssueId> = ids.into_iter().map(IssueId::new).collect();
-    let mut rows =
-        issue::list_by_ids(ctx.conn, &ids.iter().collect::<Vec<_>>())?;
+    let mut rows = issue::list_by_ids(ctx.conn, &ids.iter().collect::<Vec<_>>())?;
     rows.sort_by_key(|row| Reverse(row.number));
 
     let open = |row| {

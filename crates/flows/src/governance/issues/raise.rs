@@ -1,10 +1,10 @@
 //! Lets a visitor raise an issue or object to a list, and add photos.
 
-use yepiao_store::ids::{CommunityId, IssueId, NamedListId};
 use yepiao_assembly::duties::Duty;
 use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::issue::{self, Issue, IssueScope, IssueState};
+use yepiao_store::ids::{CommunityId, IssueId, NamedListId};
 use yepiao_store::owners::raiser::StatementKind;
 use zeroize::Zeroizing;
 

@@ -6,9 +6,9 @@
 use std::collections::HashSet;
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::IdentityCheckId;
 use yepiao_assembly::list::Status;
 use yepiao_election::language::Text;
+use yepiao_store::ids::IdentityCheckId;
 
 use crate::governance::lists::lines::RankedLine;
 use crate::owners::pass::Owner;

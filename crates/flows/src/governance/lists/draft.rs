@@ -1,6 +1,5 @@
 //! Drafts of named lists. The staff can change or delete a list until it is published.
 
-use yepiao_store::ids::CommunityId;
 use yepiao_assembly::english::english_part;
 use yepiao_assembly::list::{Content, Purpose, Question};
 use yepiao_assembly::pasted::clean_document;
@@ -9,6 +8,7 @@ use yepiao_election::package::ask::FAVOUR_AGAINST_ABSTAIN;
 use yepiao_election::package::{Part, may_have_extent};
 use yepiao_store::accounts::community;
 use yepiao_store::governance::named_list::{self, StoredListState};
+use yepiao_store::ids::CommunityId;
 
 use crate::accounts::audit::Action;
 use crate::base::fields;

@@ -1,6 +1,5 @@
 //! Closes or cancels a list. A list also closes automatically when its late entry period ends.
 
-use yepiao_store::ids::{AccountId, CommunityId, NamedListId};
 use yepiao_assembly::board::{EntryKind, Origin};
 use yepiao_assembly::list::disclosure::{Ending, HeadCount};
 use yepiao_assembly::list::result::{write_cancellation, write_result};
@@ -10,6 +9,7 @@ use yepiao_store::Millis;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::list_end;
 use yepiao_store::governance::named_list::{self, ListRow, StoredListState};
+use yepiao_store::ids::{AccountId, CommunityId, NamedListId};
 use yepiao_store::upkeep::erasure;
 
 use crate::accounts::audit::{self, Action};
@@ -48,7 +48,11 @@ pub fn list_due(ctx: &mut Context<'_>) -> Result<Vec<(CommunityId, NamedListId)>
 }
 
 /// Locks a list and closes it, unless another transaction already has.
-pub fn close_due_list(ctx: &mut Context<'_>, community: &CommunityId, id: &NamedListId) -> Result<()> {
+pub fn close_due_list(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    id: &NamedListId,
+) -> Result<()> {
     // Posting the result needs the community lock. Take it first, in the same order as erasure.
     community::lock(ctx.conn, community)?;
     let mut list = lists::lock_unchecked(ctx, community, id)?;

@@ -5,13 +5,13 @@
 
 use std::collections::HashMap;
 
-use yepiao_store::ids::OwnerId;
 use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::list::{Purpose, Status, Way};
 use yepiao_assembly::search::Search;
 use yepiao_assembly::spelling::address;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::Millis;
+use yepiao_store::ids::OwnerId;
 
 use crate::accounts::audit::Action;
 use crate::base::fields;

@@ -1,11 +1,11 @@
 //! Builds a list's `evidence.zip`. The public version contains only hashes of the responses, while
 //! the full version allows a recount.
 
-use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_election::evidence::file::{Contents, FullListFiles, ListFiles};
 use yepiao_election::log::note::Note;
 use yepiao_election::time::MINUTE_MS;
 use yepiao_store::Millis;
+use yepiao_store::ids::{CommunityId, NamedListId};
 
 use crate::accounts::audit::Action;
 use crate::base::cache::Cached;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_assembly::list::{Purpose, Status};
 use yepiao_election::roll::Roll;
+use yepiao_store::ids::{CommunityId, OwnerId};
 
 use crate::governance::lists::voters::Electorate;
 use crate::governance::lists::{self, NamedList, lines};

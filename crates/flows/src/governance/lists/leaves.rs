@@ -4,7 +4,6 @@
 use std::collections::{BTreeMap, HashMap};
 
 use rand_core::Rng as _;
-use yepiao_store::ids::{FileId, ListLineId};
 use yepiao_assembly::list::{Content, Question};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::evidence::list::{
@@ -12,6 +11,7 @@ use yepiao_election::evidence::list::{
     Wording,
 };
 use yepiao_store::governance::named_list::LineRow;
+use yepiao_store::ids::{FileId, ListLineId};
 
 use crate::governance::lists::lines::{Evidence, LineContent, OwnerComment, PetitionNote, Sender};
 use crate::governance::lists::{NamedList, scans};
@@ -42,8 +42,10 @@ pub(super) fn digest_wording(content: &Content) -> Result<Digest> {
 
 /// Leaf 0 of a published list.
 pub(super) fn build_opening(NamedList { row, content, figures }: &NamedList) -> Result<Opening> {
-    let (opens_at, closes_at) =
-        row.opens_at.zip(row.closes_at).ok_or(InternalError::Impossible("the opening of a draft"))?;
+    let (opens_at, closes_at) = row
+        .opens_at
+        .zip(row.closes_at)
+        .ok_or(InternalError::Impossible("the opening of a draft"))?;
     let to_shape = |question: &Question| QuestionShape {
         options: question.options.len(),
         allows_several: question.allows_several,
@@ -78,10 +80,8 @@ pub(super) fn build_leaves<'l>(
 ) -> Result<Vec<LineLeaf>> {
     let has_scans = evidence_by_line.values().any(|evidence| evidence.scan.is_some());
     let files = if has_scans { scans::list_scans(ctx, list)? } else { Vec::new() };
-    let scan_digests: HashMap<&FileId, Digest> = files
-        .iter()
-        .filter_map(|file| Some((&file.id, file.digest.parse().ok()?)))
-        .collect();
+    let scan_digests: HashMap<&FileId, Digest> =
+        files.iter().filter_map(|file| Some((&file.id, file.digest.parse().ok()?))).collect();
 
     let mut leaves = BTreeMap::new();
     for (row, content) in lines {
@@ -92,8 +92,7 @@ pub(super) fn build_leaves<'l>(
             .clone()
             .unwrap_or_else(|| ctx.vault.keyed_digest("list_line_salt", &[&row.id]));
         let evidence = evidence_by_line.get(&row.id);
-        let scan =
-            evidence.and_then(|evidence| scan_digests.get(evidence.scan.as_ref()?)).copied();
+        let scan = evidence.and_then(|evidence| scan_digests.get(evidence.scan.as_ref()?)).copied();
         leaves.insert(row.number, to_leaf(row, content.clone(), salt, evidence, scan));
     }
 

@@ -3,7 +3,6 @@
 use std::collections::{BTreeSet, HashMap, HashSet};
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{AccountId, FileId, IdentityCheckId, ListLineId, NamedListId, OwnerId};
 use yepiao_assembly::list::{
     self, Answer, Line, LineMark, Purpose, Signer, Source, Status, Totals, Way,
 };
@@ -12,6 +11,7 @@ use yepiao_election::weight::Weight;
 use yepiao_store::Millis;
 use yepiao_store::accounts::account;
 use yepiao_store::governance::named_list::{self, CommentRow, LineRow};
+use yepiao_store::ids::{AccountId, FileId, IdentityCheckId, ListLineId, NamedListId, OwnerId};
 
 use crate::accounts::audit::Action;
 use crate::base::fields;
@@ -566,7 +566,10 @@ pub fn load_current_totals(ctx: &mut Context<'_>, list: &NamedList) -> Result<To
 
 /// Returns the evidence of each response, by response id. The caller must have checked the
 /// permission.
-pub fn load_evidence(ctx: &mut Context<'_>, list: &NamedList) -> Result<HashMap<ListLineId, Evidence>> {
+pub fn load_evidence(
+    ctx: &mut Context<'_>,
+    list: &NamedList,
+) -> Result<HashMap<ListLineId, Evidence>> {
     let rows = named_list::list_evidence(ctx.conn, &list.row.id)?;
     decrypt_evidence(ctx, rows)
 }
@@ -616,7 +619,8 @@ pub fn load_and_log_access(
         lines.iter().filter_map(|line| line.row.entered_by.as_ref()).collect();
     accounts.sort_unstable();
     accounts.dedup();
-    let names: HashMap<AccountId, String> = account::names(ctx.conn, &accounts)?.into_iter().collect();
+    let names: HashMap<AccountId, String> =
+        account::names(ctx.conn, &accounts)?.into_iter().collect();
 
     let mut evidence_by_line = load_evidence(ctx, list)?;
     let mut details: Vec<LineDetails> = Vec::new();

@@ -29,7 +29,6 @@ pub mod voters;
 use std::collections::HashSet;
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{AccountId, CommunityId, NamedListId, RollId};
 use yepiao_assembly::duties::PhoneVotes;
 use yepiao_assembly::list::disclosure::{Disclosure, HeadCount};
 use yepiao_assembly::list::{Content, Purpose, State, Totals};
@@ -41,6 +40,7 @@ use yepiao_store::accounts::community;
 use yepiao_store::base::file::File;
 use yepiao_store::governance::list_share;
 use yepiao_store::governance::named_list::{self, ListRow, StoredListState};
+use yepiao_store::ids::{AccountId, CommunityId, NamedListId, RollId};
 
 use crate::accounts::communities;
 use crate::base::{column, expiry};
@@ -265,7 +265,11 @@ pub fn lock_for_ending(
 }
 
 /// Loads a list that everybody may see.
-pub fn load_public(ctx: &mut Context<'_>, community: &CommunityId, id: &NamedListId) -> Result<NamedList> {
+pub fn load_public(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    id: &NamedListId,
+) -> Result<NamedList> {
     communities::load_public(ctx, community)?;
     require_visible(load_unchecked(ctx, community, id)?, is_public)
 }
@@ -332,7 +336,11 @@ pub(crate) fn list_attachment_digests(
 
 /// Erases the names, salts, signatures and scans of a list. Its text, its totals, its signed tally
 /// and the published comments stay.
-pub(crate) fn erase_personal_data(ctx: &mut Context<'_>, community: &CommunityId, id: &NamedListId) -> Result<()> {
+pub(crate) fn erase_personal_data(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    id: &NamedListId,
+) -> Result<()> {
     named_list::lock(ctx.conn, community, id)?;
     list_share::erase_payers(ctx.conn, id)?;
     scans::delete_all(ctx, id)?;

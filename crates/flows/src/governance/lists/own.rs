@@ -1,10 +1,10 @@
 //! Lets a signed-in owner respond to a list and see their own response.
 
-use yepiao_store::ids::{IdentityCheckId, OwnerId};
 use yepiao_assembly::list::disclosure::DAYS_BEFORE_PUBLICATION;
 use yepiao_assembly::list::{Purpose, Way};
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::{UnitAddress, UnitUse};
+use yepiao_store::ids::{IdentityCheckId, OwnerId};
 
 use crate::base::expiry::add_days;
 use crate::governance::lists::comments::{self, Comment};

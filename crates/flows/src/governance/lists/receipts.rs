@@ -3,11 +3,11 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use yepiao_store::ids::{CommunityId, ListLineId, NamedListId};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::evidence::list::{LineLeaf, LineReceipt, Purpose, Restore};
 use yepiao_election::log::note::Note;
 use yepiao_store::governance::named_list::{self, LineRow};
+use yepiao_store::ids::{CommunityId, ListLineId, NamedListId};
 
 use crate::base::column;
 use crate::governance::board::log::derive_signer;
@@ -79,7 +79,8 @@ pub fn issue_receipts(
             hash,
             recorded_at: leaf.recorded_at,
         };
-        let note = receipt.sign(&signer).or_internal("a receipt that cannot be signed")?.to_string();
+        let note =
+            receipt.sign(&signer).or_internal("a receipt that cannot be signed")?.to_string();
         let line =
             may_read(number).then(|| column::to_jcs("list_lines.content", &leaf)).transpose()?;
         receipts.push(IssuedReceipt { number, note, key: signer.key().to_string(), line });

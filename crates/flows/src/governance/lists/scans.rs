@@ -1,8 +1,8 @@
 //! Scans of signed sheets and proxy authorisations. One scan can be the evidence for many
 //! responses. Staff cannot delete scans.
 
-use yepiao_store::ids::{FileId, NamedListId};
 use yepiao_store::base::file::File;
+use yepiao_store::ids::{FileId, NamedListId};
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::Action;

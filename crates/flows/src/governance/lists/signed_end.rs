@@ -4,7 +4,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{BoardEntryId, NamedListId, OwnerId};
 use yepiao_assembly::list::{Purpose, Totals};
 use yepiao_assembly::roll_import::typed;
 use yepiao_crypto::hash::Digest;
@@ -18,6 +17,7 @@ use yepiao_store::accounts::community;
 use yepiao_store::governance::board_mark;
 use yepiao_store::governance::list_end::{self, EndRow};
 use yepiao_store::governance::named_list::LineRow;
+use yepiao_store::ids::{BoardEntryId, NamedListId, OwnerId};
 
 use crate::base::column;
 use crate::governance::board::log::derive_signer;
@@ -55,7 +55,8 @@ pub(super) struct SignedCount {
     totals: Totals,
 }
 
-const WEIGHT_OVERFLOW: InternalError = InternalError::Impossible("a list's voters beyond the greatest weight");
+const WEIGHT_OVERFLOW: InternalError =
+    InternalError::Impossible("a list's voters beyond the greatest weight");
 
 impl SignedCount {
     /// For a petition, only voters who responded are listed, because the initiator may not read the
@@ -191,7 +192,13 @@ pub(super) fn sign_end(
     let hashes = column::to_json(HASHES_COLUMN, &hashes)?;
     list_end::add(
         ctx.conn,
-        &EndRow { id: list.row.id.clone(), opening, hashes, note: note.to_string(), entry_id: None },
+        &EndRow {
+            id: list.row.id.clone(),
+            opening,
+            hashes,
+            note: note.to_string(),
+            entry_id: None,
+        },
     )?;
 
     list.figures.end = Some(EndSummary { digest: digest_note(&note), proved_from });

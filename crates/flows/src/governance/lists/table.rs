@@ -4,9 +4,9 @@
 use std::collections::HashMap;
 
 use serde::{Deserialize, Serialize};
-use yepiao_assembly::scope::add_to_title;
 use yepiao_assembly::list::table::{TableRow, write_csv};
 use yepiao_assembly::list::{Purpose, Status};
+use yepiao_assembly::scope::add_to_title;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::accounts::community;

@@ -2,9 +2,9 @@
 //! here for a petition.
 
 use serde_json::Value;
-use yepiao_store::ids::OwnerId;
 use yepiao_assembly::list::Purpose;
 use yepiao_assembly::message::set::Decision;
+use yepiao_store::ids::OwnerId;
 
 use crate::accounts::audit::{self, Action};
 use crate::governance::lists::NamedList;

@@ -3,13 +3,13 @@
 
 use std::collections::BTreeSet;
 
-use yepiao_store::ids::{CommunityId, OwnerId, RollId};
 use yepiao_assembly::list::Purpose;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::evidence::signers::{People, VoterIndex};
 use yepiao_election::package::{Part, extent_covers};
 use yepiao_election::roll::{Roll, UnitAddress, masked_name};
 use yepiao_election::weight::Weight;
+use yepiao_store::ids::{CommunityId, OwnerId, RollId};
 use yepiao_store::owners::roll;
 
 use crate::governance::lists::NamedList;
@@ -197,20 +197,9 @@ impl Electorate {
         version: &RollId,
         wanted: VoterCriteria<'_>,
     ) -> Result<Self> {
-        let (roll, holder_keys) = lookup::load_voters(
-            ctx,
-            &list.row.community_id,
-            version,
-            &list.content.scope,
-            wanted,
-        )?;
-        Self::from_roll(
-            ctx,
-            version,
-            &roll,
-            &|holder| holder_keys.get(holder),
-            &[],
-        )
+        let (roll, holder_keys) =
+            lookup::load_voters(ctx, &list.row.community_id, version, &list.content.scope, wanted)?;
+        Self::from_roll(ctx, version, &roll, &|holder| holder_keys.get(holder), &[])
     }
 
     /// Whether there are fewer voters than in `earlier`, or one of its flats is missing.

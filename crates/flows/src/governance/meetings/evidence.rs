@@ -2,10 +2,10 @@
 //! and the full `evidence.zip` contains the files.
 
 use serde_json::{Value, json};
-use yepiao_store::ids::MeetingId;
 use yepiao_assembly::meeting::{Attendee, Minutes, Resolution};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::evidence::file::Contents;
+use yepiao_store::ids::MeetingId;
 
 use crate::accounts::audit::{self, Action};
 use crate::base::column;

@@ -1,11 +1,11 @@
 //! The steps after a meeting: entering the minutes, storing signed scans, and posting the
 //! resolutions.
 
-use yepiao_store::ids::{FileId, MeetingId};
 use yepiao_assembly::duties::{Law, Offset};
 use yepiao_assembly::meeting::{Absence, Attendee, Minutes, Needed, Resolution, words};
 use yepiao_store::base::file::File;
 use yepiao_store::governance::meeting::{self, MeetingState};
+use yepiao_store::ids::{FileId, MeetingId};
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action};
@@ -243,7 +243,13 @@ pub fn remove_scan(
 ) -> Result<()> {
     lock_meeting(ctx, access, id, None, &[MeetingState::Held])?;
     files::delete(ctx, Owner(Kind::Document, &scan_folder(id)), file)?;
-    audit::record_in_community(ctx, access, Action::DocumentRemoved, id, &[("file", file.as_str().into())])
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::DocumentRemoved,
+        id,
+        &[("file", file.as_str().into())],
+    )
 }
 
 /// Counts the meetings of this term that each member missed in the last twelve months.
@@ -255,9 +261,7 @@ pub fn count_absences(
 ) -> Result<Vec<(Attendee, Absence)>> {
     let year_ago = Offset::Months(-12).add_to(law_and_date.today).unwrap_or(law_and_date.today);
     let mut past_minutes = Vec::new();
-    for row in
-        meeting::list_held(ctx.conn, access.community(), &stored_term.id, year_ago.into())?
-    {
+    for row in meeting::list_held(ctx.conn, access.community(), &stored_term.id, year_ago.into())? {
         past_minutes.extend(decode_meeting(ctx, row)?.minutes);
     }
 

@@ -6,7 +6,6 @@ pub mod minutes;
 pub mod plan;
 
 use jiff::civil::Date;
-use yepiao_store::ids::{MeetingId, PollId};
 use yepiao_assembly::board::{EntryKind, Origin};
 use yepiao_assembly::duties::Law;
 use yepiao_assembly::meeting::{Attendee, Minutes, Plan};
@@ -14,6 +13,7 @@ use yepiao_assembly::term::Term;
 use yepiao_store::StoredDate;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::meeting::{self, MeetingRow, MeetingState};
+use yepiao_store::ids::{MeetingId, PollId};
 use yepiao_store::voting::count;
 
 use crate::accounts::audit::{self, Action};
@@ -54,8 +54,12 @@ pub(crate) fn parse_stored_plan(text: &str) -> Result<Plan> {
 /// The first day on which a committee can meet. Its first meeting is due a week after the election,
 /// which is before the result is final and the term begins.
 fn find_first_day(ctx: &mut Context<'_>, access: &CommunityAccess, term: &Term) -> Result<Date> {
-    let outcome =
-        term.poll.as_deref().map(|poll| count::outcome(ctx.conn, &PollId::new(poll))).transpose()?.flatten();
+    let outcome = term
+        .poll
+        .as_deref()
+        .map(|poll| count::outcome(ctx.conn, &PollId::new(poll)))
+        .transpose()?
+        .flatten();
     let Some(outcome) = outcome else { return Ok(term.starts_on) };
     Ok(communities::local_date(&communities::get(ctx, access)?, outcome.counted_at)?
         .min(term.starts_on))
@@ -80,7 +84,11 @@ fn decode_meeting(ctx: &Context<'_>, row: MeetingRow) -> Result<Meeting> {
     })
 }
 
-pub fn load_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, id: &MeetingId) -> Result<Meeting> {
+pub fn load_meeting(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &MeetingId,
+) -> Result<Meeting> {
     let row = meeting::find(ctx.conn, access.community(), id)?.ok_or(Error::NotFound)?;
     decode_meeting(ctx, row)
 }

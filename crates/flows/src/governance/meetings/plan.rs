@@ -1,7 +1,6 @@
 //! The steps before a meeting: drafting it, posting its agenda, and cancelling it.
 
 use jiff::civil::{Date, Time};
-use yepiao_store::ids::MeetingId;
 use yepiao_assembly::english::english_date;
 use yepiao_assembly::meeting::{Plan, words};
 use yepiao_assembly::notice::draft::spoken;
@@ -9,6 +8,7 @@ use yepiao_assembly::spelling::agenda::strip_numbering;
 use yepiao_assembly::term::Term;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::meeting::{self, MeetingRow, MeetingState};
+use yepiao_store::ids::MeetingId;
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee;
@@ -182,7 +182,11 @@ pub fn update_meeting(
 }
 
 /// Deletes a meeting that has no posted notice and no signed minutes.
-pub fn discard_meeting(ctx: &mut Context<'_>, access: &CommunityAccess, id: &MeetingId) -> Result<()> {
+pub fn discard_meeting(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &MeetingId,
+) -> Result<()> {
     let meeting = lock_meeting(ctx, access, id, None, &[MeetingState::Draft, MeetingState::Held])?;
     if meeting.called_on.is_some() {
         return Err(Refusal::MeetingState.into());

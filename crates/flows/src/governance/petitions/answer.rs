@@ -1,12 +1,12 @@
 //! Finds the poll that responds to a submitted petition, and checks whether it meets the deadline.
 
 use jiff::civil::Date;
-use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_store::TextEnum as _;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::duty_tick::{self, DutyHolder};
 use yepiao_store::governance::petition;
+use yepiao_store::ids::PollId;
 
 use crate::accounts::communities;
 use crate::governance::petitions::Petition;
@@ -57,8 +57,9 @@ pub fn load_answer(
     }
 
     // The assembly may have met without this service, but only a supervisor can confirm that.
-    let is_tick =
-        |(duty, subject): &(String, String)| duty == row.kind.duty().as_str() && *subject == row.id.as_str();
+    let is_tick = |(duty, subject): &(String, String)| {
+        duty == row.kind.duty().as_str() && *subject == row.id.as_str()
+    };
     if answer.voting_day.is_none()
         && duty_tick::list(ctx.conn, &row.community_id, DutyHolder::Supervisor)?.iter().any(is_tick)
     {

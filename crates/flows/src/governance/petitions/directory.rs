@@ -4,11 +4,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{CommunityId, NamedListId, OwnerId, RollId};
 use yepiao_assembly::spelling::address;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::governance::petition::{self, PhonesRow};
+use yepiao_store::ids::{CommunityId, NamedListId, OwnerId, RollId};
 use zeroize::Zeroizing;
 
 use crate::governance::lists::voters::Electorate;
@@ -102,7 +102,8 @@ impl PhoneDirectory {
             .collect();
         let petition_id = petition.to_owned();
         let buildings = buildings.into_iter().cloned().collect();
-        let stored = StoredDirectory { roll_id, buildings, part_count, numbers: Numbers::default() };
+        let stored =
+            StoredDirectory { roll_id, buildings, part_count, numbers: Numbers::default() };
         Ok(Some((Self { petition_id, stored }, parts)))
     }
 
@@ -141,7 +142,8 @@ impl PhoneDirectory {
 
     /// Decrypts the part that has this right holder. `None` if the directory has no parts.
     fn open_part(&self, ctx: &mut Context<'_>, holder: &OwnerId) -> Result<Option<Numbers>> {
-        let Some(id) = find_part_index(holder, self.stored.part_count).map(|index| self.to_part_id(index))
+        let Some(id) =
+            find_part_index(holder, self.stored.part_count).map(|index| self.to_part_id(index))
         else {
             return Ok(None);
         };

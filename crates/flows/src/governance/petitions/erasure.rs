@@ -1,10 +1,10 @@
 //! Expires and erases petitions. Erasure is announced only to supervisors and is not logged, so
 //! that the committee does not learn of the petition.
 
-use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_store::Millis;
 use yepiao_store::governance::named_list::{self, ListRow, StoredListState};
 use yepiao_store::governance::petition;
+use yepiao_store::ids::{CommunityId, NamedListId};
 
 use crate::base::expiry::{LIST_RETENTION_YEARS, PETITION_RETENTION_DAYS, add_days, add_years};
 use crate::governance::lists;
@@ -20,14 +20,21 @@ pub(crate) fn find_expiry(list: &ListRow) -> Millis {
 }
 
 /// The ids of the petitions whose personal data are still stored.
-pub(crate) fn list_unerased(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<NamedListId>> {
+pub(crate) fn list_unerased(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+) -> Result<Vec<NamedListId>> {
     let rows = petition::list_by_community(ctx.conn, community)?;
     Ok(rows.into_iter().filter(|row| row.initiator.is_some()).map(|row| row.id).collect())
 }
 
 /// Erases a petition. One that was submitted keeps its text and totals; any other is deleted
 /// completely.
-pub(crate) fn erase_petition(ctx: &mut Context<'_>, community: &CommunityId, id: &NamedListId) -> Result<()> {
+pub(crate) fn erase_petition(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    id: &NamedListId,
+) -> Result<()> {
     lists::erase_personal_data(ctx, community, id)?;
     petition::erase_personal_data(ctx.conn, id)?;
     if petition::by_id(ctx.conn, community, id)?.is_some_and(|row| row.handed_in_at.is_none()) {

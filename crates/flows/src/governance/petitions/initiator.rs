@@ -8,7 +8,6 @@
 use std::collections::HashMap;
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{AccountId, CommunityId, ListLineId, NamedListId};
 use yepiao_assembly::list::Way;
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::spelling::flat;
@@ -18,6 +17,7 @@ use yepiao_store::accounts::account;
 use yepiao_store::accounts::office::{self, Office};
 use yepiao_store::governance::named_list::StoredListState;
 use yepiao_store::governance::petition::{self, PetitionRow};
+use yepiao_store::ids::{AccountId, CommunityId, ListLineId, NamedListId};
 use zeroize::Zeroizing;
 
 use crate::accounts::communities;
@@ -84,7 +84,11 @@ impl Initiator {
 
     /// Revokes all cookies and earlier passes. Nothing is logged, because staff must not learn of
     /// a petition.
-    pub fn sign_out_everywhere(&self, ctx: &mut Context<'_>, community: &CommunityId) -> Result<()> {
+    pub fn sign_out_everywhere(
+        &self,
+        ctx: &mut Context<'_>,
+        community: &CommunityId,
+    ) -> Result<()> {
         Ok(petition::revoke_access(ctx.conn, community, self.digest(), ctx.now)?)
     }
 
@@ -167,7 +171,11 @@ impl PetitionAccess {
 
 /// Sends an SMS code if this phone has opened a petition, and returns the challenge. The result
 /// looks the same if it has not.
-pub fn send_code(ctx: &mut Context<'_>, community: &CommunityId, phone: &str) -> Result<Zeroizing<String>> {
+pub fn send_code(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    phone: &str,
+) -> Result<Zeroizing<String>> {
     communities::load_public(ctx, community)?;
     let phone = proof::parse_phone(phone)?;
     let initiator = Initiator::from_phone(ctx, community, &phone);
@@ -231,7 +239,8 @@ pub fn find_street_office(ctx: &mut Context<'_>, petition: &Petition) -> Result<
 pub fn list_readers(ctx: &mut Context<'_>, petition: &Petition) -> Result<Vec<(String, Millis)>> {
     let accesses = petition::list_name_accesses(ctx.conn, &petition.row.id)?;
     let accounts: Vec<&AccountId> = accesses.iter().map(|(account, _)| account).collect();
-    let names: HashMap<AccountId, String> = account::names(ctx.conn, &accounts)?.into_iter().collect();
+    let names: HashMap<AccountId, String> =
+        account::names(ctx.conn, &accounts)?.into_iter().collect();
     Ok(accesses
         .iter()
         .map(|(account, at)| (names.get(account).cloned().unwrap_or_default(), *at))
@@ -338,7 +347,11 @@ pub fn may_remove_signature(petition: &Petition, signature: &RankedLine) -> bool
     signature.content.way != Way::Phone || !petition.has_roll()
 }
 
-pub fn remove_signature(ctx: &mut Context<'_>, petition: &mut Petition, id: &ListLineId) -> Result<()> {
+pub fn remove_signature(
+    ctx: &mut Context<'_>,
+    petition: &mut Petition,
+    id: &ListLineId,
+) -> Result<()> {
     petition.lock_if_open(ctx)?;
     let signature = signatures::find_valid_signature(ctx, petition, id)?.ok_or(Error::NotFound)?;
     if !may_remove_signature(petition, &signature) {

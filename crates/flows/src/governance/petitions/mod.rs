@@ -29,7 +29,6 @@ pub mod supervision;
 pub mod tally;
 
 use jiff::civil::Date;
-use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_assembly::duties::Threshold;
 use yepiao_assembly::petition::PetitionRules;
 use yepiao_election::rules::Ruled;
@@ -37,6 +36,7 @@ use yepiao_election::weight::Weight;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::named_list::StoredListState;
 use yepiao_store::governance::petition::{self, PetitionRow};
+use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_store::{Millis, text_enum};
 
 use crate::accounts::communities;
@@ -143,7 +143,11 @@ impl Petition {
 
 /// Loads a petition without checking any permission, because anybody who has its link may see its
 /// text.
-pub fn load_petition(ctx: &mut Context<'_>, community: &CommunityId, id: &NamedListId) -> Result<Petition> {
+pub fn load_petition(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    id: &NamedListId,
+) -> Result<Petition> {
     let row = petition::by_id(ctx.conn, community, id)?.ok_or(Error::NotFound)?;
     Petition::from_row(ctx, row)
 }

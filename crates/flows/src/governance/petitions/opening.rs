@@ -2,13 +2,13 @@
 
 use std::net::IpAddr;
 
-use yepiao_store::ids::{CommunityId, RollId};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::list::{Content, Purpose, Way};
 use yepiao_assembly::petition::{PetitionKind, PetitionRules};
 use yepiao_election::time::{DAY_MS, HOUR_MS};
 use yepiao_election::weight::Weight;
 use yepiao_store::governance::petition::{self, PetitionRow};
+use yepiao_store::ids::{CommunityId, RollId};
 use zeroize::Zeroizing;
 
 use crate::accounts::communities;

@@ -2,11 +2,11 @@
 
 use std::net::IpAddr;
 
-use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_assembly::message::phone::takes_sms;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::flat;
 use yepiao_election::weight::SquareMetres;
+use yepiao_store::ids::{CommunityId, NamedListId};
 use zeroize::Zeroizing;
 
 use crate::base::{fields, token};

@@ -2,10 +2,10 @@
 //! quota, so each petition has a cookie that grants access without a code. The cookie identifies
 //! the petition rather than the phone, so it gives no access to the same person's other petitions.
 
-use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::governance::petition;
+use yepiao_store::ids::{CommunityId, NamedListId};
 use zeroize::Zeroizing;
 
 use crate::accounts::communities;
@@ -27,7 +27,11 @@ fn build_expired_cookie(petition: &NamedListId) -> NewCookie {
 }
 
 /// The ids of the petitions in a browser's cookies.
-fn read_cookies(ctx: &mut Context<'_>, community: &CommunityId, cookies: &str) -> Result<Vec<NamedListId>> {
+fn read_cookies(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    cookies: &str,
+) -> Result<Vec<NamedListId>> {
     communities::load_public(ctx, community)?;
     let scope = cookie_scope(community);
     Ok(cookies
@@ -37,7 +41,11 @@ fn read_cookies(ctx: &mut Context<'_>, community: &CommunityId, cookies: &str) -
 }
 
 /// Writes the cookie for a petition that was just opened.
-pub fn remember(ctx: &Context<'_>, community: &CommunityId, petition: &NamedListId) -> Result<NewCookie> {
+pub fn remember(
+    ctx: &Context<'_>,
+    community: &CommunityId,
+    petition: &NamedListId,
+) -> Result<NewCookie> {
     let until = ctx.now.saturating_add(DAY_MS.saturating_mul(OPENING_PASS_DAYS.into()));
     let value = pass::write_pass(ctx, &cookie_scope(community), &petition, until)?;
     Ok(NewCookie { value, until, ..build_expired_cookie(petition) })
@@ -60,12 +68,20 @@ pub fn resume(
 }
 
 /// Returns expired cookies that clear the petition cookies from the browser.
-pub fn forget(ctx: &mut Context<'_>, community: &CommunityId, cookies: &str) -> Result<Vec<NewCookie>> {
+pub fn forget(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    cookies: &str,
+) -> Result<Vec<NewCookie>> {
     Ok(read_cookies(ctx, community, cookies)?.iter().map(build_expired_cookie).collect())
 }
 
 /// Returns the ids of the petitions that a token from [`resume`] grants access to.
-pub(super) fn read_pass(ctx: &mut Context<'_>, community: &CommunityId, pass: &str) -> Result<Vec<NamedListId>> {
+pub(super) fn read_pass(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    pass: &str,
+) -> Result<Vec<NamedListId>> {
     let ids = pass::read_pass(ctx, &pass_scope(community), pass)?;
     let ids = drop_revoked(ctx, community, ids)?;
 
@@ -73,7 +89,11 @@ pub(super) fn read_pass(ctx: &mut Context<'_>, community: &CommunityId, pass: &s
 }
 
 /// Leaves out the petitions whose initiator has signed out everywhere.
-fn drop_revoked(ctx: &mut Context<'_>, community: &CommunityId, ids: Vec<NamedListId>) -> Result<Vec<NamedListId>> {
+fn drop_revoked(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    ids: Vec<NamedListId>,
+) -> Result<Vec<NamedListId>> {
     let mut active_ids = Vec::new();
     for id in ids {
         if petition::by_id(ctx.conn, community, &id)?.is_none_or(|row| !row.cookie_revoked) {

@@ -9,13 +9,13 @@
 use std::collections::HashSet;
 
 use rand_core::Rng as _;
-use yepiao_store::ids::ListLineId;
 use yepiao_assembly::list::Way;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::flat::{self, CountedFlats};
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::weight::Weight;
 use yepiao_store::governance::named_list;
+use yepiao_store::ids::ListLineId;
 
 use crate::base::limits::MAX_LINES_PER_VOTER;
 use crate::governance::lists::lines::{

@@ -3,10 +3,10 @@
 
 use std::collections::HashSet;
 
-use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_election::weight::Weight;
 use yepiao_store::accounts::membership;
 use yepiao_store::governance::petition;
+use yepiao_store::ids::{CommunityId, NamedListId};
 
 use crate::accounts::offices;
 use crate::accounts::roles::Role;
@@ -16,7 +16,7 @@ use crate::governance::petitions::{self, Petition, signatures};
 use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::pass::Owner;
 use crate::owners::rolls;
-use crate::{CommunityAccess, Context, Refusal, Result, Permission};
+use crate::{CommunityAccess, Context, Permission, Refusal, Result};
 
 /// The result of comparing a petition's self-declared signatures with the newest roll.
 pub struct RollComparison {
@@ -93,7 +93,11 @@ pub fn check_against_roll(
     Ok(Some(RollComparison { is_on_roll, signed: signed_weight, entitled: electorate.total }))
 }
 
-fn find_owner(ctx: &mut Context<'_>, community: &CommunityId, line: &RankedLine) -> Result<Option<Owner>> {
+fn find_owner(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    line: &RankedLine,
+) -> Result<Option<Owner>> {
     let (Some(unit), Some(name)) = (line.content.units.first(), line.content.names.first()) else {
         return Ok(None);
     };

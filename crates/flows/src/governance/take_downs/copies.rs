@@ -1,11 +1,11 @@
 //! Encrypted copies of removed content, which supervisors can read until they are erased.
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{AccountId, CommunityId, TakeDownId};
 use yepiao_election::package::Annex;
 use yepiao_store::accounts::{account, community};
 use yepiao_store::base::file::File;
 use yepiao_store::governance::take_down::{self, Subject, TakeDownRow};
+use yepiao_store::ids::{AccountId, CommunityId, TakeDownId};
 use yepiao_store::upkeep::erasure;
 use yepiao_store::{Millis, TextEnum as _};
 use zeroize::Zeroizing;

@@ -5,11 +5,11 @@
 
 use std::collections::HashSet;
 
-use yepiao_store::ids::CommunityId;
 use yepiao_election::package::Annex;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::base::file::File;
 use yepiao_store::governance::take_down;
+use yepiao_store::ids::CommunityId;
 use yepiao_store::voting::poll;
 
 use crate::governance::{board, lists};

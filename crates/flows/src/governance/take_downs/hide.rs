@@ -5,7 +5,6 @@
 
 use std::mem;
 
-use yepiao_store::ids::{BoardEntryId, NamedListId};
 use yepiao_assembly::board::{Content, Origin, Remainder};
 use yepiao_assembly::list::{self, Purpose};
 use yepiao_assembly::meeting::words;
@@ -14,6 +13,7 @@ use yepiao_store::accounts::community;
 use yepiao_store::governance::board::{self as board_rows, EntryState};
 use yepiao_store::governance::take_down::{Scope, Subject};
 use yepiao_store::governance::{meeting, named_list};
+use yepiao_store::ids::{BoardEntryId, NamedListId};
 
 use crate::accounts::access::IssueAccess;
 use crate::accounts::audit::{self, Action};
@@ -91,7 +91,11 @@ fn copy_entry(ctx: &mut Context<'_>, id: &BoardEntryId, content: &Content) -> Re
 
 /// Summarizes the attendance and votes of the meeting behind this entry, without names or free
 /// text.
-fn describe_votes(ctx: &mut Context<'_>, moderator: &Moderator<'_>, entry: &BoardEntryId) -> Result<String> {
+fn describe_votes(
+    ctx: &mut Context<'_>,
+    moderator: &Moderator<'_>,
+    entry: &BoardEntryId,
+) -> Result<String> {
     let rows = meeting::page(ctx.conn, moderator.access.community(), "9999-12-31", "", i64::MAX)?;
     let Some(row) = rows.into_iter().find(|row| row.notice_entry.as_ref() == Some(entry)) else {
         return Ok(String::new());

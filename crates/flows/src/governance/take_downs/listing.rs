@@ -3,10 +3,10 @@
 
 use std::collections::HashMap;
 
-use yepiao_store::ids::Id;
 use yepiao_assembly::board::EntryKind;
 use yepiao_store::governance::take_down::{self, Subject, TakeDownRow};
 use yepiao_store::governance::{board, issue, named_list};
+use yepiao_store::ids::Id;
 
 use crate::governance::lists::NamedList;
 use crate::governance::take_downs::{Mark, copies, undo};
@@ -63,10 +63,7 @@ fn load_names(ctx: &mut Context<'_>, rows: &[TakeDownRow]) -> Result<HashMap<Str
     }
 
     let lists = list_subject_ids(rows, &[Subject::List, Subject::Comment, Subject::Petition]);
-    for row in named_list::list_by_ids(
-        ctx.conn,
-        &Vec::from_iter(&lists),
-    )? {
+    for row in named_list::list_by_ids(ctx.conn, &Vec::from_iter(&lists))? {
         let list = NamedList::from_row(row)?;
         names.insert(
             list.row.id.into(),

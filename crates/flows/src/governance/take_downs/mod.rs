@@ -14,12 +14,12 @@ pub mod undo;
 
 use std::collections::HashMap;
 
-use yepiao_store::ids::{BoardEntryId, NamedListId};
 use yepiao_assembly::relay::Enterer;
 use yepiao_election::package::Annex;
 use yepiao_store::Millis;
 use yepiao_store::governance::issue::Issue;
 use yepiao_store::governance::take_down::{self, Ground, Scope, Subject, TakeDownRow};
+use yepiao_store::ids::{BoardEntryId, NamedListId};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::{committee, relay};
@@ -143,7 +143,8 @@ pub fn take_down(
             hide::hide_list(ctx, &moderator, &NamedListId::new(id), request.scope)
         }
         (Subject::Comment, Scope::Text) => {
-            hide::hide_comment(ctx, &moderator, &NamedListId::new(id), request.part).map(|()| Vec::new())
+            hide::hide_comment(ctx, &moderator, &NamedListId::new(id), request.part)
+                .map(|()| Vec::new())
         }
         (Subject::Petition, Scope::Text) => {
             hide::hide_petition(ctx, &moderator, &NamedListId::new(id)).map(|()| Vec::new())
@@ -253,7 +254,10 @@ fn list_in_effect(ctx: &mut Context<'_>, subject_id: &str, part: i64) -> Result<
 }
 
 /// Returns the notes to add to a list's result if any of its content is or was taken down.
-pub(crate) fn list_remarks_on_result(ctx: &mut Context<'_>, list: &NamedListId) -> Result<Vec<String>> {
+pub(crate) fn list_remarks_on_result(
+    ctx: &mut Context<'_>,
+    list: &NamedListId,
+) -> Result<Vec<String>> {
     let Some(Mark { row, last_undoing, .. }) = load_marks(ctx, list)?.remove(&0) else {
         return Ok(Vec::new());
     };

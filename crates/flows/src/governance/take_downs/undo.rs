@@ -4,7 +4,6 @@
 //! Restoring a text publishes it, so nobody can undo a superior's take-down, and the committee can
 //! only correct a recent mistake.
 
-use yepiao_store::ids::{BoardEntryId, IssueId, NamedListId, TakeDownId};
 use yepiao_assembly::board::Content;
 use yepiao_assembly::list;
 use yepiao_assembly::relay::Enterer;
@@ -12,6 +11,7 @@ use yepiao_store::Millis;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::take_down::{self, Scope, Subject, TakeDownRow};
 use yepiao_store::governance::{board as board_rows, named_list};
+use yepiao_store::ids::{BoardEntryId, IssueId, NamedListId, TakeDownId};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::{committee, relay};
@@ -131,13 +131,19 @@ fn restore_content(
 
     let id = row.subject_id.as_str();
     match row.subject {
-        Subject::Entry => restore_entry(ctx, &BoardEntryId::new(id), &frozen.ok_or(Refusal::TakeDownStays)?),
-        Subject::List => {
-            restore_list(ctx, access, role, &NamedListId::new(id), &fields.ok_or(Refusal::TakeDownStays)?)
+        Subject::Entry => {
+            restore_entry(ctx, &BoardEntryId::new(id), &frozen.ok_or(Refusal::TakeDownStays)?)
         }
+        Subject::List => restore_list(
+            ctx,
+            access,
+            role,
+            &NamedListId::new(id),
+            &fields.ok_or(Refusal::TakeDownStays)?,
+        ),
         Subject::Comment => {
-            let comment =
-                named_list::find_comment(ctx.conn, &NamedListId::new(id), row.part)?.ok_or(Error::NotFound)?;
+            let comment = named_list::find_comment(ctx.conn, &NamedListId::new(id), row.part)?
+                .ok_or(Error::NotFound)?;
             Ok(named_list::set_answer(
                 ctx.conn,
                 &comment.id,
@@ -152,7 +158,9 @@ fn restore_content(
             list.content.text = text;
             list.save(ctx)
         }
-        Subject::Issue => issues::restore_reply_text(ctx, access.community(), &IssueId::new(id), row.part, text),
+        Subject::Issue => {
+            issues::restore_reply_text(ctx, access.community(), &IssueId::new(id), row.part, text)
+        }
     }
 }
 
@@ -196,7 +204,8 @@ fn restore_results(
     rows.retain(|row| row.scope == Scope::Everything && row.undone_at.is_none());
 
     for row in rows {
-        let figures = board::load_entry(ctx, community, &BoardEntryId::new(&row.subject_id))?.figures()?;
+        let figures =
+            board::load_entry(ctx, community, &BoardEntryId::new(&row.subject_id))?.figures()?;
         if figures.is_some_and(|figures| figures.link.as_ref() == Some(&link)) {
             restore_content(ctx, access, role, &row)?;
         }

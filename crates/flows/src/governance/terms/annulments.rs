@@ -3,10 +3,10 @@
 //! Nobody regains access to the staff console this way, and an earlier committee does not return.
 
 use jiff::civil::Date;
-use yepiao_store::ids::AccountId;
 use yepiao_assembly::term::EventKind;
 use yepiao_election::package::AgendaItem;
 use yepiao_store::governance::term;
+use yepiao_store::ids::AccountId;
 
 use crate::accounts::committee::{
     StoredTerm, list_recalls, load_law_and_today, lock_current, roles,

@@ -5,13 +5,13 @@
 //! terms.
 
 use jiff::civil::Date;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::term::{
     Candidacy, Event, EventKind, Member, Standing, Term, TiedSeats, add_years,
 };
 use yepiao_election::package::Scope;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::term;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::voting::poll_step;
 
 use crate::accounts::audit::{self, Action};
@@ -204,8 +204,9 @@ fn load_ranking(ctx: &mut Context<'_>, poll: &Poll) -> Result<Option<(Ranking, V
     }
 
     let result = counting::certified_result(ctx, &poll.row.id)?.result;
-    let election =
-        result.into_election().ok_or(InternalError::Impossible("a certificate without its election"))?;
+    let election = result
+        .into_election()
+        .ok_or(InternalError::Impossible("a certificate without its election"))?;
     let ItemOutcome { verdict, elected, alternates, ties, .. } = election.readings.by_rule;
     let mut ranking = Ranking { verdict, elected, alternates, ties };
     let names: Vec<String> = election.options.into_iter().map(|option| option.name).collect();
@@ -262,8 +263,9 @@ fn seat_winners(
 
     let mut ranked_members = Vec::new();
     for position in ranking.elected.iter().chain(&ranking.alternates) {
-        let name =
-            names.get(*position).ok_or(InternalError::Impossible("a winner who was no candidate"))?;
+        let name = names
+            .get(*position)
+            .ok_or(InternalError::Impossible("a winner who was no candidate"))?;
         ranked_members.push(take_or_build_member(ctx, stored_term, poll, *position, name)?);
     }
     let winners: Vec<String> =

@@ -2,12 +2,12 @@
 //! and members' details.
 
 use jiff::civil::Date;
-use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_assembly::duties::Law;
 use yepiao_assembly::english::english_flat;
 use yepiao_assembly::term::proposal::{Change, Details, Settings, Typist};
 use yepiao_assembly::term::{EventKind, Member, Office, Standing, Term, add_years, notices};
 use yepiao_election::roll::UnitAddress;
+use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_store::owners::roll;
 
 use crate::accounts::audit::{self, Action};

@@ -1,9 +1,9 @@
 //! Records membership changes, posts them on the board, and updates the members' access.
 
 use jiff::civil::Date;
-use yepiao_store::ids::{AccountId, BoardEntryId};
 use yepiao_assembly::term::proposal::Change;
 use yepiao_assembly::term::{Event, EventKind, TermError, notices};
+use yepiao_store::ids::{AccountId, BoardEntryId};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::{StoredTerm, load_law_and_today, roles};

@@ -1,9 +1,9 @@
 //! Identifies the parties to a handover (交接), for the form that both sign and for outgoing staff.
 
 use jiff::civil::Date;
-use yepiao_store::ids::{AccountId, CommunityId, PollId};
 use yepiao_assembly::convener::Convener;
 use yepiao_store::accounts::{account, audit, community, membership};
+use yepiao_store::ids::{AccountId, CommunityId, PollId};
 
 use crate::accounts::access::Caller;
 use crate::accounts::committee::{self, StoredTerm};
@@ -86,7 +86,9 @@ pub fn load_hand_over_parties(
         )
     };
     let taker = match done {
-        Some(hand_over) => find_successor_name(ctx, stored_term, &AccountId::new(&hand_over.taker))?,
+        Some(hand_over) => {
+            find_successor_name(ctx, stored_term, &AccountId::new(&hand_over.taker))?
+        }
         None => expected_taker,
     };
 
@@ -125,16 +127,15 @@ pub fn list_own_hand_overs(ctx: &mut Context<'_>, caller: &Caller) -> Result<Vec
     for id in community_ids.iter().take(MAX_COMMUNITIES) {
         let terms = committee::list_terms(ctx, id, i64::MAX, 2)?;
         let newest = terms.iter().find_map(|stored_term| {
-            let own = stored_term
-                .term
-                .hand_overs
-                .iter()
-                .rfind(|hand_over| hand_over.givers.iter().any(|giver| giver == caller.account.as_str()))?;
+            let own = stored_term.term.hand_overs.iter().rfind(|hand_over| {
+                hand_over.givers.iter().any(|giver| giver == caller.account.as_str())
+            })?;
             Some((stored_term, own))
         });
         if let Some((stored_term, hand_over)) = newest
             && let Some(community) = community::by_id(ctx.conn, id)?
-            && let Some(taker) = find_successor_name(ctx, stored_term, &AccountId::new(&hand_over.taker))?
+            && let Some(taker) =
+                find_successor_name(ctx, stored_term, &AccountId::new(&hand_over.taker))?
         {
             found.push(OwnHandOver { community, day: hand_over.day, taker });
         }

@@ -24,12 +24,12 @@ pub use proposals::{
     reject_proposal,
 };
 pub(crate) use sales::compare_with_roll;
-use yepiao_store::ids::{AccountId, BoardEntryId, CommunityId};
 use yepiao_assembly::board::{EntryKind, Origin};
 use yepiao_assembly::notice::Window;
 use yepiao_assembly::plan::Planner;
 use yepiao_election::rules::{DayUnit, Period};
 use yepiao_store::accounts::community;
+use yepiao_store::ids::{AccountId, BoardEntryId, CommunityId};
 
 use crate::accounts::committee::load_law_and_today;
 use crate::accounts::community_rules;
@@ -56,7 +56,8 @@ fn post_announcement(
     let Announcement { title_and_text: (title, text), days, corrects } = announcement;
     let (_, today) = load_law_and_today(ctx, community_id)?;
     let community = community::by_id(ctx.conn, community_id)?.ok_or(Error::NotFound)?;
-    let rules = community_rules::parse_rules(&community_rules::rules_for_region(ctx, &community.rules)?)?;
+    let rules =
+        community_rules::parse_rules(&community_rules::rules_for_region(ctx, &community.rules)?)?;
 
     // As with a poll's periods, the display period cannot end on a non-working day (民法典 203).
     let until =

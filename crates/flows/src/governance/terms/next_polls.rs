@@ -1,7 +1,6 @@
 //! Drafts the polls that change a committee: a recall (罢免), a by-election (补选) and the election
 //! of the next committee (换届).
 
-use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::meaning::{ItemMeaning, PollMeaning};
@@ -14,6 +13,7 @@ use yepiao_store::accounts::community::Community;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::duty_tick::DutyHolder;
 use yepiao_store::governance::petition;
+use yepiao_store::ids::{CommunityId, NamedListId};
 use yepiao_store::voting::poll;
 
 use crate::accounts::committee::{PollPurpose, StoredTerm, list_running_polls, load_law_and_today};
@@ -146,10 +146,14 @@ pub fn create_poll_draft(
 }
 
 /// Returns the id of the recall petition that the committee must answer first.
-fn find_recall_petition(ctx: &mut Context<'_>, community: &Community) -> Result<Option<NamedListId>> {
+fn find_recall_petition(
+    ctx: &mut Context<'_>,
+    community: &Community,
+) -> Result<Option<NamedListId>> {
     let handed_in = petition::list_handed_in(ctx.conn, &community.id)?;
-    let is_recall =
-        |id: &NamedListId| handed_in.iter().any(|row| row.id == *id && row.kind == PetitionKind::Recall);
+    let is_recall = |id: &NamedListId| {
+        handed_in.iter().any(|row| row.id == *id && row.kind == PetitionKind::Recall)
+    };
     let open_duties = duties::list_duties_of(ctx, DutyHolder::Committee, community, Vec::new())?;
     Ok(open_duties.into_iter().map(|open_duty| NamedListId::new(open_duty.subject)).find(is_recall))
 }

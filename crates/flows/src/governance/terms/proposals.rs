@@ -16,10 +16,10 @@
 //! the committee has lapsed.
 
 use jiff::civil::Date;
-use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_assembly::duties::Law;
 use yepiao_assembly::term::proposal::{Change, Proposal, Side};
 use yepiao_assembly::term::{EventKind, Member, Office, Term, add_years};
+use yepiao_store::ids::{AccountId, CommunityId};
 
 use crate::accounts::audit::{self, Action};
 use crate::accounts::committee::sides::{self, CommitteeStatus};
@@ -27,7 +27,7 @@ use crate::accounts::committee::{
     StoredTerm, find_current, guards, load_law_and_today, lock_current, roles,
 };
 use crate::governance::terms::{entry, events};
-use crate::{CommunityAccess, Context, Error, Refusal, Result, Permission};
+use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result};
 
 /// The outcome of submitting a manually entered change.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -155,7 +155,8 @@ fn needs_committee(
         (Some(old), Some(new)) if old.id == new.id => match &new.account {
             // Linking the chair to their own seat grants no new permissions.
             Some(account) if old.account.is_none() => {
-                before.is_caretaker(account) || !roles::is_chair(ctx, community, &AccountId::new(account))?
+                before.is_caretaker(account)
+                    || !roles::is_chair(ctx, community, &AccountId::new(account))?
             }
             _ => false,
         },

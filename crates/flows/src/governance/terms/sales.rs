@@ -1,11 +1,11 @@
 //! Matches members to flats on the roll, and detects when a new roll version shows that a member
 //! has sold their flat.
 
-use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::term::ownership::{Holder, Holding, Ownership, find_only_holding};
 use yepiao_assembly::term::{EventKind, Member, Office};
 use yepiao_election::roll::UnitAddress;
+use yepiao_store::ids::{AccountId, CommunityId};
 use yepiao_store::owners::roll;
 
 use crate::accounts::committee::{
@@ -72,7 +72,11 @@ pub(super) fn rematch_member_to_roll(
 
 /// Compares the committee with the newest roll. Called whenever a version is added; `actor` is the
 /// account that made it.
-pub(crate) fn compare_with_roll(ctx: &mut Context<'_>, community: &CommunityId, actor: &AccountId) -> Result<()> {
+pub(crate) fn compare_with_roll(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    actor: &AccountId,
+) -> Result<()> {
     if find_current(ctx, community)?.is_none() {
         return Ok(());
     }

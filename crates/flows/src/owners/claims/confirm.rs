@@ -1,10 +1,10 @@
 //! Confirms a claim, which creates the next version of the roll.
 
 use serde_json::Value;
-use yepiao_store::ids::{ClaimId, CommunityId, OwnerId, RollId};
 use yepiao_assembly::message::set::Decision as Notice;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::{AreaBasis, UnitAddress, UnitUse};
+use yepiao_store::ids::{ClaimId, CommunityId, OwnerId, RollId};
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus, Decision};
 use zeroize::Zeroizing;
 
@@ -16,7 +16,7 @@ use crate::owners::messages;
 use crate::owners::phone_changes::{self, Cause, PhoneUpdate};
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
 use crate::owners::rolls::{self, Amendment, UnitChange, UnitContent};
-use crate::{CommunityAccess, Context, InternalError, FieldError, Refusal, Result};
+use crate::{CommunityAccess, Context, FieldError, InternalError, Refusal, Result};
 
 /// Data from the claimant's documents, typed by the staff member who looked at them.
 pub struct DocumentData {

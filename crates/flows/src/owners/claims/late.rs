@@ -1,9 +1,9 @@
 //! Handles claims that are confirmed after a poll's roll was frozen.
 
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::spelling::name;
 use yepiao_store::base::cursor::TimeCursor;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::owners::claim::Claim;
 use yepiao_store::voting::poll;
 use zeroize::Zeroizing;
@@ -25,7 +25,10 @@ pub(crate) enum LateClaim {
 }
 
 /// Locks the community and its polls with a frozen roll, and returns the ids of those polls.
-pub(super) fn lock_frozen_polls(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Vec<PollId>> {
+pub(super) fn lock_frozen_polls(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+) -> Result<Vec<PollId>> {
     rolls::lock_latest_version(ctx, community)?;
 
     let mut ids = Vec::new();

@@ -25,13 +25,13 @@ pub use own::{
 pub(crate) use review::address;
 pub use review::{claimant_name, get_details, get_file, page, reject};
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{ClaimId, CommunityId, FileId};
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::accounts::community;
 use yepiao_store::base::file::File;
+use yepiao_store::ids::{ClaimId, CommunityId, FileId};
 use yepiao_store::owners::claim::{self, Basis, Claim, ClaimStatus, Decision, NewClaim};
 use yepiao_store::{Millis, StoreError};
 use zeroize::Zeroizing;

@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use std::net::IpAddr;
 
 use jiff::civil::{Date, DateTime};
-use yepiao_store::ids::{ClaimId, CommunityId, OwnerId};
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::name;
 use yepiao_election::serial::Serial;
 use yepiao_election::time::{DAY_MS, to_beijing_time};
 use yepiao_store::Millis;
+use yepiao_store::ids::{ClaimId, CommunityId, OwnerId};
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus, Holders};
 use zeroize::Zeroizing;
 
@@ -50,7 +50,12 @@ fn phone_pass_scope(community: &CommunityId) -> String {
 }
 
 /// Whether `secret` is an unexpired token for this phone number.
-pub(super) fn proves_phone(ctx: &Context<'_>, community: &CommunityId, secret: &str, phone: &str) -> bool {
+pub(super) fn proves_phone(
+    ctx: &Context<'_>,
+    community: &CommunityId,
+    secret: &str,
+    phone: &str,
+) -> bool {
     pass::read_pass::<String>(ctx, &phone_pass_scope(community), secret)
         .is_ok_and(|key| key == digest_phone(ctx, community, phone))
 }
@@ -118,7 +123,11 @@ pub fn issue_pass(
 }
 
 /// The owner's claims, newest first.
-pub fn list_own(ctx: &mut Context<'_>, community: &CommunityId, owner: &Owner) -> Result<Vec<OwnClaim>> {
+pub fn list_own(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    owner: &Owner,
+) -> Result<Vec<OwnClaim>> {
     let phone = rolls::find_sms_number(ctx, community, owner.phone_holder())?;
     let mut rows = claim::list_by_holder(ctx.conn, community, &owner.holder, MAX_LISTED.into())?;
     if let Some(phone) = &phone {
@@ -143,7 +152,8 @@ fn belongs_to(
                 && name::is_same(&typed::name(&person.name), &typed::name(&owner.name))
         },
         |holder| {
-            *holder == owner.holder && (owner.phone_lender.is_none() || phone == Some(&person.phone))
+            *holder == owner.holder
+                && (owner.phone_lender.is_none() || phone == Some(&person.phone))
         },
     )
 }

@@ -1,10 +1,10 @@
 //! Lets the preparatory group view and reject claims.
 
-use yepiao_store::ids::{ClaimId, FileId, RollId};
 use yepiao_assembly::message::set::Decision as Notice;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::base::file::File;
+use yepiao_store::ids::{ClaimId, FileId, RollId};
 use yepiao_store::owners::claim::{self, Claim, ClaimStatus, Decision, RejectionReason};
 use zeroize::Zeroizing;
 
@@ -82,7 +82,13 @@ pub fn get_file(
 ) -> Result<(File, Zeroizing<Vec<u8>>)> {
     let claim = get(ctx, access, id)?;
     let file_and_bytes = files::open(ctx, Owner(Kind::Claim, &claim.id), file)?;
-    audit::record_in_community(ctx, access, Action::LookedAtClaim, id, &[("file", file.as_str().into())])?;
+    audit::record_in_community(
+        ctx,
+        access,
+        Action::LookedAtClaim,
+        id,
+        &[("file", file.as_str().into())],
+    )?;
     Ok(file_and_bytes)
 }
 

@@ -34,7 +34,6 @@ use std::net::IpAddr;
 use chacha20::ChaCha20Rng;
 use rand_core::Rng as _;
 use subtle::ConstantTimeEq as _;
-use yepiao_store::ids::CommunityId;
 use yepiao_assembly::message::kind::Kind;
 use yepiao_assembly::message::phone::takes_sms;
 use yepiao_assembly::message::text::COMMUNITY_PURPOSE;
@@ -43,6 +42,7 @@ use yepiao_election::serial::typed_characters;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::accounts::community::{self, Community};
+use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::code::{self, OneTimeCode, PhoneCodeCounter, RateLimit};
 use zeroize::Zeroizing;
 

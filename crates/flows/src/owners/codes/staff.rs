@@ -6,13 +6,13 @@
 //! a session.
 
 use subtle::ConstantTimeEq as _;
-use yepiao_store::ids::AccountId;
 use yepiao_election::serial::typed_characters;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::accounts::sign_in::{self, SignInEvent};
 use yepiao_store::accounts::staff_code::{self, StaffCode};
 use yepiao_store::accounts::{account, company_staff, membership, office};
+use yepiao_store::ids::AccountId;
 use yepiao_store::owners::code::{self, RateLimit};
 use zeroize::Zeroizing;
 

@@ -4,9 +4,9 @@
 use std::sync::LazyLock;
 
 use rand_core::SeedableRng as _;
-use yepiao_store::ids::CommunityId;
 use yepiao_assembly::message::text::Text;
 use yepiao_store::accounts::community::{self, Community};
+use yepiao_store::ids::CommunityId;
 use yepiao_store::{self as store, Connection};
 
 use super::*;

@@ -8,11 +8,11 @@ pub mod requests;
 
 use std::collections::HashMap;
 
-use yepiao_store::ids::{AccountId, CommunityId, IdentityCheckId, PollId};
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::accounts::community;
+use yepiao_store::ids::{AccountId, CommunityId, IdentityCheckId, PollId};
 use yepiao_store::owners::identity_check::{self, CheckEnd, CheckRow};
 use yepiao_store::owners::{check_request, roll};
 
@@ -97,7 +97,11 @@ impl Check {
 }
 
 /// Decrypts checks and works out their states, without a query for each one.
-fn open_all(ctx: &mut Context<'_>, community: &CommunityId, rows: Vec<CheckRow>) -> Result<Vec<Check>> {
+fn open_all(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    rows: Vec<CheckRow>,
+) -> Result<Vec<Check>> {
     let mut owners = Vec::new();
     for row in &rows {
         let location = StorageLocation(CHECKED_PERSON_COLUMN, &row.id);
@@ -121,7 +125,11 @@ fn open_all(ctx: &mut Context<'_>, community: &CommunityId, rows: Vec<CheckRow>)
     Ok(checks)
 }
 
-fn find(ctx: &mut Context<'_>, community: &CommunityId, id: &IdentityCheckId) -> Result<Option<Check>> {
+fn find(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    id: &IdentityCheckId,
+) -> Result<Option<Check>> {
     let Some(row) = identity_check::by_id(ctx.conn, community, id)? else { return Ok(None) };
     Ok(open_all(ctx, community, vec![row])?.pop())
 }
@@ -168,7 +176,11 @@ pub(crate) fn add(
 }
 
 /// Lists an owner's latest checks, including those made before the roll had their ID number.
-fn list_rows(ctx: &mut Context<'_>, community: &CommunityId, owner: &Owner) -> Result<Vec<CheckRow>> {
+fn list_rows(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    owner: &Owner,
+) -> Result<Vec<CheckRow>> {
     let mut rows = identity_check::list_by_holder(ctx.conn, community, &owner.holder, MAX_LISTED)?;
 
     let name_key = owner.derive_name_key(ctx, community);

@@ -5,10 +5,10 @@
 //! They expire quickly, which limits the storage that they use.
 
 use rand_core::Rng as _;
-use yepiao_store::ids::{CommunityId, IdentityCheckId};
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::Millis;
+use yepiao_store::ids::{CommunityId, IdentityCheckId};
 use yepiao_store::owners::check_request::{self, CheckRequest};
 use zeroize::Zeroizing;
 

@@ -3,8 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::Millis;
+use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::owners::roll_contact::{self, Contact};
 use zeroize::Zeroizing;
 
@@ -54,12 +54,8 @@ impl<'c> Batch<'c> {
     ) -> Result<Self> {
         let predecessors =
             updates.iter().flat_map(|update| &update.arrivals).filter_map(Arrival::predecessor);
-        let holders: Vec<OwnerId> = updates
-            .iter()
-            .map(|update| &update.holder)
-            .chain(predecessors)
-            .cloned()
-            .collect();
+        let holders: Vec<OwnerId> =
+            updates.iter().map(|update| &update.holder).chain(predecessors).cloned().collect();
 
         let mut records = BTreeMap::new();
         for holders in holders.chunks(BATCH_SIZE) {

@@ -3,8 +3,8 @@
 use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::CommunityId;
 use yepiao_store::Millis;
+use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::roll_contact::Contact;
 
 use crate::base::column;

@@ -17,9 +17,9 @@ pub mod removal;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
+use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::owners::roll_contact;
 
 use crate::accounts::audit::{self, Action};

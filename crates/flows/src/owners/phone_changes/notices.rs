@@ -7,10 +7,10 @@
 
 use std::collections::BTreeMap;
 
-use yepiao_store::ids::CommunityId;
 use yepiao_assembly::message::set::Alert;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
+use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::code::{self, RateLimit};
 use zeroize::Zeroizing;
 

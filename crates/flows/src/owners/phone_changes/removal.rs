@@ -16,7 +16,11 @@ use crate::{Context, Refusal, Result};
 /// This is recorded like a change by staff, because codes then go to a co-owner, and because staff
 /// could trigger it using a number that they control. The old number is notified, unless it has
 /// just received the code.
-pub fn remove_own_number(ctx: &mut Context<'_>, community: &CommunityId, owner: &Owner) -> Result<()> {
+pub fn remove_own_number(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    owner: &Owner,
+) -> Result<()> {
     let update = PhoneUpdate::new(owner.holder.clone(), Some(GivenNumbers::Removed));
 
     let mut batch = Batch::load(ctx, community, std::slice::from_ref(&update))?;

@@ -1,8 +1,8 @@
 //! Amends the roll: creates a version that differs from the previous one in one unit, after a
 //! confirmed claim or a justified objection.
 
-use yepiao_store::ids::{CommunityId, RollId};
 use yepiao_election::roll::UnitAddress;
+use yepiao_store::ids::{CommunityId, RollId};
 use yepiao_store::owners::roll::RollOrigin;
 use yepiao_store::owners::roll_unit;
 

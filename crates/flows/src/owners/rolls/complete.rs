@@ -3,10 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use yepiao_store::ids::{CommunityId, ImportId, OwnerId, RollId};
 use yepiao_assembly::roll_import::ImportedHolder;
 use yepiao_election::roll::Counting;
 use yepiao_store::StoreError;
+use yepiao_store::ids::{CommunityId, ImportId, OwnerId, RollId};
 use yepiao_store::owners::roll::RollOrigin;
 use yepiao_store::owners::{roll, roll_import};
 

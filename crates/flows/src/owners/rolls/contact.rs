@@ -5,8 +5,8 @@
 use std::collections::{BTreeMap, HashMap};
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_assembly::message::phone::takes_sms;
+use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::owners::roll_contact::{self, Contact};
 use zeroize::Zeroizing;
 
@@ -62,7 +62,10 @@ pub type GivenPhones = BTreeMap<OwnerId, GivenNumbers>;
 pub(in crate::owners) struct Phones(Vec<Phone>);
 
 impl Phones {
-    pub(in crate::owners) fn open(ctx: &Context<'_>, contact: &Contact) -> Result<Self, InternalError> {
+    pub(in crate::owners) fn open(
+        ctx: &Context<'_>,
+        contact: &Contact,
+    ) -> Result<Self, InternalError> {
         ctx.vault.open_json(StorageLocation(PHONES_COLUMN, &contact.id), &contact.phones).map(Self)
     }
 

@@ -3,11 +3,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{CommunityId, OwnerId, UnitId};
 use yepiao_election::roll::{
     AreaBasis, Counting, DeveloperHolding, HolderRow, Identity, Roll, RollFault, UnitAddress,
     UnitUse,
 };
+use yepiao_store::ids::{CommunityId, OwnerId, UnitId};
 use yepiao_store::owners::roll_unit::{self, UnitRow};
 
 use crate::base::vault::{StorageLocation, Vault};
@@ -76,7 +76,12 @@ pub enum Death {
 impl Owner {
     /// Creates a right holder and hashes the ID number. Holders without an ID number count as
     /// different people until staff merge them.
-    pub fn new(vault: &Vault, community: &CommunityId, name: String, number: Option<&Identity>) -> Self {
+    pub fn new(
+        vault: &Vault,
+        community: &CommunityId,
+        name: String,
+        number: Option<&Identity>,
+    ) -> Self {
         let kind_and_digest = number
             .map(|identity| (identity.kind, vault.digest_id_number(community, &identity.number)));
         let (identity, last_four) = match kind_and_digest {

@@ -1,8 +1,8 @@
 //! Corrects one unit of the newest roll version directly, without importing a file.
 
-use yepiao_store::ids::{CommunityId, UnitId};
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::{AreaBasis, UnitUse};
+use yepiao_store::ids::{CommunityId, UnitId};
 use yepiao_store::owners::roll_unit;
 use zeroize::Zeroizing;
 

@@ -10,10 +10,10 @@ use std::ops::Range;
 
 use rand_core::Rng as _;
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{CommunityId, RollId, UnitId};
 use yepiao_assembly::english::english_flat;
 use yepiao_election::roll::{Counting, Roll, SALT_BYTES, UnitAddress, UnitUse};
 use yepiao_election::weight::Weight;
+use yepiao_store::ids::{CommunityId, RollId, UnitId};
 use yepiao_store::owners::roll::RollOrigin;
 use yepiao_store::owners::{roll, roll_lookup, roll_unit};
 use yepiao_store::{Millis, StoreError};

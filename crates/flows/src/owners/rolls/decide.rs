@@ -1,8 +1,8 @@
 //! Edits an import: corrects the column mapping, adds decisions about rows, and undoes them.
 
 use serde_json::Value;
-use yepiao_store::ids::{AccountId, ImportId};
 use yepiao_assembly::roll_import::{self, Decision, Field, Mapping};
+use yepiao_store::ids::{AccountId, ImportId};
 use yepiao_store::owners::roll_import as stored_import;
 
 use crate::accounts::audit::{self, Action};

@@ -8,10 +8,10 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use serde_json::Value;
-use yepiao_store::ids::{AccountId, ImportId};
 use yepiao_assembly::roll_import::{
     self, Cause, Decision, Preview, RowCode, RowPosition, WordMeaning,
 };
+use yepiao_store::ids::{AccountId, ImportId};
 
 use crate::accounts::audit::{self, Action};
 use crate::base::fields;

@@ -1,8 +1,8 @@
 //! Lists the addresses on the newest roll for the owner's flat picker. Addresses are public
 //! knowledge, and nothing is decrypted.
 
-use yepiao_store::ids::CommunityId;
 use yepiao_election::roll::UnitAddress;
+use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::roll_unit;
 
 use crate::accounts::buildings::list_building_names;

@@ -1,8 +1,8 @@
 //! Looks up who owns what, to follow nominees and committee members through the roll's versions.
 
-use yepiao_store::ids::CommunityId;
 use yepiao_assembly::term::ownership::{Holder, OwnedUnit};
 use yepiao_election::roll::{UnitAddress, UnitUse};
+use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::roll_unit;
 
 use crate::owners::rolls::content::{Owner, Unit};

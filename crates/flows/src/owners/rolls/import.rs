@@ -2,12 +2,12 @@
 //! about its rows.
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{AccountId, ImportId};
 use yepiao_assembly::roll_import::{
     Book, Decision, Estate, Mapping, Preview, RowCell, RowPosition, preview_for_estate,
 };
 use yepiao_election::roll::Counting;
 use yepiao_store::Millis;
+use yepiao_store::ids::{AccountId, ImportId};
 use yepiao_store::owners::roll_import::{self, Import, ImportStatus, ImportSummary};
 
 use crate::accounts::audit::{self, Action};

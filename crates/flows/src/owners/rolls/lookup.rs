@@ -10,11 +10,11 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use yepiao_store::ids::{CommunityId, OwnerId, RollId, UnitId};
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::package::{Part, extent_covers};
 use yepiao_election::roll::{DeveloperHolding, Roll, UnitAddress};
 use yepiao_store::accounts::community;
+use yepiao_store::ids::{CommunityId, OwnerId, RollId, UnitId};
 use yepiao_store::owners::roll;
 use yepiao_store::owners::roll_lookup::{self, Lookup};
 use yepiao_store::owners::roll_unit::{self, UnitRow};
@@ -71,10 +71,7 @@ impl Unit {
     /// Derives the joint voter key of this unit's right holders. It does not apply if the developer
     /// votes for the unit.
     pub(crate) fn derive_voter_key(&self, vault: &Vault, community: &CommunityId) -> String {
-        derive_voter_key(
-            vault,
-            &self.list_holder_keys(vault, community).iter().collect::<Vec<_>>(),
-        )
+        derive_voter_key(vault, &self.list_holder_keys(vault, community).iter().collect::<Vec<_>>())
     }
 
     pub(crate) fn is_unsold(&self) -> bool {
@@ -279,9 +276,8 @@ pub(crate) fn may_have_been_developer(
         holders.extend(named.map(|owner| owner.key(vault, community, &address)));
     }
 
-    let to_digest = |holder: &OwnerId| {
-        digest_key(vault, community, &derive_voter_key(vault, &[holder]))
-    };
+    let to_digest =
+        |holder: &OwnerId| digest_key(vault, community, &derive_voter_key(vault, &[holder]));
     for row in
         roll_lookup::list_units(ctx.conn, &holders.iter().map(to_digest).collect::<Vec<_>>())?
     {

@@ -7,11 +7,11 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use yepiao_store::ids::{AccountId, CommunityId, OwnerId, RollId};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::package::Part;
 use yepiao_election::roll::{Finding, MaskedVoter, masked_name};
 use yepiao_store::Millis;
+use yepiao_store::ids::{AccountId, CommunityId, OwnerId, RollId};
 use yepiao_store::owners::roll;
 use yepiao_store::owners::roll_overlap::{self, OverlapDecisionRow};
 
@@ -166,7 +166,8 @@ fn pair_digest(stored: &StoredRoll, voters: [u32; 2]) -> Result<String> {
         let holders = voter.into_iter().flat_map(|voter| &voter.holders);
         holders.filter_map(|holder| stored.holder_key(*holder)).collect()
     };
-    let holder_sets: BTreeSet<BTreeSet<&OwnerId>> = voters.into_iter().map(holders_of_voter).collect();
+    let holder_sets: BTreeSet<BTreeSet<&OwnerId>> =
+        voters.into_iter().map(holders_of_voter).collect();
     let text = serde_json::to_vec(&holder_sets).or_internal("texts without JSON")?;
     Ok(Digest::of_parts(&[b"yepiao/overlap/v1|", &text]).to_string())
 }

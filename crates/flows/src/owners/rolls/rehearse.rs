@@ -3,8 +3,8 @@
 
 use std::collections::HashMap;
 
-use yepiao_store::ids::OwnerId;
 use yepiao_election::roll::{Identity, IdentityKind};
+use yepiao_store::ids::OwnerId;
 use yepiao_store::owners::roll::RollOrigin;
 
 use crate::owners::phone_changes::Cause;

@@ -1,7 +1,7 @@
 //! Restores an older version of the roll, for example after the wrong file was imported.
 
-use yepiao_store::ids::RollId;
 use yepiao_store::base::stored_bytes::UNIT_BYTES;
+use yepiao_store::ids::RollId;
 use yepiao_store::owners::roll;
 use yepiao_store::owners::roll::RollOrigin;
 

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use yepiao_store::ids::CommunityId;
 use yepiao_assembly::spelling::address;
 use yepiao_election::roll::UnitAddress;
+use yepiao_store::ids::CommunityId;
 use yepiao_store::owners::roll_unit;
 
 use crate::accounts::buildings::{list_building_names, normalize_buildings};

@@ -3,10 +3,10 @@
 
 use std::collections::{BTreeMap, HashSet};
 
-use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::name;
 use yepiao_election::roll::UnitUse;
+use yepiao_store::ids::{CommunityId, OwnerId};
 
 use crate::base::vault::Vault;
 use crate::owners::phone_changes::{Arrival, PhoneUpdate};

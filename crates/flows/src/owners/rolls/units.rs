@@ -1,9 +1,9 @@
 //! Shows staff the units of the newest roll version: lists with masked names, and the full data of
 //! a single unit.
 
-use yepiao_store::ids::UnitId;
 use yepiao_election::roll::{IdentityKind, UnitAddress, UnitUse, masked_name};
 use yepiao_store::Millis;
+use yepiao_store::ids::UnitId;
 use yepiao_store::owners::roll_unit::{self, UnitRow};
 use zeroize::Zeroizing;
 
@@ -13,7 +13,7 @@ use crate::base::fields;
 use crate::owners::phone_changes;
 use crate::owners::rolls::content::Unit;
 use crate::owners::rolls::{contact, unknown};
-use crate::{CommunityAccess, Context, Error, Result, Permission};
+use crate::{CommunityAccess, Context, Error, Permission, Result};
 
 /// A unit in a list.
 pub struct UnitSummary {

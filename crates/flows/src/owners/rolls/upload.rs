@@ -1,12 +1,12 @@
 //! Starts an import: reads a file and stores it encrypted until the import ends.
 
 use serde_json::Value;
-use yepiao_store::ids::ImportId;
 use yepiao_assembly::roll_import::{
     self, Book, Field, ImportRefusal, Mapping, describe_missing_columns, recognise,
 };
 use yepiao_crypto::hash::Digest;
 use yepiao_election::time::DAY_MS;
+use yepiao_store::ids::ImportId;
 use yepiao_store::owners::roll_import::{self as stored_import, Import, ImportStatus};
 
 use crate::accounts::audit::{self, Action};

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use yepiao_store::ids::{CommunityId, OwnerId, RollId};
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::name;
 use yepiao_crypto::hash::Digest;
@@ -13,6 +12,7 @@ use yepiao_election::roll::{Change, HolderRow, MaskedRoll, Roll, SALT_BYTES, Uni
 use yepiao_election::weight::Weight;
 use yepiao_store::StoreError;
 use yepiao_store::accounts::community;
+use yepiao_store::ids::{CommunityId, OwnerId, RollId};
 pub use yepiao_store::owners::roll::Version;
 use yepiao_store::owners::{roll, roll_unit};
 use zeroize::Zeroizing;
@@ -23,7 +23,7 @@ use crate::owners::rolls::content::{Owner, Unit};
 use crate::owners::rolls::create::VersionTotals;
 use crate::owners::rolls::unknown;
 use crate::{
-    CommunityAccess, Context, Error, InternalError, Faults, Result, ResultExt as _, StorageLocation,
+    CommunityAccess, Context, Error, Faults, InternalError, Result, ResultExt as _, StorageLocation,
 };
 
 pub(super) const SALT_COLUMN: &str = "rolls.salt";
@@ -62,7 +62,10 @@ pub fn count_owners_and_buildings(
 /// the newest. On PostgreSQL, each statement sees the latest commits. Without the lock, two
 /// concurrent versions could get the same number, or one could undo the other. Fails with
 /// [`StoreError::Busy`] while a large version is being written in batches.
-pub fn lock_latest_version(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<Version>> {
+pub fn lock_latest_version(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+) -> Result<Option<Version>> {
     if !community::lock(ctx.conn, community)? {
         return Err(Error::NotFound);
     }
@@ -199,7 +202,11 @@ const DIGEST_MISMATCH: InternalError =
 
 /// Decrypts a version and builds its masked roll. Fails unless both match the digests stored when
 /// it was created.
-pub fn open(ctx: &mut Context<'_>, community: &CommunityId, version: &RollId) -> Result<StoredRoll> {
+pub fn open(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    version: &RollId,
+) -> Result<StoredRoll> {
     open_part(ctx, community, version, &[])
 }
 
@@ -227,7 +234,11 @@ pub(crate) fn open_part(
 
 /// Decrypts a version and checks its digest. This is faster than [`open`], which also builds the
 /// masked roll.
-pub fn load_roll(ctx: &mut Context<'_>, community: &CommunityId, version: &RollId) -> Result<(Version, Roll)> {
+pub fn load_roll(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    version: &RollId,
+) -> Result<(Version, Roll)> {
     load_with_digest(ctx, community, version, &[]).map(|(version, roll, _)| (version, roll))
 }
 
@@ -286,7 +297,11 @@ fn load_with_digest(
 
 /// Computes each right holder's lookup key from the ID number. If a holder has no ID number, the
 /// unit and name are used.
-pub(super) fn compute_holder_keys(ctx: &Context<'_>, community: &CommunityId, roll: &Roll) -> Vec<OwnerId> {
+pub(super) fn compute_holder_keys(
+    ctx: &Context<'_>,
+    community: &CommunityId,
+    roll: &Roll,
+) -> Vec<OwnerId> {
     let mut unit_by_holder: BTreeMap<usize, &UnitAddress> = BTreeMap::new();
     for unit in roll.units() {
         unit_by_holder.extend(unit.holders.iter().map(|(holder, _)| (*holder, &unit.address)));

@@ -4,8 +4,8 @@
 use std::collections::HashMap;
 use std::sync::Arc;
 
-use yepiao_store::ids::RollId;
 use yepiao_election::roll::{Change, MaskedVoter};
+use yepiao_store::ids::RollId;
 use yepiao_store::owners::roll;
 use zeroize::Zeroizing;
 
@@ -13,7 +13,7 @@ use crate::base::cache::{Cache, Cached};
 use crate::base::expiry;
 use crate::owners::masked_lists::{MaskedList, ROLL_LOADS, SHORT_TEXT_BYTES};
 use crate::owners::rolls::version;
-use crate::{CommunityAccess, Context, Error, Result, Permission};
+use crate::{CommunityAccess, Context, Error, Permission, Result};
 
 pub struct VoterSummary {
     /// The voter as published, with masked names.

@@ -2,8 +2,8 @@
 
 use std::collections::HashMap;
 
-use yepiao_store::ids::{CommunityId, RollId};
 use yepiao_election::roll::{DeveloperHolding, UnitAddress};
+use yepiao_store::ids::{CommunityId, RollId};
 use yepiao_store::owners::{roll, roll_unit};
 
 use crate::base::expiry;

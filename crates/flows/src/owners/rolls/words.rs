@@ -1,8 +1,8 @@
 //! Saves the word replacements that staff chose in a roll file, so that the community's next import
 //! does not ask again.
 
-use yepiao_store::ids::ImportId;
 use yepiao_assembly::roll_import::{Estate, Field, WordMeaning};
+use yepiao_store::ids::ImportId;
 use yepiao_store::owners::roll_word::{self, WordReplacement};
 
 use crate::accounts::audit::{self, Action};

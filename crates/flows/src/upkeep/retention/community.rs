@@ -3,7 +3,6 @@
 
 use std::collections::BTreeSet;
 
-use yepiao_store::ids::CommunityId;
 use yepiao_assembly::course::Phase;
 use yepiao_store as store;
 use yepiao_store::accounts::session::SessionEndReason;
@@ -11,6 +10,7 @@ use yepiao_store::accounts::{
     account, community, invitation, membership, office, program_token, session,
 };
 use yepiao_store::base::cursor::TimeCursor;
+use yepiao_store::ids::CommunityId;
 use yepiao_store::upkeep::{erasure, wipe};
 use yepiao_store::voting::poll;
 

@@ -10,11 +10,13 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use yepiao_store::ids::{ClaimId, CommunityId, FileId, ImportId, IssueId, NamedListId, PollId, RollId};
 use yepiao_assembly::list::Purpose;
 use yepiao_store::accounts::community;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::{issue, named_list};
+use yepiao_store::ids::{
+    ClaimId, CommunityId, FileId, ImportId, IssueId, NamedListId, PollId, RollId,
+};
 use yepiao_store::owners::{claim, roll, roll_import};
 pub use yepiao_store::upkeep::erasure::Kind;
 use yepiao_store::upkeep::erasure::{self, Erasure};
@@ -154,7 +156,9 @@ fn plan_erasure(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Erasur
     for (id, expiry) in due_erasures {
         if expiry.depends_on.iter().all(|poll| erased_ids.contains(poll)) {
             erased_ids.insert(id.clone());
-            if let Some(petition) = unerased_petitions.iter().find(|petition| petition.as_str() == id) {
+            if let Some(petition) =
+                unerased_petitions.iter().find(|petition| petition.as_str() == id)
+            {
                 plan.petitions_to_erase.push(petition.clone());
             } else {
                 plan.to_erase.push((expiry.kind, id));
@@ -355,7 +359,8 @@ pub fn list_upcoming_erasures(
         {
             existing_entry.count = existing_entry.count.saturating_add(1);
         } else {
-            let poll = poll::by_id(ctx.conn, &PollId::new(row.subject))?.map(|poll| (poll.id, poll.title));
+            let poll =
+                poll::by_id(ctx.conn, &PollId::new(row.subject))?.map(|poll| (poll.id, poll.title));
             upcoming_erasures.push(ScheduledErasure {
                 kind,
                 poll,

@@ -2,8 +2,8 @@
 //! [`record`] decides who may read a poll's record. [`erasure`] announces and erases expired data,
 //! unless there is a [`hold`]. [`community`] erases a whole community.
 
-pub mod erasure;
 pub mod community;
+pub mod erasure;
 pub mod hold;
 pub mod record;
 pub mod table;

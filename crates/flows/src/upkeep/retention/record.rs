@@ -3,8 +3,8 @@
 //! Until they do, no response reveals whether they are on the roll.
 
 use subtle::ConstantTimeEq as _;
-use yepiao_store::ids::{CommunityId, PollId, UnitId};
 use yepiao_store::Millis;
+use yepiao_store::ids::{CommunityId, PollId, UnitId};
 use yepiao_store::owners::roll_unit;
 use yepiao_store::upkeep::erasure;
 use zeroize::Zeroizing;
@@ -15,7 +15,7 @@ use crate::owners::claimed_identity::ClaimedIdentity;
 use crate::owners::codes::{self, CodeScope, Purpose, SentCode};
 use crate::owners::{pass, rolls};
 use crate::voting::polls::{self, Poll};
-use crate::{Context, Error, Refusal, Result, Permission};
+use crate::{Context, Error, Permission, Refusal, Result};
 
 /// Who may download a record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -44,10 +44,11 @@ pub fn authorize_staff(
     file: &str,
 ) -> Result<()> {
     let (_, community) = polls::load_public(ctx, poll)?;
-    let access = match access::authorize_poll(ctx, caller, &community.id, poll, Permission::ReadRecord) {
-        Err(Error::NotFound | Error::Refused(_)) => return Err(Refusal::RecordNotPublic.into()),
-        access => access?,
-    };
+    let access =
+        match access::authorize_poll(ctx, caller, &community.id, poll, Permission::ReadRecord) {
+            Err(Error::NotFound | Error::Refused(_)) => return Err(Refusal::RecordNotPublic.into()),
+            access => access?,
+        };
 
     audit::record_in_community(
         ctx,
@@ -60,7 +61,12 @@ pub fn authorize_staff(
 
 /// Like [`authorize_staff`], but for an owner who has entered a code, was checked in person, or has
 /// a download token from [`issue_download_token`].
-pub fn authorize_owner(ctx: &mut Context<'_>, secret: &str, poll: &PollId, file: &str) -> Result<()> {
+pub fn authorize_owner(
+    ctx: &mut Context<'_>,
+    secret: &str,
+    poll: &PollId,
+    file: &str,
+) -> Result<()> {
     let (_, community) = polls::load_public(ctx, poll)?;
     let unit = match read_download_token(ctx, poll, secret) {
         Some(unit) => unit,
@@ -78,7 +84,11 @@ pub fn authorize_owner(ctx: &mut Context<'_>, secret: &str, poll: &PollId, file:
 }
 
 /// The id of the unit for which an owner has signed in.
-fn find_owners_unit(ctx: &mut Context<'_>, community: &CommunityId, secret: &str) -> Result<UnitId> {
+fn find_owners_unit(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    secret: &str,
+) -> Result<UnitId> {
     let owner = match pass::authenticate_remembered(ctx, community, secret) {
         Err(Error::Refused(Refusal::OwnerPassEnded)) => return Err(Refusal::RecordNotPublic.into()),
         owner => owner?,

@@ -3,9 +3,9 @@
 
 use std::collections::HashSet;
 
-use yepiao_store::ids::{CommunityId, FileId};
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
+use yepiao_store::ids::{CommunityId, FileId};
 
 use crate::base::limits::UNUSED_ANNEX_DAYS;
 use crate::governance::take_downs::files;

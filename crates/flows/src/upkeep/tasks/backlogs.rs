@@ -3,7 +3,6 @@
 //! A subdistrict office may ask this for 200 communities at once, so it uses only database counts
 //! and loads no roll or package.
 
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::course::{LegalPeriod, Phase};
 use yepiao_assembly::duties::Law;
 use yepiao_assembly::plan::Stage;
@@ -12,6 +11,7 @@ use yepiao_store::accounts::community::Community;
 use yepiao_store::accounts::membership;
 use yepiao_store::base::cursor::TimeCursor;
 use yepiao_store::governance::named_list;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::upkeep::{erasure, task};
 use yepiao_store::voting::{paper, poll, restoration, slip_delivery};
 use yepiao_store::{Millis, text_enum};
@@ -362,7 +362,9 @@ fn count_community_backlogs(
         tasks.add(BacklogKind::PollMissing, one_task_if(needs_poll && current_term.is_none()));
     }
 
-    if access.has_permission(Permission::SeeMessages) && access.has_permission(Permission::TryMessages) {
+    if access.has_permission(Permission::SeeMessages)
+        && access.has_permission(Permission::TryMessages)
+    {
         let cutoff = ctx.now.saturating_sub(FAILED_MESSAGE_TTL_MS);
         tasks.add(
             BacklogKind::FailedMessages,

@@ -1,8 +1,8 @@
 //! Finds the board entries that tell the owners about a change to a poll.
 
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::board::Content;
 use yepiao_store::Millis;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::upkeep::task as rows;
 
 use crate::base::column;
@@ -30,9 +30,10 @@ impl BoardNotice {
         title: &'p str,
     ) -> Option<&'p str> {
         match &self.topic {
-            Topic::Stated(news) => {
-                news.iter().any(|item| item.poll == *id && item.change == change).then_some(id.as_str())
-            }
+            Topic::Stated(news) => news
+                .iter()
+                .any(|item| item.poll == *id && item.change == change)
+                .then_some(id.as_str()),
             Topic::Unstated(text) => {
                 let word = match change {
                     PollChange::Cancelled => "取消",

@@ -17,7 +17,7 @@ use crate::upkeep::tasks::backlogs::{Backlog, BacklogKind, CommunityBacklogs};
 use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, CHAIR, Screen, Stakes, Task, Template, Wording};
 use crate::upkeep::tasks::{cancellations, days};
-use crate::{CommunityAccess, Context, Result, Permission};
+use crate::{CommunityAccess, Context, Permission, Result};
 
 const REHEARSE: Template = Template {
     kind: TaskKind::Todo(Todo::Rehearsal),
@@ -106,13 +106,8 @@ fn build_backlog_task(
         (BacklogKind::ChairMissing | BacklogKind::MemberMissing, _) => {
             let role =
                 if backlog.kind == BacklogKind::ChairMissing { Role::Chair } else { Role::Member };
-            if !overview::list_communities_inviting(
-                ctx.conn,
-                &[&community.id],
-                role,
-                ctx.now,
-            )?
-            .is_empty()
+            if !overview::list_communities_inviting(ctx.conn, &[&community.id], role, ctx.now)?
+                .is_empty()
             {
                 task = to_invitation_reminder(task);
             }

@@ -13,14 +13,15 @@ pub mod backlogs;
 mod board_notices;
 mod cancellations;
 mod candidates;
+mod community;
 mod days;
 mod delays;
 mod doors;
 mod duty_tasks;
 mod duty_words;
-mod community;
 mod kind;
 mod lists;
+mod next_step;
 mod objections;
 mod paper_only;
 mod papers;
@@ -28,7 +29,6 @@ mod petitions;
 mod poll_words;
 mod polls;
 mod repeats;
-mod next_step;
 mod roll;
 mod rulings;
 mod running;
@@ -47,12 +47,12 @@ pub(crate) use running::count_stages;
 pub use running::{RunningList, RunningMeeting, RunningPoll};
 pub(crate) use summary::{CommunityFacts, summarize_tasks};
 pub use task::{Area, Task, Urgency};
-use yepiao_store::ids::{MeetingId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
 use yepiao_election::language::Text;
 use yepiao_store::governance::duty_tick::DutyHolder;
 use yepiao_store::governance::meeting::{self, MeetingState};
+use yepiao_store::ids::{MeetingId, PollId};
 use yepiao_store::upkeep::task as rows;
 use yepiao_store::{Millis, TextEnum as _};
 
@@ -65,7 +65,7 @@ use crate::upkeep::tasks::backlogs::{CommunityBacklogs, WorkScope};
 use crate::upkeep::tasks::duty_tasks::DutyFacts;
 use crate::upkeep::tasks::kind::TaskKind;
 use crate::voting::polls::propose_voting_year;
-use crate::{CommunityAccess, Context, Result, Permission};
+use crate::{CommunityAccess, Context, Permission, Result};
 
 /// Maximum number of completed duties to list.
 const MAX_DONE: i64 = 20;
@@ -266,8 +266,10 @@ fn adapt_to_meeting(
     today: Date,
 ) -> Result<Task> {
     let id = task.subject.as_deref().filter(|_| task.kind == TaskKind::Duty(Duty::PostResolutions));
-    let Some(row) =
-        id.map(|id| meeting::find(ctx.conn, access.community(), &MeetingId::new(id))).transpose()?.flatten()
+    let Some(row) = id
+        .map(|id| meeting::find(ctx.conn, access.community(), &MeetingId::new(id)))
+        .transpose()?
+        .flatten()
     else {
         return Ok(task);
     };
@@ -367,7 +369,10 @@ fn list_done(
     access: &CommunityAccess,
     term: Option<&StoredTerm>,
 ) -> Result<Vec<DoneTask>> {
-    let party = match (access.has_permission(Permission::Prepare), access.has_permission(Permission::SeeTerm)) {
+    let party = match (
+        access.has_permission(Permission::Prepare),
+        access.has_permission(Permission::SeeTerm),
+    ) {
         (true, _) => DutyHolder::Committee,
         (false, true) => DutyHolder::Supervisor,
         (false, false) => return Ok(Vec::new()),

@@ -30,7 +30,7 @@ use crate::voting::filing::{self, FilingWait};
 use crate::voting::polls::{self, Poll};
 use crate::voting::timeline::{self, PhaseProgress};
 use crate::voting::{nominations, review, rulings, ties};
-use crate::{Context, Error, Refusal, Result, Permission};
+use crate::{Context, Error, Permission, Refusal, Result};
 
 /// Results become final automatically. A task appears only if that has not happened within this
 /// many milliseconds.

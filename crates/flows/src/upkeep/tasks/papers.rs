@@ -14,7 +14,7 @@ use crate::upkeep::tasks::task::Task;
 use crate::voting::casting::holders;
 use crate::voting::filing;
 use crate::voting::polls::{Poll, local_day};
-use crate::{Context, Result, Permission};
+use crate::{Context, Permission, Result};
 
 /// Whether tellers still have printing to do. If owners can vote by phone, any stock is enough.
 fn lacks_papers(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool> {
@@ -100,7 +100,9 @@ pub(super) fn find_box_photo_task(
         Phase::Closed if access.is_appointed(ctx, &poll.row.id, &[Role::Teller])? => {
             words::PHOTOGRAPH_BOXES
         }
-        Phase::Counted | Phase::Published | Phase::Final if access.has_permission(Permission::SeeFiling) => {
+        Phase::Counted | Phase::Published | Phase::Final
+            if access.has_permission(Permission::SeeFiling) =>
+        {
             words::UPLOAD_BOX_PHOTOS
         }
         _ => return Ok(None),

@@ -2,7 +2,6 @@
 //! [`next_step`], [`doors`] and [`papers`].
 
 use jiff::civil::Date;
-use yepiao_store::ids::NoticeId;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::finding::Finding;
@@ -15,6 +14,7 @@ use yepiao_election::rules::Ruled;
 use yepiao_store::Millis;
 use yepiao_store::accounts::community;
 use yepiao_store::governance::duty_tick::DutyHolder;
+use yepiao_store::ids::NoticeId;
 
 use crate::accounts::committee::{self, PollPurpose};
 use crate::accounts::roles::Role;
@@ -26,12 +26,12 @@ use crate::upkeep::tasks::kind::TaskKind;
 use crate::upkeep::tasks::objections::set_objection_deadline;
 use crate::upkeep::tasks::petitions::{self, PetitionPlan};
 use crate::upkeep::tasks::task::{Stakes, Task};
-use crate::upkeep::tasks::{candidates, doors, papers, poll_words as words, next_step, seats};
+use crate::upkeep::tasks::{candidates, doors, next_step, papers, poll_words as words, seats};
 use crate::voting::casting::requests;
 use crate::voting::notices::{self, RequiredNotice};
 use crate::voting::polls::{self, Poll};
 use crate::voting::{nominations, review};
-use crate::{Context, Error, Result, Permission};
+use crate::{Context, Error, Permission, Result};
 
 /// A warning for the counting task, which is listed first although deliveries cannot be recorded
 /// after it.
@@ -156,9 +156,8 @@ pub(super) fn list_poll_tasks(
     }
     let is_counting = matches!(poll.phase(), Phase::Closed | Phase::Counted);
     if sees_all_tasks && facts.history.is_some() && !is_counting {
-        tasks.extend(
-            notices::list_unposted_corrections(ctx, poll)?.iter().map(describe_correction),
-        );
+        tasks
+            .extend(notices::list_unposted_corrections(ctx, poll)?.iter().map(describe_correction));
     }
 
     tasks.extend(list_backlog_tasks(ctx, &facts)?);
@@ -201,8 +200,9 @@ pub(super) fn list_poll_tasks(
     }
 
     let mut roles = access.roles().to_vec();
-    let leads_election =
-        access.has_permission(Permission::Prepare) && poll.election().is_some() && !poll.has_ended();
+    let leads_election = access.has_permission(Permission::Prepare)
+        && poll.election().is_some()
+        && !poll.has_ended();
     // A nominee or a member facing recall may not act in this poll, so no task is theirs.
     if is_recalled
         || (leads_election && nominations::is_nominee(ctx, poll, &access.caller().account)?)
@@ -469,9 +469,9 @@ pub(super) fn find_duty<'d>(
     poll: &Poll,
     kinds: &[Duty],
 ) -> Option<&'d OpenDuty> {
-    duties
-        .iter()
-        .find(|open_duty| kinds.contains(&open_duty.duty) && open_duty.subject == poll.row.id.as_str())
+    duties.iter().find(|open_duty| {
+        kinds.contains(&open_duty.duty) && open_duty.subject == poll.row.id.as_str()
+    })
 }
 
 /// Returns the last day of a period whose exclusive end is `end`.

@@ -5,7 +5,7 @@ use crate::upkeep::tasks::kind::{TaskKind, Todo};
 use crate::upkeep::tasks::task::{Area, Screen, Stakes, Task, Template, Wording};
 use crate::voting::polls::Poll;
 use crate::voting::rulings::{self, Awaited, RulingKind};
-use crate::{CommunityAccess, Context, Result, Permission};
+use crate::{CommunityAccess, Context, Permission, Result};
 
 const PROPOSE: Template = Template {
     kind: TaskKind::Todo(Todo::ProposeRuling),

@@ -1,7 +1,6 @@
 //! One-line summaries of a community's ongoing polls, named lists and committee meetings (正在进行).
 
 use jiff::civil::Date;
-use yepiao_store::ids::{MeetingId, NamedListId, PollId};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::{LegalPeriod, Phase};
 use yepiao_assembly::list::Purpose;
@@ -11,6 +10,7 @@ use yepiao_election::weight::Weight;
 use yepiao_store::accounts::community::Community;
 use yepiao_store::governance::meeting::MeetingState;
 use yepiao_store::governance::{duty, named_list};
+use yepiao_store::ids::{MeetingId, NamedListId, PollId};
 use yepiao_store::upkeep::task;
 
 use crate::accounts::committee::StoredTerm;
@@ -25,7 +25,7 @@ use crate::upkeep::tasks::repeats;
 use crate::voting::casting::turnout::Turnout;
 use crate::voting::polls::{self, Poll};
 use crate::voting::timeline::{self, PhaseProgress};
-use crate::{CommunityAccess, Context, Result, Permission};
+use crate::{CommunityAccess, Context, Permission, Result};
 
 /// The stages of a poll's progress bar. The two candidate stages apply only to elections.
 const STAGES: [Phase; 9] = [
@@ -209,7 +209,8 @@ pub(super) fn describe_poll(
         None => undated.map(str::to_owned),
     };
 
-    let shows_turnout = phase == Phase::Open && counted.access.has_permission(Permission::SeeTurnout);
+    let shows_turnout =
+        phase == Phase::Open && counted.access.has_permission(Permission::SeeTurnout);
     let turnout = match shows_turnout
         .then(|| timeline::load_phase_progress(ctx, poll))
         .transpose()?
@@ -270,11 +271,7 @@ pub(super) fn list_coming_meetings(
     stored_term: &StoredTerm,
     today: Date,
 ) -> Result<Vec<RunningMeeting>> {
-    let mut rows = duty::list_meetings(
-        ctx.conn,
-        &[&stored_term.community],
-        &[&stored_term.id],
-    )?;
+    let mut rows = duty::list_meetings(ctx.conn, &[&stored_term.community], &[&stored_term.id])?;
     rows.sort_by(|one, other| (&one.day, &one.id).cmp(&(&other.day, &other.id)));
 
     let mut coming = Vec::new();
@@ -306,7 +303,9 @@ pub(super) fn list_open_consultations(
     access: &CommunityAccess,
     community: &Community,
 ) -> Result<Vec<RunningList>> {
-    if !access.has_permission(Permission::SeeLines) && !access.has_permission(Permission::EnterLines) {
+    if !access.has_permission(Permission::SeeLines)
+        && !access.has_permission(Permission::EnterLines)
+    {
         return Ok(Vec::new());
     }
 

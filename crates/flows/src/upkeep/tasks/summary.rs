@@ -5,11 +5,11 @@
 //! task, and keeps a duty visible even if the committee has drafted a poll for it.
 
 use jiff::civil::Date;
-use yepiao_store::ids::AccountId;
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_assembly::duties::Duty;
 use yepiao_store::Millis;
 use yepiao_store::accounts::community::Community;
+use yepiao_store::ids::AccountId;
 use yepiao_store::upkeep::overview::IssueBacklog;
 
 use crate::accounts::committee::{self, StoredTerm};
@@ -20,7 +20,9 @@ use crate::upkeep::tasks::backlog_words::describe_backlog;
 use crate::upkeep::tasks::duty_tasks::DutyFacts;
 use crate::upkeep::tasks::objections::set_objection_deadline;
 use crate::upkeep::tasks::task::{self, Task};
-use crate::upkeep::tasks::{BacklogKind, community, petitions, poll_words, polls, repeats, next_step};
+use crate::upkeep::tasks::{
+    BacklogKind, community, next_step, petitions, poll_words, polls, repeats,
+};
 use crate::voting::polls::{Poll, load_as_system};
 use crate::voting::timeline;
 use crate::{Context, Refusal, Result};

@@ -1,11 +1,11 @@
 //! A single task, with its wording, due date, roles, screen and urgency.
 
 use jiff::civil::Date;
-use yepiao_store::ids::PollId;
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::term::Member;
 use yepiao_election::language::Text;
 use yepiao_election::rules::Ruled;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::poll_step::StepAction;
 
 use crate::accounts::roles::Role;

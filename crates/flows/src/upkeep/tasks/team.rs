@@ -12,7 +12,7 @@ use crate::voting::counting;
 use crate::voting::polls::Poll;
 use crate::voting::team::{self, MemberState};
 use crate::voting::timeline::{self, PhaseProgress};
-use crate::{Context, Result, Permission};
+use crate::{Context, Permission, Result};
 
 const NAME_TEAM: Template = Template {
     kind: TaskKind::Todo(Todo::NameTeam),
@@ -72,7 +72,8 @@ pub(super) fn find_naming_task(
     facts: &PollFacts<'_>,
 ) -> Result<Option<Task>> {
     let poll = facts.poll;
-    if poll.phase() > Phase::Announced || !facts.counted.access.has_permission(Permission::SeeTerm) {
+    if poll.phase() > Phase::Announced || !facts.counted.access.has_permission(Permission::SeeTerm)
+    {
         return Ok(None);
     }
 

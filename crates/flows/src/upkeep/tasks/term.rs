@@ -2,11 +2,11 @@
 //! roll.
 
 use jiff::civil::Date;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::duties::Duty;
 use yepiao_assembly::english::english_flat;
 use yepiao_assembly::list::table::label_unit;
 use yepiao_assembly::term::{EventKind, Member, Office, Term};
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::owners::roll;
 
 use crate::accounts::committee::{self, StoredTerm};
@@ -103,11 +103,12 @@ pub(super) fn list_undated_tasks(
         let has_revote = |tied: &PollId| {
             counted.polls.iter().any(|other| other.poll.revote_of.as_ref() == Some(tied))
         };
-        let tied_poll =
-            term.tied_seats.as_ref().map(|seats| PollId::new(&seats.poll)).filter(|tied| !has_revote(tied));
-        tasks.extend(
-            tied_poll.map(|tied| Task { poll: Some(tied), ..words::SETTLE_TIE.build() }),
-        );
+        let tied_poll = term
+            .tied_seats
+            .as_ref()
+            .map(|seats| PollId::new(&seats.poll))
+            .filter(|tied| !has_revote(tied));
+        tasks.extend(tied_poll.map(|tied| Task { poll: Some(tied), ..words::SETTLE_TIE.build() }));
 
         for event in term.events.iter().filter(|event| event.kind == EventKind::SoldFlat) {
             let seller = term
@@ -161,7 +162,11 @@ fn has_lost_deputy(term: &Term, today: Date) -> bool {
 }
 
 /// The task to correct the roll, if it still has the seller as the owner of their flat.
-fn find_sale_task(ctx: &mut Context<'_>, community: &CommunityId, seller: &Member) -> Result<Option<Task>> {
+fn find_sale_task(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    seller: &Member,
+) -> Result<Option<Task>> {
     let Some(holding) = &seller.holding else { return Ok(None) };
     let number = roll::latest_version_number(ctx.conn, community)?;
     if holders::find_unit(ctx, community, number, &holding.unit)?

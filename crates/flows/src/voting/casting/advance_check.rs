@@ -2,10 +2,10 @@
 //!
 //! A check belongs to the community, so it outlasts the poll for which its witness was appointed.
 
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_election::rules::Identification;
 use yepiao_store::accounts::community;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::owners::{check_request, identity_check};
 use zeroize::Zeroizing;
 
@@ -72,7 +72,11 @@ pub fn handle_request(
     Ok(Ok(owner))
 }
 
-fn lock_poll_as_witness(ctx: &mut Context<'_>, access: &CommunityAccess, id: &PollId) -> Result<Poll> {
+fn lock_poll_as_witness(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    id: &PollId,
+) -> Result<Poll> {
     let poll = polls::lock(ctx, access, id)?;
     access.check_witness(ctx, id)?;
     polls::check_no_conflict(ctx, &poll, &access.caller().account)?;
@@ -164,7 +168,11 @@ pub fn identify_voter(
 }
 
 /// Returns the identity check linked to an owner token, if it is still valid.
-fn find_valid_check(ctx: &mut Context<'_>, community: &CommunityId, secret: &str) -> Result<Option<Check>> {
+fn find_valid_check(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    secret: &str,
+) -> Result<Option<Check>> {
     match pass::authenticate_remembered(ctx, community, secret) {
         Err(Error::Refused(_)) => Ok(None),
         owner => identity_checks::find_for_sign_in(ctx, community, &owner?),

@@ -3,11 +3,11 @@
 
 use std::collections::HashMap;
 
-use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_assembly::course::Phase;
 use yepiao_election::package::extent_covers;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::base::cursor::TimeCursor;
+use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::owners::identity_check;
 use yepiao_store::voting::poll;
 use yepiao_store::voting::voter::Voter;
@@ -123,7 +123,11 @@ fn list_running_polls(ctx: &mut Context<'_>, community: &CommunityId) -> Result<
 }
 
 /// Fills in [`Check::ballots`] for the checks that are valid.
-pub fn add_to_checks(ctx: &mut Context<'_>, community: &CommunityId, checks: &mut [Check]) -> Result<()> {
+pub fn add_to_checks(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    checks: &mut [Check],
+) -> Result<()> {
     if !checks.iter().any(Check::is_valid) {
         return Ok(());
     }

@@ -2,8 +2,8 @@
 //! back to check who is asking.
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::VoterRequestId;
 use yepiao_assembly::roll_import::typed;
+use yepiao_store::ids::VoterRequestId;
 use yepiao_store::voting::voter_request::VoterRequest;
 use zeroize::Zeroizing;
 

@@ -3,7 +3,6 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use yepiao_store::ids::{CastSessionId, MandateId, PollId};
 use yepiao_assembly::message::kind::Kind;
 use yepiao_assembly::short_code::ShortCode;
 use yepiao_crypto::group::Encoding;
@@ -12,6 +11,7 @@ use yepiao_election::channels::line::Channel;
 use yepiao_election::log::leaf::Leaf;
 use yepiao_election::log::note::Note;
 use yepiao_election::log::receipt::Receipt;
+use yepiao_store::ids::{CastSessionId, MandateId, PollId};
 use yepiao_store::voting::cast_session::{self, CastSession, SessionWithStatus};
 use yepiao_store::voting::voter::{self, Voter};
 use yepiao_store::voting::{ballot, mandate, poll};
@@ -187,8 +187,9 @@ fn settle_ballots(
     for (incoming, admission) in batch.ballots.iter().zip(admissions) {
         results.push(match admission {
             Ok(help_mandate) => {
-                let leaf =
-                    appended.next().ok_or(InternalError::Impossible("a ballot without an answer"))?;
+                let leaf = appended
+                    .next()
+                    .ok_or(InternalError::Impossible("a ballot without an answer"))?;
                 if let (Ok(_), Some(id)) = (&leaf, help_mandate) {
                     mandate::mark_used(ctx.conn, &id, ctx.now)?;
                 }

@@ -4,11 +4,11 @@
 //! No one else can see this, because the totals of a rarely used channel can reveal how its users
 //! voted.
 
-use yepiao_store::ids::PollId;
 use yepiao_election::channels::line::{Channel, minute};
 use yepiao_election::roll::{MaskedVoter, UnitAddress};
 use yepiao_election::rules::Identification;
 use yepiao_store::Millis;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::{ballot, log as logs, paper, voter};
 
 use crate::base::column;

@@ -4,8 +4,8 @@
 
 use rand_core::Rng as _;
 use subtle::ConstantTimeEq as _;
-use yepiao_store::ids::PollId;
 use yepiao_store::Millis;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::cast_session;
 
 use crate::base::token;

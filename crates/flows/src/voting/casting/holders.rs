@@ -6,7 +6,6 @@
 
 use std::collections::HashMap;
 
-use yepiao_store::ids::{CommunityId, OwnerId, PollId, RollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::language::Text;
@@ -15,6 +14,7 @@ use yepiao_election::roll::{
 };
 use yepiao_election::rules::Identification;
 use yepiao_store::Millis;
+use yepiao_store::ids::{CommunityId, OwnerId, PollId, RollId};
 use yepiao_store::voting::log as log_rows;
 use yepiao_store::voting::voter::{self, Voter};
 
@@ -42,7 +42,11 @@ pub(crate) struct Household {
 }
 
 impl Household {
-    pub(crate) fn of_voter(ctx: &mut Context<'_>, community: &CommunityId, voter: &Voter) -> Result<Self> {
+    pub(crate) fn of_voter(
+        ctx: &mut Context<'_>,
+        community: &CommunityId,
+        voter: &Voter,
+    ) -> Result<Self> {
         let list = voter::find_voter_list(ctx.conn, &voter.poll_id)?
             .ok_or(InternalError::Impossible("a voter of no list"))?;
         let mut units: Vec<UnitAddress> =
@@ -456,7 +460,11 @@ pub(crate) fn check_owner_known(
 }
 
 /// Call this before accepting a ballot or envelope. See [`ExpectedOwners::check_may_vote`].
-pub(crate) fn check_may_vote(ctx: &mut Context<'_>, community: &CommunityId, voter: &Voter) -> Result<()> {
+pub(crate) fn check_may_vote(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    voter: &Voter,
+) -> Result<()> {
     Ok(load_expected_owners(ctx, community, voter)?.check_may_vote()?)
 }
 

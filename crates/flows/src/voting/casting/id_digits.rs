@@ -2,10 +2,10 @@
 //! later open no ballot, because one staff member can add them.
 
 use subtle::ConstantTimeEq as _;
-use yepiao_store::ids::CommunityId;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::name;
 use yepiao_election::roll::UnitAddress;
+use yepiao_store::ids::CommunityId;
 use yepiao_store::voting::voter::{self, Voter};
 use zeroize::Zeroizing;
 
@@ -23,7 +23,11 @@ fn load_home_unit(ctx: &mut Context<'_>, community: &CommunityId, voter: &Voter)
 }
 
 /// Loads the voter's living right holders from the unit to which the slip is delivered.
-fn load_holders(ctx: &mut Context<'_>, community: &CommunityId, voter: &Voter) -> Result<Vec<Owner>> {
+fn load_holders(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    voter: &Voter,
+) -> Result<Vec<Owner>> {
     let holder_keys = parse_holder_keys(voter)?;
     let Unit { address, content } = load_home_unit(ctx, community, voter)?;
     let holders = content
@@ -81,6 +85,10 @@ pub(super) fn matches_any_holder(
 
 /// Whether the frozen roll has the last four characters of an ID number for any of the voter's
 /// right holders.
-pub(crate) fn has_last_four(ctx: &mut Context<'_>, community: &CommunityId, voter: &Voter) -> Result<bool> {
+pub(crate) fn has_last_four(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    voter: &Voter,
+) -> Result<bool> {
     Ok(load_holders(ctx, community, voter)?.iter().any(|owner| owner.last_four().is_some()))
 }

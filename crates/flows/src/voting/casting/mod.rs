@@ -41,7 +41,6 @@ use std::sync::Arc;
 
 pub use challenge::{Challenge, create_challenge};
 pub(crate) use notify::notify_voters;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::channels::line;
@@ -50,6 +49,7 @@ use yepiao_election::log::note::NoteSigner;
 use yepiao_election::log::opening::Opening;
 use yepiao_election::parameters::Election;
 use yepiao_election::rules::RuleSet;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::voting::log as logs;
 
 use crate::base::cache::Cached;

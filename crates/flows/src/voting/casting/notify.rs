@@ -8,9 +8,9 @@
 
 use std::collections::HashSet;
 
-use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_assembly::message::kind::Kind;
 use yepiao_store::Millis;
+use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_store::voting::voter::Voter;
 use zeroize::Zeroizing;
 

@@ -9,13 +9,13 @@
 use std::collections::HashSet;
 use std::sync::Arc;
 
-use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_election::extract::Extract;
 use yepiao_election::log::note::NoteSigner;
 use yepiao_election::roll::{MaskedRoll, MaskedVoter};
 use yepiao_election::weight::Weight;
 use yepiao_store::Millis;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::{log, voter};
 
 use crate::base::cache::Cached;
@@ -102,8 +102,8 @@ pub(super) fn sign_extract(
     let cache = ctx.cache;
     check_may_sign(ctx, id)?;
     let signer = cache.get_or_load(&result.digest.to_string(), || {
-        let log_row =
-            log::by_poll(ctx.conn, id)?.ok_or(InternalError::Impossible("a counted poll without a log"))?;
+        let log_row = log::by_poll(ctx.conn, id)?
+            .ok_or(InternalError::Impossible("a counted poll without a log"))?;
         note_signer(ctx, id, &log_row.origin, Purpose::Receipt).map(ExtractSigner)
     })?;
 

@@ -6,12 +6,12 @@
 
 use std::collections::BTreeMap;
 
-use yepiao_store::ids::PollId;
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_assembly::message::quiet::{self, Purpose};
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::accounts::community;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::reminder;
 pub use yepiao_store::voting::reminder::StairReminder;
 use yepiao_store::voting::voter::{self, Voter};

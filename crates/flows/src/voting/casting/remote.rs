@@ -25,11 +25,11 @@
 //! code, which states its purpose, and the confirmation of the ballot. An owner who receives
 //! neither would not receive a third message.
 
-use yepiao_store::ids::{CommunityId, PollId, SlipId};
 use yepiao_assembly::course::Phase;
 use yepiao_election::rules::Identification;
 use yepiao_election::serial::Serial;
 use yepiao_store::Millis;
+use yepiao_store::ids::{CommunityId, PollId, SlipId};
 use yepiao_store::owners::code;
 use yepiao_store::voting::release::{self, CredentialSecret};
 use yepiao_store::voting::voter::{self, Voter};

@@ -5,11 +5,11 @@
 //! request for any flat.
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{AccountId, CommunityId, DeliveryId, OwnerId, PollId, VoterRequestId};
 use yepiao_assembly::course::Phase;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::accounts::membership;
 use yepiao_store::base::cursor::StaffCursor;
+use yepiao_store::ids::{AccountId, CommunityId, DeliveryId, OwnerId, PollId, VoterRequestId};
 use yepiao_store::voting::slip::{self, Slip};
 use yepiao_store::voting::voter_request::{self, VoterRequest};
 use yepiao_store::voting::{paper, poll_staff, slip_delivery, voter};
@@ -158,14 +158,16 @@ pub(crate) fn find_promised_delivery(
 fn find_canvasser(ctx: &mut Context<'_>, poll: &Poll, number: i64) -> Result<Option<String>> {
     let community = &poll.row.community_id;
     let id = &poll.row.id;
-    let voter =
-        voter::by_number(ctx.conn, id, number)?.ok_or(InternalError::Impossible("a request of nobody"))?;
+    let voter = voter::by_number(ctx.conn, id, number)?
+        .ok_or(InternalError::Impossible("a request of nobody"))?;
 
     let needs_appointment =
         poll_staff::assigned_roles(ctx.conn, community, id)?.contains(&Role::Canvasser);
     let appointments = poll_staff::page(ctx.conn, id, StaffCursor::START, i64::MAX)?;
     let is_appointed = |account: &AccountId| {
-        appointments.iter().any(|(row, _)| row.role == Role::Canvasser && row.account_id == *account)
+        appointments
+            .iter()
+            .any(|(row, _)| row.role == Role::Canvasser && row.account_id == *account)
     };
 
     let mut names = Vec::new();
@@ -222,7 +224,11 @@ pub fn issue_ticket(
     Ok((ticket, progress))
 }
 
-pub fn find_by_ticket(ctx: &mut Context<'_>, poll: &PollId, ticket: &str) -> Result<RequestProgress> {
+pub fn find_by_ticket(
+    ctx: &mut Context<'_>,
+    poll: &PollId,
+    ticket: &str,
+) -> Result<RequestProgress> {
     let ticket: Ticket =
         pass::read_pass(ctx, &ticket_scope(poll), ticket).map_err(|error| match error {
             Error::Refused(_) => Error::NotFound,

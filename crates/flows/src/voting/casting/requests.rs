@@ -8,13 +8,13 @@
 //! somebody marks it as done, or voting ends. Casting a vote closes none: the staff would learn who
 //! has voted by watching which requests disappear.
 
-use yepiao_store::ids::{PollId, VoterRequestId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::message::set::Decision;
 use yepiao_election::log::opening::Maker;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::rules::Identification;
 use yepiao_election::time::{BEIJING_OFFSET_MS, DAY_MS, HOUR_MS};
+use yepiao_store::ids::{PollId, VoterRequestId};
 use yepiao_store::voting::voter;
 pub use yepiao_store::voting::voter_request::RequestKind;
 use yepiao_store::voting::voter_request::{self, VoterRequest};
@@ -27,7 +27,7 @@ use crate::owners::{messages, rolls};
 use crate::voting::casting::{CastingPoll, callbacks, factor, session};
 use crate::voting::opening::{addresses, voters};
 use crate::voting::polls::{self, Poll};
-use crate::{CommunityAccess, Context, Error, InternalError, FieldError, Refusal, Result};
+use crate::{CommunityAccess, Context, Error, FieldError, InternalError, Refusal, Result};
 
 /// Maximum length of each part of an address, in characters.
 const MAX_ADDRESS_PART_LEN: usize = 100;

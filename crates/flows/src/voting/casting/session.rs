@@ -3,7 +3,6 @@
 //! the second factor has already been checked.
 
 use rand_core::Rng as _;
-use yepiao_store::ids::{CastSessionId, SlipId};
 use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
 use yepiao_crypto::proof::Proof;
@@ -14,6 +13,7 @@ use yepiao_election::roll::UnitAddress;
 use yepiao_election::rules::{Identification, Revote};
 use yepiao_election::serial::Serial;
 use yepiao_store::Millis;
+use yepiao_store::ids::{CastSessionId, SlipId};
 use yepiao_store::voting::cast_session::{self, CastSession};
 use yepiao_store::voting::voter::{self, Voter};
 use yepiao_store::voting::voter_request::{self, RequestKind};

@@ -7,8 +7,8 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use yepiao_store::ids::{AccountId, PollId};
 use yepiao_store::Millis;
+use yepiao_store::ids::{AccountId, PollId};
 use yepiao_store::voting::slip::{self, Slip};
 use yepiao_store::voting::slip_delivery::{self, Delivery};
 use yepiao_store::voting::visit::{self, Outcome, Visit};

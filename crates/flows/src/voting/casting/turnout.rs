@@ -5,11 +5,11 @@
 use std::collections::{BTreeMap, HashMap, HashSet};
 
 use jiff::civil::Date;
-use yepiao_store::ids::PollId;
 use yepiao_election::log::leaf::{Entry, Leaf};
 use yepiao_election::rules::LiveTurnout;
 use yepiao_election::weight::Weight;
 use yepiao_store::Millis;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::{log, voter};
 
 use crate::accounts::communities;
@@ -41,7 +41,8 @@ impl Turnout {
     fn add(&mut self, area: u64, voted: bool) -> Result<()> {
         let overflow_error = InternalError::Impossible("areas above 2^53");
         let weight = Weight { people: 1, area };
-        self.entitled = self.entitled.plus(weight).ok_or(InternalError::Impossible("areas above 2^53"))?;
+        self.entitled =
+            self.entitled.plus(weight).ok_or(InternalError::Impossible("areas above 2^53"))?;
         if voted {
             self.took_part = self.took_part.plus(weight).ok_or(overflow_error)?;
         }
@@ -76,8 +77,8 @@ pub fn total(ctx: &mut Context<'_>, poll: &PollId) -> Result<Turnout> {
     };
     let list = voter::find_voter_list(ctx.conn, poll)?
         .ok_or(InternalError::Impossible("an open poll without voters"))?;
-    let (people, area) =
-        log::turnout(ctx.conn, poll)?.ok_or(InternalError::Impossible("an open poll without a log"))?;
+    let (people, area) = log::turnout(ctx.conn, poll)?
+        .ok_or(InternalError::Impossible("an open poll without a log"))?;
     Ok(Turnout { took_part: weight(people, area)?, entitled: weight(list.people, list.area)? })
 }
 
@@ -124,8 +125,8 @@ pub fn daily_turnout(
     let community = communities::get(ctx, access)?;
     let local_date = |time| communities::local_date(&community, time);
 
-    let log_row =
-        log::by_poll(ctx.conn, poll)?.ok_or(InternalError::Impossible("an open poll without a log"))?;
+    let log_row = log::by_poll(ctx.conn, poll)?
+        .ok_or(InternalError::Impossible("an open poll without a log"))?;
     let first_day = local_date(leaf_time(&crate::voting::log::leaf(ctx, poll, 0)?)?)?;
     let last_day = local_date(log_row.closed_at.unwrap_or(ctx.now))?.max(first_day);
     let vote_times = first_vote_times(ctx, poll, log_row.size)?;
@@ -154,8 +155,10 @@ pub fn daily_turnout(
         .take_while(|day| *day <= last_day)
     {
         let day_weight = added_by_day.remove(&day).unwrap_or_default().took_part;
-        total.took_part =
-            total.took_part.plus(day_weight).ok_or(InternalError::Impossible("areas above 2^53"))?;
+        total.took_part = total
+            .took_part
+            .plus(day_weight)
+            .ok_or(InternalError::Impossible("areas above 2^53"))?;
         took_part.push((day, total.took_part));
     }
 

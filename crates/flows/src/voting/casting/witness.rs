@@ -5,11 +5,11 @@
 //! digits are returned as `Ok(Err(_))`, so that the transaction commits the attempt count.
 
 use subtle::ConstantTimeEq as _;
-use yepiao_store::ids::{PollId, SlipId};
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::rules::Identification;
 use yepiao_election::serial::Serial;
+use yepiao_store::ids::{PollId, SlipId};
 use yepiao_store::voting::cast_session::{self, CastSession};
 use yepiao_store::voting::voter::{self, Voter};
 
@@ -92,8 +92,8 @@ fn find_voter(
         SlipLookup::Valid { number, slip } => (number, slip),
         SlipLookup::Void { .. } => return Err(Refusal::SlipVoid.into()),
     };
-    let voter =
-        voter::by_number(ctx.conn, poll, number)?.ok_or(InternalError::Impossible("a slip of nobody"))?;
+    let voter = voter::by_number(ctx.conn, poll, number)?
+        .ok_or(InternalError::Impossible("a slip of nobody"))?;
 
     if !access.may_work_in(&voter.building) {
         return Err(Refusal::OtherBuilding.into());

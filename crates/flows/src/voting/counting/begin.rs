@@ -1,9 +1,9 @@
 //! Finds the next step of each poll's count. Starts the count once the count sheet of the paper
 //! ballots is in the log.
 
-use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_crypto::hash::Digest;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::{self, DueCount};
 
 use crate::accounts::audit::{self, Action};

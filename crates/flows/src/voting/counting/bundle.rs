@@ -3,7 +3,6 @@
 
 use std::io::{self, BufWriter, Read, Seek, SeekFrom, Write};
 
-use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::archive::{SetupFiles, Writer};
@@ -25,6 +24,7 @@ use yepiao_election::record::{
 };
 use yepiao_election::strike::{self, Strike};
 use yepiao_election::tally::ElectionResult;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::{self, Count, Outcome};
 use yepiao_store::voting::{envelope, log as rows, opening};
 
@@ -135,7 +135,8 @@ pub fn write_record<F: Read + Write + Seek>(
 
     let row = count::find(ctx.conn, id)?.ok_or(Refusal::RecordNotReady)?;
     let sheet_index = rows::by_poll(ctx.conn, id)?.and_then(|log| log.sheet_at);
-    let size = sheet_index.ok_or(InternalError::Impossible("sums without a sheet"))?.saturating_add(1);
+    let size =
+        sheet_index.ok_or(InternalError::Impossible("sums without a sheet"))?.saturating_add(1);
     let outcome = count::outcome(ctx.conn, id)?
         .filter(|_| matches!(stage, RecordStage::Counted | RecordStage::Corrected(_)));
     let source =
@@ -172,9 +173,10 @@ pub fn write_record<F: Read + Write + Seek>(
     // The recomputed certificate must equal the stored certificate. If it does not, the database
     // was tampered with.
     if certificate != outcome.as_ref().map(read_original_certificate).transpose()? {
-        return Err(
-            InternalError::Impossible("another certificate follows than the one that was signed").into()
-        );
+        return Err(InternalError::Impossible(
+            "another certificate follows than the one that was signed",
+        )
+        .into());
     }
     Ok(files)
 }
@@ -184,8 +186,9 @@ pub fn write_record<F: Read + Write + Seek>(
 /// sign or decrypt a cancelled poll.
 fn load_cancelled_poll_inputs(ctx: &mut Context<'_>, poll: Poll) -> Result<RecordInputs> {
     let id = poll.row.id.clone();
-    let size =
-        rows::by_poll(ctx.conn, &id)?.ok_or(InternalError::Impossible("an open poll without a log"))?.size;
+    let size = rows::by_poll(ctx.conn, &id)?
+        .ok_or(InternalError::Impossible("an open poll without a log"))?
+        .size;
     let source = RecordSource::load(ctx, poll, size)?;
 
     // Leaves out entries logged after the cancellation, such as objections, so that the record does
@@ -413,8 +416,10 @@ fn write_archives<F: Write>(
     };
 
     let ParsedOpening { row: opening_row, .. } = &source.parsed_opening;
-    let time =
-        source.history.timestamp().ok_or(InternalError::Impossible("a closed poll without an end"))?;
+    let time = source
+        .history
+        .timestamp()
+        .ok_or(InternalError::Impossible("a closed poll without an end"))?;
     let create_writer = |out, credentials: &str| {
         let setup = SetupFiles {
             election: opening_row.election.as_bytes(),

@@ -1,11 +1,11 @@
 //! Supersedes a signed tally. The log, the archives and the decrypted totals stay as they are.
 
-use yepiao_store::ids::PollId;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::package::Agenda;
 use yepiao_election::paper::Sheet;
 use yepiao_election::ruling::{self, Basis, Ruling as Correction};
 use yepiao_election::strike::Strike;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::{self, Outcome};
 use yepiao_store::voting::{log as log_rows, opening as opening_rows};
 

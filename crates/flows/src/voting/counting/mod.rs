@@ -59,6 +59,7 @@ fn assemble_closing(statement: &Statement, signatures: &[SubmissionRow]) -> Resu
         trustees::parse_signature(&row.text)
             .ok_or(InternalError::Impossible("a stored closing signature that is invalid"))
     };
-    let signatures = signatures.iter().map(parse_signature).collect::<Result<Vec<_>, InternalError>>()?;
+    let signatures =
+        signatures.iter().map(parse_signature).collect::<Result<Vec<_>, InternalError>>()?;
     Ok(Closing::new(statement, signatures))
 }

@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 use std::io::{self, Read, Seek, Write};
 
-use yepiao_store::ids::PollId;
 use yepiao_assembly::course;
 use yepiao_crypto::hash::{Digest, Hasher};
 use yepiao_election::json::to_canonical;
 use yepiao_election::participants::custody::Contribution;
 use yepiao_election::record::{Record, audit as audit_record};
 use yepiao_election::tally::{ElectionResult, Shares, check_share, combine, solve};
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::{self, Count, Outcome};
 use yepiao_store::voting::log as rows;
 
@@ -47,8 +47,9 @@ where
     let Some(row) = count::find(ctx.conn, id)?.filter(|row| row.complete_at.is_some()) else {
         return Ok(None);
     };
-    let size =
-        rows::by_poll(ctx.conn, id)?.ok_or(InternalError::Impossible("a closed poll without a log"))?.size;
+    let size = rows::by_poll(ctx.conn, id)?
+        .ok_or(InternalError::Impossible("a closed poll without a log"))?
+        .size;
 
     let trustee_shares = load_shares(ctx, id)?;
     let results = decrypt_sums(ctx, &poll, &row, &trustee_shares)?;
@@ -81,7 +82,8 @@ where
         size,
         people,
         area,
-        certificate: certificate.ok_or(InternalError::Impossible("a result without a certificate"))?,
+        certificate: certificate
+            .ok_or(InternalError::Impossible("a result without a certificate"))?,
         record: digest.to_string(),
         counted_at: ctx.now,
         revised_readme: true,

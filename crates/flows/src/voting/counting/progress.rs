@@ -1,11 +1,11 @@
 //! Public progress and result of a count.
 
 use serde_json::Value;
-use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::jws::{self, Purpose};
 use yepiao_store::Millis;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::{self, Count, SubmissionRow};
 
 use crate::voting::counting::corrections::{Edition, read_original_certificate};
@@ -108,7 +108,11 @@ pub fn certified_result(ctx: &mut Context<'_>, id: &PollId) -> Result<CertifiedR
 }
 
 /// Like [`certified_result`], but can also return the result as it was before any correction.
-pub fn load_result(ctx: &mut Context<'_>, id: &PollId, edition: Edition) -> Result<CertifiedResult> {
+pub fn load_result(
+    ctx: &mut Context<'_>,
+    id: &PollId,
+    edition: Edition,
+) -> Result<CertifiedResult> {
     let (poll, _) = polls::load_public(ctx, id)?;
     let outcome = count::outcome(ctx.conn, id)?.ok_or(Refusal::NotCounted)?;
     let current_digest = Digest::of(outcome.certificate.as_bytes());

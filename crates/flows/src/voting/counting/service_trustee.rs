@@ -27,8 +27,10 @@ pub(super) fn sign_and_decrypt(ctx: &mut Context<'_>, poll: &Poll) -> Result<()>
         return Ok(());
     }
 
-    let seat = trustee::list(ctx.conn, id)?.pop().ok_or(InternalError::Impossible("a key of nobody"))?;
-    let row = count::find(ctx.conn, id)?.ok_or(InternalError::Impossible("sums without a count"))?;
+    let seat =
+        trustee::list(ctx.conn, id)?.pop().ok_or(InternalError::Impossible("a key of nobody"))?;
+    let row =
+        count::find(ctx.conn, id)?.ok_or(InternalError::Impossible("sums without a count"))?;
     let input = load_decrypt_input(ctx, poll, &row)?;
 
     let mut custody = service_key::load(ctx, id)?;

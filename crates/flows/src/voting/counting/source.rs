@@ -1,13 +1,13 @@
 //! Reads the data for a record from the database: the log entries that the record covers, the state
 //! that results from replaying them, and the ballots (one page at a time).
 
-use yepiao_store::ids::PollId;
 use yepiao_election::channels::line::{Line, minute};
 use yepiao_election::credential::CredentialList;
 use yepiao_election::log::replay::{History, Replay};
 use yepiao_election::log::rules::Rules;
 use yepiao_election::log::tree::root;
 use yepiao_election::strike::Strike;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::ballot::{self, CastMethod};
 use yepiao_store::voting::opening::CredentialFiles;
 use yepiao_store::voting::{log as rows, voter};
@@ -67,7 +67,9 @@ impl RecordSource {
         // in the record, although it contradicts the receipts.
         let size = u64::try_from(size)?;
         if log::root_from_stored_hashes(ctx, &poll.row.id, size)? != root(&history.leaf_hashes) {
-            return Err(InternalError::Impossible("a log whose entries are not what they were").into());
+            return Err(
+                InternalError::Impossible("a log whose entries are not what they were").into()
+            );
         }
 
         let (credentials, area) = opening::load_credentials(ctx, &poll.row.id)?;

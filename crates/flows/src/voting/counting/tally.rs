@@ -3,13 +3,13 @@
 
 use std::io::{self, Write};
 
-use yepiao_store::ids::PollId;
 use yepiao_crypto::elgamal::{Ciphertext, EncodedCiphertext};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::ballot::check::check_all;
 use yepiao_election::json::to_canonical;
 use yepiao_election::log::closing::Statement;
 use yepiao_election::pair::{Pair, PairFault, PairFiles};
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::count::{self, Tally};
 use yepiao_store::voting::log as rows;
 
@@ -55,8 +55,10 @@ pub(super) fn sum_ballots<W: Write>(
         people: source.credentials.people.as_bytes(),
         area: source.credentials.area.as_bytes(),
     };
-    let time =
-        source.history.timestamp().ok_or(InternalError::Impossible("a closed poll without an end"))?;
+    let time = source
+        .history
+        .timestamp()
+        .ok_or(InternalError::Impossible("a closed poll without an end"))?;
     let pair = Pair::create(people, area, time, &files).map_err(internal_error)?;
     let mut sums = ArchiveSums { pair, ballots: 0, area: 0 };
 
@@ -81,8 +83,10 @@ pub(super) fn sum_ballots<W: Write>(
                 .area_credentials
                 .find(&logged.credential)
                 .ok_or_else(|| internal_error(PairFault::Setup))?;
-            sums.area =
-                sums.area.checked_add(entry.weight).ok_or(InternalError::Impossible("areas above 2^64"))?;
+            sums.area = sums
+                .area
+                .checked_add(entry.weight)
+                .ok_or(InternalError::Impossible("areas above 2^64"))?;
             sums.ballots = sums.ballots.saturating_add(1);
         }
         sums.pair.settle();
@@ -96,18 +100,22 @@ pub(super) fn sum_ballots<W: Write>(
 /// per ballot.
 pub fn tally(ctx: &mut Context<'_>, id: &PollId) -> Result<Option<Tally>> {
     let Some(poll) = load_closed_poll(ctx, id)? else { return Ok(None) };
-    let log =
-        rows::by_poll(ctx.conn, id)?.ok_or(InternalError::Impossible("a closed poll without a log"))?;
+    let log = rows::by_poll(ctx.conn, id)?
+        .ok_or(InternalError::Impossible("a closed poll without a log"))?;
     let Some(sheet_index) = log.sheet_at else { return Ok(None) };
 
     let source = RecordSource::load(ctx, poll, sheet_index.saturating_add(1))?;
     let ArchiveSums { mut pair, ballots, area } =
         sum_ballots(ctx, &source, io::sink(), io::sink())?;
     let [people_tally, area_tally] = pair.close().map_err(internal_error)?.map(tally_to_json);
-    let tally_events = pair.tally_events().ok_or(InternalError::Impossible("sums without events"))?;
+    let tally_events =
+        pair.tally_events().ok_or(InternalError::Impossible("sums without events"))?;
 
-    let sheet =
-        source.history.sheet.as_ref().ok_or(InternalError::Impossible("a sheet that is not in the log"))?;
+    let sheet = source
+        .history
+        .sheet
+        .as_ref()
+        .ok_or(InternalError::Impossible("a sheet that is not in the log"))?;
     let statement =
         Statement::new(source.parsed_opening.election.phi(), sheet, tally_events).to_string();
 

@@ -20,7 +20,9 @@ use yepiao_store::voting::trustee::TrusteeRow;
 use crate::accounts::audit::{self, Action};
 use crate::base::column;
 use crate::voting::counting::progress::{Progress, load_progress};
-use crate::voting::counting::{Context, Error, InternalError, Refusal, assemble_closing, parse_statement};
+use crate::voting::counting::{
+    Context, Error, InternalError, Refusal, assemble_closing, parse_statement,
+};
 use crate::voting::opening::{self, trustees};
 use crate::voting::polls::{self, Poll};
 use crate::{Result, ResultExt as _};

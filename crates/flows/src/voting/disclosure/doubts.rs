@@ -3,10 +3,10 @@
 
 use std::collections::HashMap;
 
-use yepiao_store::ids::PollId;
 use yepiao_election::disclosure::{Doubt, Facts};
 use yepiao_election::weight::Weight;
 use yepiao_store::Millis;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::log::{self as logs, Participation};
 use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::paper::{self, InvalidReason, Paper};

@@ -11,10 +11,10 @@ mod printed;
 mod short_periods;
 
 pub use printed::{PrintedDisclosure, load_printed};
-use yepiao_store::ids::PollId;
 use yepiao_election::certificate::Decision;
 use yepiao_election::disclosure::{Disclosure, Facts, Line};
 use yepiao_election::log::leaf::{Entry, Leaf, State};
+use yepiao_store::ids::PollId;
 use yepiao_store::upkeep::erasure;
 use yepiao_store::voting::count;
 use yepiao_store::voting::log::{self as logs, Log};

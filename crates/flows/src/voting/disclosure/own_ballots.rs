@@ -4,7 +4,6 @@
 //! A note stays the same when the owner votes again, so it reveals nothing that the chair does not
 //! already know.
 
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::english::describe_deadline;
 use yepiao_election::language::Text;
@@ -12,6 +11,7 @@ use yepiao_election::log::leaf::Entry;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::rules::Calendar;
 use yepiao_store::Millis;
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::voting::voter::{self, Voter};
 use yepiao_store::voting::{ballot, poll, voter_request};
 

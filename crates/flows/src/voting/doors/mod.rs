@@ -13,10 +13,10 @@ pub mod visits;
 use std::collections::{BTreeSet, HashMap};
 
 use visits::Outcome;
-use yepiao_store::ids::{AccountId, SlipId};
 use yepiao_assembly::course::Phase;
 use yepiao_store::Millis;
 use yepiao_store::accounts::account;
+use yepiao_store::ids::{AccountId, SlipId};
 use yepiao_store::voting::slip::{self, Slip};
 use yepiao_store::voting::{paper, visit, voter_request};
 

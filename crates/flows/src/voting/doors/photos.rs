@@ -4,8 +4,8 @@
 //! the phone app enforces it. The service accepts a delivery without a photo, because the delivery
 //! has already happened. The register then shows that the photo is missing.
 
-use yepiao_store::ids::{CommunityId, VisitId};
 use yepiao_store::base::stored_bytes;
+use yepiao_store::ids::{CommunityId, VisitId};
 use yepiao_store::voting::visit;
 pub use yepiao_store::voting::visit::PhotoRule;
 use zeroize::Zeroizing;

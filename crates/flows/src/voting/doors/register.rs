@@ -3,11 +3,11 @@
 
 use std::collections::{BTreeSet, HashMap, HashSet};
 
-use yepiao_store::ids::AccountId;
 use yepiao_assembly::course::Phase;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::Millis;
 use yepiao_store::accounts::account;
+use yepiao_store::ids::AccountId;
 use yepiao_store::voting::voter::VoterSummary;
 use yepiao_store::voting::{paper, slip_delivery, unreached};
 

@@ -8,8 +8,8 @@
 use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{DeliveryId, PollId, SlipId, VisitId};
 use yepiao_store::Millis;
+use yepiao_store::ids::{DeliveryId, PollId, SlipId, VisitId};
 pub use yepiao_store::voting::visit::Outcome;
 use yepiao_store::voting::visit::{self as rows, Visit};
 use yepiao_store::voting::{paper, reminder, slip, voter};
@@ -22,7 +22,9 @@ use crate::voting::casting::requests::{self, RequestKind};
 use crate::voting::doors::{Household, load, photos};
 use crate::voting::opening::deliveries::{self, CorrectionReason};
 use crate::voting::polls::{self, Poll};
-use crate::{CommunityAccess, Context, Error, FieldError, Refusal, Result, Permission, StorageLocation};
+use crate::{
+    CommunityAccess, Context, Error, FieldError, Permission, Refusal, Result, StorageLocation,
+};
 
 const RECIPIENT_COLUMN: &str = "door_visits.recipient";
 const MAX_HOUSEHOLD_VISITS: i64 = 100;

@@ -84,7 +84,9 @@ pub fn list_voters(
     };
     let sums = [sum_weights(|_| true), sum_weights(|line| line.took_part)];
     if sums != [certified.entitled, certified.took_part].map(Some) {
-        return Err(InternalError::Impossible("voters that do not add up to the certificate").into());
+        return Err(
+            InternalError::Impossible("voters that do not add up to the certificate").into()
+        );
     }
     Ok(lines)
 }

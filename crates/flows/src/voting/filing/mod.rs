@@ -6,7 +6,6 @@ pub mod figures;
 use std::collections::{HashMap, HashSet};
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{MemoId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::filing::list_papers;
 use yepiao_assembly::notice::Kind;
@@ -15,6 +14,7 @@ use yepiao_election::outcome::Subject;
 use yepiao_election::package::AgendaItem;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
+use yepiao_store::ids::{MemoId, PollId};
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::{count, memo};
 
@@ -258,10 +258,8 @@ pub(crate) fn load_histories(
 ) -> Result<HashMap<PollId, FilingHistory>> {
     let memos = memos::read_for_polls::<OfficeExchange>(ctx, polls)?;
     let requests = memos.iter().filter(|(.., exchange)| exchange.event == OfficeEvent::Asked);
-    let uploaded = documents::list_folders_with_files(
-        ctx,
-        requests.map(|(poll, id, _)| (poll, id.as_str())),
-    )?;
+    let uploaded =
+        documents::list_folders_with_files(ctx, requests.map(|(poll, id, _)| (poll, id.as_str())))?;
     let uploaded: HashSet<String> = uploaded.into_iter().map(|(_, id)| id.to_owned()).collect();
 
     let mut histories = HashMap::new();

@@ -3,10 +3,10 @@
 
 use std::collections::HashMap;
 
-use yepiao_store::ids::{AccountId, CommunityId, LateOwnerId, PollId};
 use yepiao_election::package::extent_covers;
 use yepiao_election::roll::{Counting, UnitAddress};
 use yepiao_store::base::cursor::TimeCursor;
+use yepiao_store::ids::{AccountId, CommunityId, LateOwnerId, PollId};
 use yepiao_store::owners::claim::Claim;
 use yepiao_store::owners::roll;
 use yepiao_store::voting::late_owner::{self, LateOwner, LateOwnerState};
@@ -29,7 +29,11 @@ struct Edit<'e> {
 
 /// Proposes the newest version's changes of names to every poll whose roll is frozen. The community
 /// must be locked.
-pub(crate) fn follow_roll(ctx: &mut Context<'_>, community: &CommunityId, account: &AccountId) -> Result<()> {
+pub(crate) fn follow_roll(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    account: &AccountId,
+) -> Result<()> {
     let mut rows = poll::page(ctx.conn, community, true, TimeCursor::START, i64::MAX)?;
     rows.retain(|row| can_still_vote(row.state));
     if rows.is_empty() {

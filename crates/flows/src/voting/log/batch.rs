@@ -3,11 +3,11 @@
 
 use std::collections::HashMap;
 
-use yepiao_store::ids::PollId;
 use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::log::stage::{Lookup, Standing};
 use yepiao_store::Connection;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::ballot;
 use yepiao_store::voting::log::{self, Participation};
 

@@ -5,12 +5,12 @@
 use std::collections::HashMap;
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
-use yepiao_store::ids::PollId;
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::base::identity::{self, Identity, IdentityChange};
 use yepiao_store::governance::board_mark;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::{log, restoration};
 
 use crate::voting::log::proof::contains_checkpoint;

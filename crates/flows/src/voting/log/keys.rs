@@ -2,10 +2,10 @@
 //! runs, because the public keys are listed in `opening.json`.
 
 use rand_core::Rng as _;
-use yepiao_store::ids::PollId;
 use yepiao_crypto::ed25519::{SigningKey, VerifyingKey};
 use yepiao_election::log::note::{KeyKind, NoteSigner};
 use yepiao_election::log::opening::Keys;
+use yepiao_store::ids::PollId;
 pub use yepiao_store::voting::poll_key::Purpose;
 use yepiao_store::voting::poll_key::{self, PollKey};
 use zeroize::Zeroizing;

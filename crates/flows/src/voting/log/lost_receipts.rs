@@ -6,11 +6,11 @@
 //! needed: the service's signature is the proof, and each receipt is logged once. If the log is
 //! paused after a restore, the receipt is logged when the log resumes.
 
-use yepiao_store::ids::PollId;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::log::note::Note;
 use yepiao_election::log::receipt::Receipt;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::{log, lost_receipt, restoration};
 
 use crate::voting::disclosure;
@@ -61,7 +61,8 @@ impl SignedReceipt {
         };
 
         let hash = receipt.leaf.hash().or(Err(Refusal::ReceiptFalse))?;
-        let text = receipt.sign(&signer).or_internal("a receipt that cannot be signed")?.to_string();
+        let text =
+            receipt.sign(&signer).or_internal("a receipt that cannot be signed")?.to_string();
         Ok(Self { index: receipt.leaf.index, hash, credential: credential.to_string(), text })
     }
 
@@ -73,7 +74,11 @@ impl SignedReceipt {
 
     /// Logs the receipt as lost and returns the entry's index. If the log is not writable yet,
     /// stores the receipt as pending.
-    pub(super) fn record_as_lost(&self, ctx: &mut Context<'_>, poll: &PollId) -> Result<Option<u64>> {
+    pub(super) fn record_as_lost(
+        &self,
+        ctx: &mut Context<'_>,
+        poll: &PollId,
+    ) -> Result<Option<u64>> {
         let log_exists = log::lock(ctx.conn, poll)?.is_some();
         let digest = Digest::of(self.text.as_bytes()).to_string();
         if let Some(index) = lost_receipt::find_log_index(ctx.conn, poll, &digest)? {

@@ -30,10 +30,10 @@ pub use resume::{
 pub use saved_checkpoints::{list_active_logs, update_checkpoint};
 pub(crate) use writer::{AppendedLeaf, CastResults, CheckedBallot};
 pub use writer::{DryRun, Writer, dry_run};
-use yepiao_store::ids::PollId;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::log::leaf::{Entry, Leaf};
 use yepiao_election::log::rules::Rules;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::log::{self, Log};
 
 use crate::{Context, Error, InternalError, ResultExt as _};
@@ -94,7 +94,8 @@ pub fn append(ctx: &mut Context<'_>, poll: &PollId, entry: Entry) -> Result<Appe
 
 /// Loads the leaf at this index.
 pub fn leaf(ctx: &mut Context<'_>, poll: &PollId, idx: i64) -> Result<Leaf, Error> {
-    let row = log::leaf(ctx.conn, poll, idx)?.ok_or(InternalError::Impossible("a log with a gap"))?;
+    let row =
+        log::leaf(ctx.conn, poll, idx)?.ok_or(InternalError::Impossible("a log with a gap"))?;
     Ok(Leaf::parse(row.leaf.as_bytes()).or_corrupt("log_leaves.leaf")?)
 }
 

@@ -3,13 +3,13 @@
 
 use std::ops::Range;
 
-use yepiao_store::ids::PollId;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::leaf::State as LogState;
 use yepiao_election::log::note::{Note, NoteSigner};
 use yepiao_election::log::tree::{consistency_ranges, inclusion_ranges, root};
 use yepiao_store::Connection;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::log;
 
 use crate::voting::log::writer::{TILE_SIZE, parse_checkpoint, parse_tree};
@@ -75,8 +75,8 @@ pub fn prove_inclusion(
     let current_size = head(ctx, poll)?.checkpoint.size;
     let ranges =
         inclusion_ranges(index, size).filter(|_| size <= current_size).ok_or(Refusal::NotInLog)?;
-    let leaf =
-        log::leaf(ctx.conn, poll, to_i64(index)?)?.ok_or(InternalError::Impossible("a log with a gap"))?;
+    let leaf = log::leaf(ctx.conn, poll, to_i64(index)?)?
+        .ok_or(InternalError::Impossible("a log with a gap"))?;
     Ok((parse_hash(&leaf.hash)?, range_roots(ctx.conn, poll, ranges)?))
 }
 
@@ -130,14 +130,22 @@ pub(super) fn size(ctx: &mut Context<'_>, poll: &PollId) -> Result<u64> {
     log::by_poll(ctx.conn, poll)?.map_or(Ok(0), |row| to_u64(row.size))
 }
 
-fn range_roots(conn: &mut Connection, poll: &PollId, ranges: Vec<Range<u64>>) -> Result<Vec<Digest>> {
+fn range_roots(
+    conn: &mut Connection,
+    poll: &PollId,
+    ranges: Vec<Range<u64>>,
+) -> Result<Vec<Digest>> {
     ranges.into_iter().map(|range| range_root(conn, poll, range)).collect()
 }
 
 /// Computes the Merkle root of a range that starts at a subtree boundary. It uses the stored root
 /// for each complete tile of 256 leaves, and the leaf hashes for the rest. The result is the same
 /// as hashing all leaves.
-pub(super) fn range_root(conn: &mut Connection, poll: &PollId, range: Range<u64>) -> Result<Digest> {
+pub(super) fn range_root(
+    conn: &mut Connection,
+    poll: &PollId,
+    range: Range<u64>,
+) -> Result<Digest> {
     let count = range.end.saturating_sub(range.start);
     let mut parts = Vec::new();
     let mut remaining_range = range.clone();

@@ -11,12 +11,12 @@
 //! A checkpoint cannot prove that it is the latest one. So every restore is published, whichever
 //! checkpoint was provided.
 
-use yepiao_store::ids::PollId;
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::log::loss::Loss;
 use yepiao_election::log::note::{Note, NoteKey};
 use yepiao_store::Millis;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::log;
 use yepiao_store::voting::restoration::{self, RestoredLog};
 

@@ -1,8 +1,8 @@
 //! Decides whether a checkpoint that is kept outside the database has to be replaced.
 
-use yepiao_store::ids::PollId;
 use yepiao_election::log::checkpoint::Checkpoint;
 use yepiao_election::log::note::Note;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::log;
 
 use crate::voting::log::proof::{contains_checkpoint, head};

@@ -3,7 +3,6 @@
 
 use chacha20::ChaCha20Rng;
 use rand_core::SeedableRng as _;
-use yepiao_store::ids::PollId;
 use yepiao_crypto::group::{Encoding, Point, Scalar};
 use yepiao_election::channels::line::Channel;
 use yepiao_election::log::checkpoint::Checkpoint;
@@ -13,6 +12,7 @@ use yepiao_election::log::replay::{Fate, Replay};
 use yepiao_election::log::rules::{ConflictRule, RevoteRule, Schedule};
 use yepiao_election::log::tree::{verify_consistency, verify_inclusion};
 use yepiao_election::rules::Identification;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::restoration;
 use yepiao_store::{Connection, migrate};
 
@@ -21,7 +21,6 @@ use crate::base::cache::Cache;
 use crate::base::secrets::Secrets;
 use crate::base::vault::Vault;
 use crate::{Context, Error, Refusal};
-
 
 const ORIGIN: &str = "vote.example.cn/oX3JHbEwRLoXJh1oX3JHbE";
 const RULES: Rules = Rules {
@@ -89,7 +88,8 @@ impl Fixture {
         let casts: Vec<CheckedBallot<'_>> = ballots.iter().map(cast).collect();
 
         let mut ctx = self.context();
-        let writer = Writer::lock_available(&mut ctx, &[&poll_id()])?.remove(0).ok_or(Error::NotFound)?;
+        let writer =
+            Writer::lock_available(&mut ctx, &[&poll_id()])?.remove(0).ok_or(Error::NotFound)?;
         let results = Writer::cast_all(&mut ctx, &mut [(writer, casts)])?.remove(0);
         Ok(results.into_iter().map(|leaf| leaf.map(|leaf| leaf.index)).collect())
     }
@@ -302,7 +302,8 @@ fn proofs_verify_across_log_sizes_and_tile_boundaries() {
             .into_iter()
             .filter(|index| *index < size)
         {
-            let (leaf, proof) = prove_inclusion(&mut fixture.context(), &poll_id(), index, size).unwrap();
+            let (leaf, proof) =
+                prove_inclusion(&mut fixture.context(), &poll_id(), index, size).unwrap();
             assert_eq!(leaf, hashes[index as usize]);
             verify_inclusion(leaf, index, size, &proof, root).unwrap();
             let old = index + 1;
@@ -334,7 +335,8 @@ impl Restored {
         let mut original = Fixture::new();
         let keys = generate_keys(&mut original.context(), &poll_id()).unwrap();
         let other_key = NoteKey::new(ORIGIN, KeyKind::Note, keys.receipt).unwrap();
-        let signer = note_signer(&mut original.context(), &poll_id(), ORIGIN, Purpose::Log).unwrap();
+        let signer =
+            note_signer(&mut original.context(), &poll_id(), ORIGIN, Purpose::Log).unwrap();
         original.cast(0, "a").unwrap();
         original.cast(1, "b").unwrap();
         let latest = head(&mut original.context(), &poll_id())

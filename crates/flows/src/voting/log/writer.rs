@@ -1,6 +1,5 @@
 //! Appends entries to a locked log.
 
-use yepiao_store::ids::PollId;
 use yepiao_crypto::group::Encoding;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::channels::line::Channel;
@@ -11,6 +10,7 @@ use yepiao_election::log::rules::{Rules, Schedule};
 use yepiao_election::log::stage::{Lookup, Stage, Standing};
 use yepiao_election::log::tree::{Frontier, leaf_hash, root};
 use yepiao_election::rules::Identification;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::log::{self, BallotRows, Growth, Log, Participation};
 use yepiao_store::voting::{ballot, voter};
 use yepiao_store::{Connection, Millis};
@@ -131,10 +131,8 @@ impl Writer {
         let list_keys = |casts: &[CheckedBallot<'_>]| {
             casts.iter().map(|cast| (cast.credential, cast.digest)).collect()
         };
-        let polls: Vec<_> = logs
-            .iter()
-            .map(|(writer, casts)| (&writer.row.poll_id, list_keys(casts)))
-            .collect();
+        let polls: Vec<_> =
+            logs.iter().map(|(writer, casts)| (&writer.row.poll_id, list_keys(casts))).collect();
         let batches = Batch::read_all(ctx, &polls)?;
 
         let mut rows = BallotRows::default();
@@ -402,7 +400,9 @@ pub(super) fn parse_tree(row: &Log) -> Result<Frontier> {
     let parse_part = |hex: &[u8; 64]| parse_hash(std::str::from_utf8(hex).unwrap_or_default());
     let parts = parts.iter().map(parse_part).collect::<Result<Vec<Digest>>>()?;
     let tree = Frontier::of_parts(to_u64(row.size)?, parts).filter(|_| rest.is_empty());
-    tree.ok_or_else(|| InternalError::Impossible("a log whose tree has other parts than its size").into())
+    tree.ok_or_else(|| {
+        InternalError::Impossible("a log whose tree has other parts than its size").into()
+    })
 }
 
 /// The head that is stored in a log's row.

@@ -2,7 +2,6 @@
 //! property staff cannot be agents.
 
 use jiff::civil::Date;
-use yepiao_store::ids::{CommunityId, MandateId, OwnerId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::name;
@@ -10,6 +9,7 @@ use yepiao_election::roll::{Identity, IdentityKind};
 use yepiao_election::rules::ProxyBan;
 use yepiao_store::accounts::membership;
 use yepiao_store::base::cursor::StaffCursor;
+use yepiao_store::ids::{CommunityId, MandateId, OwnerId};
 use yepiao_store::voting::mandate::MandateKind;
 use yepiao_store::voting::{log, mandate, voter};
 

@@ -3,11 +3,11 @@
 
 use std::collections::HashMap;
 
-use yepiao_store::ids::{MandateId, PollId};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::envelope::{Help, Note, Representation};
 use yepiao_election::weight::Weight;
 use yepiao_store::Millis;
+use yepiao_store::ids::{MandateId, PollId};
 use yepiao_store::voting::mandate;
 use yepiao_store::voting::mandate::MandateKind;
 

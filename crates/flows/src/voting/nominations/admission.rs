@@ -1,10 +1,10 @@
 //! Lets reviewers sort [unchecked forms](super::forms), turn them into nominations or dismiss them.
 
-use yepiao_store::ids::{NominationId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::nomination::review::Person;
 use yepiao_assembly::nomination::{Form, Nomination, Origin};
 use yepiao_election::roll::UnitAddress;
+use yepiao_store::ids::{NominationId, PollId};
 use yepiao_store::text_enum;
 use yepiao_store::voting::nomination::{self, FormQueue};
 use zeroize::Zeroizing;

@@ -1,9 +1,9 @@
 //! Copies nominations to another poll, with their form, reviews and photo. The receipt from a
 //! cancelled poll opens the copy.
 
-use yepiao_store::ids::NominationId;
 use yepiao_assembly::course::Phase;
 use yepiao_election::serial::Serial;
+use yepiao_store::ids::NominationId;
 use yepiao_store::voting::nomination;
 use yepiao_store::voting::nomination::NominationStatus;
 
@@ -131,8 +131,9 @@ fn copy_nomination(
     target: &Poll,
     include_photo: impl Fn(&str) -> bool,
 ) -> Result<()> {
-    let content =
-        stored.content.ok_or(InternalError::Impossible("a candidate whose nomination was erased"))?;
+    let content = stored
+        .content
+        .ok_or(InternalError::Impossible("a candidate whose nomination was erased"))?;
 
     let copy_id: NominationId = ctx.new_id();
     for photo in files::list(ctx, Owner(Kind::Nomination, &stored.row.id))? {

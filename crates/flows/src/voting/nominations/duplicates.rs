@@ -4,9 +4,9 @@
 //! reviewed alongside another nomination for the same owner, and a rejected nomination may be
 //! followed by a new one. As soon as one is proved to come from the owner, the rest are withdrawn.
 
-use yepiao_store::ids::OwnerId;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::roll_import::typed;
+use yepiao_store::ids::OwnerId;
 use yepiao_store::voting::nomination::{self, NominationStatus};
 
 use crate::accounts::audit::{self, Action};

@@ -8,7 +8,6 @@
 
 use std::collections::BTreeSet;
 
-use yepiao_store::ids::{CommunityId, NominationId, OwnerId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::term::ownership::{Holder, Holding, OwnedUnit, Ownership};
@@ -16,6 +15,7 @@ use yepiao_election::language::Text;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::accounts::community;
 use yepiao_store::base::cursor::TimeCursor;
+use yepiao_store::ids::{CommunityId, NominationId, OwnerId};
 use yepiao_store::owners::roll;
 use yepiao_store::text_enum;
 use yepiao_store::voting::nomination::{self, NominationStatus};
@@ -93,11 +93,21 @@ impl TracedNomination {
     }
 }
 
-fn derive_name_key(ctx: &Context<'_>, community: &CommunityId, unit: &UnitAddress, name: &str) -> OwnerId {
+fn derive_name_key(
+    ctx: &Context<'_>,
+    community: &CommunityId,
+    unit: &UnitAddress,
+    name: &str,
+) -> OwnerId {
     ctx.vault.holder_key_by_name(community, [&unit.building, &unit.stair, &unit.room], name)
 }
 
-fn derive_key(ctx: &Context<'_>, community: &CommunityId, unit: &OwnedUnit, holder: &Holder) -> OwnerId {
+fn derive_key(
+    ctx: &Context<'_>,
+    community: &CommunityId,
+    unit: &OwnedUnit,
+    holder: &Holder,
+) -> OwnerId {
     let by_name = || derive_name_key(ctx, community, &unit.address, &holder.name);
     holder.identity.as_ref().map_or_else(by_name, OwnerId::new)
 }
@@ -137,7 +147,8 @@ fn load_last_holding(
 
     // That version was erased, or the buildings were renamed. Only the nomination itself is left.
     let has_identity = derive_name_key(ctx, community, &address, &form.name) != *key;
-    let holder = Holder { name: form.name.clone(), identity: has_identity.then(|| key.to_string()) };
+    let holder =
+        Holder { name: form.name.clone(), identity: has_identity.then(|| key.to_string()) };
     Ok(OwnedUnit { address, is_flat: true, holders: Vec::new() }.to_holding(&holder))
 }
 

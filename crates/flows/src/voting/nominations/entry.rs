@@ -1,12 +1,12 @@
 //! Nomination steps that staff enter: paper forms, recommendations, identity checks and written
 //! withdrawals.
 
-use yepiao_store::ids::{NominationId, PollId};
 use yepiao_assembly::nomination::review::{Person, ReviewRefusal};
 use yepiao_assembly::nomination::{Nomination, Origin};
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::language::Text;
 use yepiao_election::roll::UnitAddress;
+use yepiao_store::ids::{NominationId, PollId};
 use yepiao_store::voting::nomination::NominationStatus;
 use zeroize::Zeroizing;
 

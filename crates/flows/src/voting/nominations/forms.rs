@@ -6,9 +6,9 @@
 //! place or delay the candidates' publication. This module never reads the roll, so neither a
 //! response nor its timing reveals who is on it.
 
-use yepiao_store::ids::PollId;
 use yepiao_assembly::nomination::{Nomination, Origin};
 use yepiao_assembly::roll_import::typed;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::nomination::{self, FormQueue, NominationStatus};
 use zeroize::Zeroizing;
 

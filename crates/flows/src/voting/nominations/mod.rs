@@ -51,7 +51,6 @@ pub use review::{
 };
 pub use rulings::{RemovalCause, match_nominee, remove_nominee};
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{AccountId, NominationId, OwnerId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::nomination::{
     Birth, Circumstances, Form, Nomination, NominationRefusal, Origin, Sex, Standing, Statements,
@@ -64,6 +63,7 @@ use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;
 use yepiao_election::strike::StrikeCause;
 use yepiao_store::StoreError;
+use yepiao_store::ids::{AccountId, NominationId, OwnerId, PollId};
 use yepiao_store::voting::nomination::{self, Nomination as Row, NominationStatus, OriginKind};
 use yepiao_store::voting::poll;
 use zeroize::Zeroizing;
@@ -92,7 +92,12 @@ pub struct IdentityProof {
 
 impl IdentityProof {
     /// Records that an account has seen the document. The first two must be different people.
-    fn add_witness(&mut self, ctx: &mut Context<'_>, poll: &Poll, account: &AccountId) -> Result<()> {
+    fn add_witness(
+        &mut self,
+        ctx: &mut Context<'_>,
+        poll: &Poll,
+        account: &AccountId,
+    ) -> Result<()> {
         match self.by_document.as_slice() {
             [] => self.first_seen_at = Some(ctx.now),
             [first] => {
@@ -399,7 +404,11 @@ fn seal_content(ctx: &mut Context<'_>, id: &NominationId, content: &Content) -> 
     Ok(ctx.vault.seal_json(ctx.rng, StorageLocation(CONTENT_COLUMN, id), content)?)
 }
 
-pub(crate) fn load(ctx: &mut Context<'_>, poll: &Poll, id: &NominationId) -> Result<StoredNomination> {
+pub(crate) fn load(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    id: &NominationId,
+) -> Result<StoredNomination> {
     let row = nomination::by_id(ctx.conn, &poll.row.id, id)?.ok_or(Error::NotFound)?;
     StoredNomination::open(ctx, row)
 }

@@ -1,9 +1,9 @@
 //! Finds staff who have a nominee's name. Without phone numbers, nothing else shows that they are
 //! standing, so they count as that nominee until a colleague confirms that they are somebody else.
 
-use yepiao_store::ids::{AccountId, NominationId};
 use yepiao_assembly::spelling::name;
 use yepiao_store::accounts::event::EventKind;
+use yepiao_store::ids::{AccountId, NominationId};
 
 use crate::accounts::history::History;
 use crate::voting::nominations::offices::is_active;
@@ -61,7 +61,12 @@ impl NomineeNames {
     }
 
     /// Refuses an account for which [`Self::find_unconfirmed`] finds a nominee.
-    pub(crate) fn check(&self, ctx: &mut Context<'_>, poll: &Poll, account: &AccountId) -> Result<()> {
+    pub(crate) fn check(
+        &self,
+        ctx: &mut Context<'_>,
+        poll: &Poll,
+        account: &AccountId,
+    ) -> Result<()> {
         match self.find_unconfirmed(ctx, poll, account)? {
             Some(_) => Err(Refusal::StaffNamesake.into()),
             None => Ok(()),

@@ -4,12 +4,12 @@
 //! Until the nominee has entered a code sent to their phone number on the roll, no response reveals
 //! whether they are on the roll.
 
-use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::nomination::review::Person;
 use yepiao_assembly::nomination::{Nomination, NominationRefusal, Origin, Standing};
 use yepiao_assembly::roll_import::typed;
 use yepiao_election::serial::Serial;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::nomination;
 use yepiao_store::voting::nomination::{NominationStatus, OriginKind};
 use zeroize::Zeroizing;

@@ -2,7 +2,6 @@
 //! no account, so they are matched by their phone number, and by the seat to which an account is
 //! linked.
 
-use yepiao_store::ids::{AccountId, CommunityId, OwnerId};
 use yepiao_assembly::role::Role as Office;
 use yepiao_assembly::roll_import::typed;
 use yepiao_assembly::spelling::name;
@@ -10,6 +9,7 @@ use yepiao_assembly::term::{EventKind, Member, Standing};
 use yepiao_election::package::Scope;
 use yepiao_store::accounts::{account, membership};
 use yepiao_store::base::cursor::StaffCursor;
+use yepiao_store::ids::{AccountId, CommunityId, OwnerId};
 use yepiao_store::text_enum;
 use yepiao_store::voting::nomination::NominationStatus;
 use zeroize::Zeroizing;

@@ -8,7 +8,6 @@
 //! only on the seed and that entrant.
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::{NominationId, PollId};
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_assembly::nomination::Form;
 use yepiao_assembly::nomination::namesakes::distinct_buildings;
@@ -16,6 +15,7 @@ use yepiao_assembly::nomination::order::draw::draw;
 use yepiao_assembly::nomination::order::{Doubt, StrokeOrder, compound_surname};
 use yepiao_election::package::{AgendaItem, Candidate, Warning, agenda_warnings};
 use yepiao_store::Millis;
+use yepiao_store::ids::{NominationId, PollId};
 use yepiao_store::voting::candidate_draw::{self, Draw as Row};
 use yepiao_store::voting::nomination::NominationStatus;
 
@@ -269,7 +269,9 @@ pub fn enter_seed(
         &poll.row.id,
         &[("seq", last.row.seq.into())],
     )?;
-    list_draws(ctx, &poll)?.pop().ok_or_else(|| InternalError::Impossible("a lot that is gone").into())
+    list_draws(ctx, &poll)?
+        .pop()
+        .ok_or_else(|| InternalError::Impossible("a lot that is gone").into())
 }
 
 /// A candidate in a proposed order.

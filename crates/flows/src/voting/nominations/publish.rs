@@ -1,9 +1,9 @@
 //! Orders the candidates and publishes the list (候选人公示).
 
-use yepiao_store::ids::{NominationId, PollId};
 use yepiao_assembly::course::{Phase, Publication as Hung};
 use yepiao_assembly::nomination::conflict::may_stand;
 use yepiao_election::package::{Candidate, Warning};
+use yepiao_store::ids::{NominationId, PollId};
 use yepiao_store::voting::candidate_order::{self, Order, OrderRule};
 use yepiao_store::voting::nomination::NominationStatus;
 use zeroize::Zeroizing;
@@ -18,7 +18,9 @@ use crate::voting::nominations::{
     FormCounts, RemovalCause, check_candidates, count_forms, list_doubts,
 };
 use crate::voting::polls::{self, Poll};
-use crate::{CommunityAccess, Context, Error, Explanation, InternalError, InvalidField, Refusal, Result};
+use crate::{
+    CommunityAccess, Context, Error, Explanation, InternalError, InvalidField, Refusal, Result,
+};
 
 /// The method for ordering the candidates.
 pub enum OrderMethod<'p> {

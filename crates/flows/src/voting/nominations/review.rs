@@ -1,6 +1,5 @@
 //! Review of nominations (资格审查) by the preparatory group.
 
-use yepiao_store::ids::{AccountId, CommunityId, FileId, NominationId, PollId};
 use yepiao_assembly::course::Actor;
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::nomination::review::{Person, Reason, Review, ReviewRefusal, Verdict};
@@ -13,6 +12,7 @@ use yepiao_store::accounts::membership;
 use yepiao_store::accounts::membership::Role;
 use yepiao_store::base::cursor::StaffCursor;
 use yepiao_store::base::file::File;
+use yepiao_store::ids::{AccountId, CommunityId, FileId, NominationId, PollId};
 use yepiao_store::voting::nomination::{self, Nomination as Row, NominationStatus};
 use zeroize::Zeroizing;
 
@@ -299,7 +299,8 @@ pub(crate) fn count_awaiting_other_reviewer(
         .into_iter()
         .filter(|stored| stored.row.standing == NominationStatus::InReview);
     let contents = waiting.filter_map(|stored| stored.content);
-    let reviewed = contents
-        .filter(|content| content.nomination.reviews().iter().any(|review| review.by.0 == account.as_str()));
+    let reviewed = contents.filter(|content| {
+        content.nomination.reviews().iter().any(|review| review.by.0 == account.as_str())
+    });
     Ok(reviewed.count())
 }

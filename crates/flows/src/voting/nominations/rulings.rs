@@ -4,10 +4,10 @@
 //! death, each ruling must agree with the roll. A removal is reported to the nominee, and either
 //! they or any reviewer can send the nomination back to review.
 
-use yepiao_store::ids::{CommunityId, NominationId, PollId};
 use yepiao_assembly::message::set::Decision;
 use yepiao_assembly::term::ownership::{Holding, OwnedUnit, Ownership};
 use yepiao_election::roll::UnitAddress;
+use yepiao_store::ids::{CommunityId, NominationId, PollId};
 use yepiao_store::text_enum;
 use yepiao_store::voting::nomination::NominationStatus;
 
@@ -87,7 +87,11 @@ fn could_be_same_person(
     Ok(!matches!(last.compare(Some(&unit), &[]), Ownership::Sold))
 }
 
-fn has_merged_identity(ctx: &mut Context<'_>, community: &CommunityId, holding: &Holding) -> Result<bool> {
+fn has_merged_identity(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+    holding: &Holding,
+) -> Result<bool> {
     let history = lookup::list_history(ctx, community, std::slice::from_ref(&holding.unit))?;
     let owners = history.iter().flat_map(|unit| &unit.content.owners);
     let mut identities =

@@ -3,11 +3,11 @@
 
 use std::collections::HashMap;
 
-use yepiao_store::ids::{NoticeId, PollId};
 use yepiao_assembly::course::{LegalPeriod, NoticeRecord, NoticeRecords, Phase};
 use yepiao_assembly::notice::Kind;
 use yepiao_election::language::Text;
 use yepiao_store::Millis;
+use yepiao_store::ids::{NoticeId, PollId};
 
 use crate::Result;
 use crate::voting::notices::posting::{posting_summary, summarize_postings};

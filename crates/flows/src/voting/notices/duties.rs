@@ -2,13 +2,13 @@
 //! notices stay in the list.
 
 use jiff::civil::Date;
-use yepiao_store::ids::NoticeId;
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice::Kind;
 use yepiao_election::package::Scope;
 use yepiao_store::Millis;
 use yepiao_store::accounts::community;
+use yepiao_store::ids::NoticeId;
 
 use crate::Result;
 use crate::accounts::rehearsal;
@@ -110,7 +110,10 @@ pub(crate) fn list_required_notices(
 
 /// The ids of the corrections that are final, but not posted in all their places. After voting,
 /// only those that announce a ruling still matter.
-pub(crate) fn list_unposted_corrections(ctx: &mut Context<'_>, poll: &Poll) -> Result<Vec<NoticeId>> {
+pub(crate) fn list_unposted_corrections(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<Vec<NoticeId>> {
     let mut ids = Vec::new();
     for notice in page(ctx, poll, "", i64::MAX)?
         .into_iter()

@@ -37,11 +37,11 @@ pub(crate) use write::find_latest_places;
 pub use write::{
     DraftRequest, DraftUpdate, create, discard, freeze, list_draft_faults, update, warnings,
 };
-use yepiao_store::ids::{AccountId, NoticeId, PollId};
 use yepiao_assembly::notice;
 use yepiao_assembly::relay::{Body, Enterer, list_signers};
 use yepiao_crypto::hash::Digest;
 use yepiao_store::accounts::community::{self, Community};
+use yepiao_store::ids::{AccountId, NoticeId, PollId};
 use yepiao_store::voting::{notice as rows, poll as poll_rows, poll_origin};
 
 use crate::accounts::relay;

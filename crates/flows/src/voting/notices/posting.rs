@@ -1,11 +1,11 @@
 //! The posting log: photos that show where a notice was posted and where it was found missing.
 
-use yepiao_store::ids::PostingId;
 use yepiao_assembly::nomination::review::Person;
 use yepiao_assembly::notice::posting::{self, PostingSummary};
 use yepiao_assembly::pasted::clean_line;
 use yepiao_store::Millis;
 use yepiao_store::base::file::StoredMediaType;
+use yepiao_store::ids::PostingId;
 use zeroize::Zeroizing;
 
 use crate::accounts::audit::{self, Action as Entry};

@@ -61,8 +61,7 @@ pub(super) fn collect_prefill(
             prefill.has_copied_nominations = nominations::has_copied_nominations(ctx, poll)?;
         }
         Kind::GroupFormed => {
-            prefill.formed =
-                communities::get(ctx, access)?.group_formed_on.map(Into::into);
+            prefill.formed = communities::get(ctx, access)?.group_formed_on.map(Into::into);
             let staff =
                 membership::page(ctx.conn, access.community(), StaffCursor::START, MAX_ROWS)?;
             prefill.group = [Role::Chair, Role::Member].map(|role| {

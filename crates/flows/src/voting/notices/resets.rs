@@ -4,13 +4,13 @@
 //! rulings. That gives a teller whose account was taken over time to speak up.
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::AccountId;
 use yepiao_assembly::notice::draft::GAP;
 use yepiao_assembly::notice::{self, Kind, Part};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::accounts::event::{self, Event, EventKind};
+use yepiao_store::ids::AccountId;
 
 use crate::accounts::history::{self, History};
 use crate::voting::notices::{Notice, page, posting_summary};

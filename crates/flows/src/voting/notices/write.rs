@@ -5,7 +5,7 @@ use yepiao_assembly::notice::draft::{Facts, draft_with, names, window};
 use yepiao_assembly::notice::period::{self, PeriodFault};
 use yepiao_assembly::notice::{Kind, NoticeFault, Part, PartText, Window};
 use yepiao_assembly::pasted::{clean_document, clean_line};
-use yepiao_assembly::{scope, fund};
+use yepiao_assembly::{fund, scope};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::package::Agenda;
 

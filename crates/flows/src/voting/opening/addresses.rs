@@ -3,8 +3,8 @@
 
 use std::collections::HashMap;
 
-use yepiao_store::ids::PollId;
 use yepiao_election::roll::UnitAddress;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::voter::{self, VoterAddresses};
 
 use crate::base::cache::Cached;

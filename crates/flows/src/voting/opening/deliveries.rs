@@ -8,10 +8,10 @@
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 
-use yepiao_store::ids::{AccountId, DeliveryId, MessageId, PollId};
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::accounts::membership;
+use yepiao_store::ids::{AccountId, DeliveryId, MessageId, PollId};
 use yepiao_store::owners::message;
 use yepiao_store::voting::slip::{self, Slip, ValidSlip};
 use yepiao_store::voting::slip_delivery::{self as rows, Delivery, Retraction};
@@ -24,7 +24,9 @@ use crate::accounts::roles;
 use crate::voting::casting::requests::{self, RequestKind};
 use crate::voting::opening::slips;
 use crate::voting::polls::{self, Poll};
-use crate::{CommunityAccess, Context, Error, InternalError, FieldError, Refusal, Result, Permission};
+use crate::{
+    CommunityAccess, Context, Error, FieldError, InternalError, Permission, Refusal, Result,
+};
 
 /// How far the deliverer's clock may be ahead of the server's, in milliseconds.
 const MAX_CLOCK_SKEW_MS: Millis = 5 * 60_000;
@@ -139,8 +141,8 @@ pub(crate) fn retract(
     check_delivery_phase(poll)?;
     let id = &poll.row.id;
     let row = rows::by_id(ctx.conn, id, delivery)?.ok_or(Error::NotFound)?;
-    let voter =
-        voter::by_number(ctx.conn, id, row.number)?.ok_or(InternalError::Impossible("a slip of nobody"))?;
+    let voter = voter::by_number(ctx.conn, id, row.number)?
+        .ok_or(InternalError::Impossible("a slip of nobody"))?;
     if !access.may_work_in(&voter.building) {
         return Err(Refusal::OtherBuilding.into());
     }
@@ -185,9 +187,14 @@ pub(crate) fn check_delivery_phase(poll: &Poll) -> Result<()> {
 }
 
 /// Checks that an account belongs to staff of this community with a role that delivers slips.
-fn check_may_deliver(ctx: &mut Context<'_>, access: &CommunityAccess, account: &AccountId) -> Result<()> {
+fn check_may_deliver(
+    ctx: &mut Context<'_>,
+    access: &CommunityAccess,
+    account: &AccountId,
+) -> Result<()> {
     let memberships = membership::list_in_community(ctx.conn, access.community(), account)?;
-    let is_allowed = memberships.iter().any(|row| roles::has_permission(row.role, Permission::DeliverSlips));
+    let is_allowed =
+        memberships.iter().any(|row| roles::has_permission(row.role, Permission::DeliverSlips));
     if is_allowed {
         Ok(())
     } else {
@@ -211,7 +218,8 @@ impl SlipBatch {
     /// Reads the slips of a range of voter numbers.
     fn load(ctx: &mut Context<'_>, poll: &PollId, from: i64, to: i64) -> Result<Self> {
         let slips = slip::list_valid_in_range(ctx.conn, poll, from, to)?;
-        let messages: Vec<&MessageId> = slips.iter().filter_map(|slip| slip.message.as_ref()).collect();
+        let messages: Vec<&MessageId> =
+            slips.iter().filter_map(|slip| slip.message.as_ref()).collect();
         let failed_message_ids = message::failed_ids(ctx.conn, &messages)?.into_iter().collect();
         let valid = slips.into_iter().map(|slip| (slip.number, slip)).collect();
 

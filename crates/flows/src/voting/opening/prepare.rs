@@ -1,7 +1,6 @@
 //! Prepares the opening, a statement that commits to everything decided before voting (protocol.md
 //! Part I section 4).
 
-use yepiao_store::ids::PollId;
 use yepiao_assembly::course::{CourseRefusal, OpeningSummary, Phase};
 use yepiao_crypto::ed25519::VerifyingKey;
 use yepiao_crypto::group::Encoding;
@@ -17,6 +16,7 @@ use yepiao_election::rules::RuleSet;
 use yepiao_election::time::DAY_MS;
 use yepiao_election::trustees::Trustees;
 use yepiao_store::Millis;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::opening::{self, CredentialFiles, Opening as Row};
 use yepiao_store::voting::timer::TimerAction;
 use yepiao_store::voting::{timer, trustee, voter};
@@ -28,7 +28,7 @@ use crate::voting::log;
 use crate::voting::opening::service_key;
 use crate::voting::polls::{self, Poll};
 use crate::{
-    CommunityAccess, Context, Error, Explanation, InternalError, FieldError, Refusal, Result,
+    CommunityAccess, Context, Error, Explanation, FieldError, InternalError, Refusal, Result,
     ResultExt as _,
 };
 
@@ -141,7 +141,8 @@ fn parse_credential_list(list: &str, column: &'static str) -> Result<CredentialL
     if faults.is_empty() {
         Ok(list)
     } else {
-        Err(InternalError::Corrupt { column, cause: "not a valid list of credentials".into() }.into())
+        Err(InternalError::Corrupt { column, cause: "not a valid list of credentials".into() }
+            .into())
     }
 }
 
@@ -353,7 +354,9 @@ fn check(
             return Err(Refusal::Field { field: "cosigners", reason: FieldError::Unknown }.into());
         }
         Some(OpeningFault::Origin) => return Err(Refusal::NoWebOrigin.into()),
-        Some(_) => return Err(InternalError::Impossible("an opening that does not fit its record").into()),
+        Some(_) => {
+            return Err(InternalError::Impossible("an opening that does not fit its record").into());
+        }
     }
 
     let rule = poll.rules.rules().extension.value;

@@ -108,8 +108,8 @@ pub(super) fn notify_slip_voided(
     }
     let Some(last) = last.filter(|_| new_channel != Some(SlipChannel::Sent)) else { return Ok(()) };
 
-    let row =
-        voter::by_number(ctx.conn, poll, number)?.ok_or(InternalError::Impossible("a slip of nobody"))?;
+    let row = voter::by_number(ctx.conn, poll, number)?
+        .ok_or(InternalError::Impossible("a slip of nobody"))?;
     // A failure here must not prevent voiding the slip.
     let phone = voters::phone(ctx, &row).unwrap_or_else(|error| {
         tracing::error!(%error, "a voter's phone number cannot be read");

@@ -3,7 +3,6 @@
 //! Each step runs exactly once, even with several instances or after a downtime: claiming the timer
 //! (one `UPDATE … RETURNING`) and running the step happen in the same transaction.
 
-use yepiao_store::ids::PollId;
 use yepiao_assembly::course::{Action, Phase};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::disclosure::{Incident, IncidentKind};
@@ -13,6 +12,7 @@ use yepiao_election::log::rules::Rules;
 use yepiao_election::time::{HOUR_MS, MINUTE_MS};
 use yepiao_store::Millis;
 use yepiao_store::base::cursor::TimeCursor;
+use yepiao_store::ids::PollId;
 pub use yepiao_store::voting::timer::Timer;
 use yepiao_store::voting::timer::TimerAction;
 use yepiao_store::voting::{opening, timer};
@@ -178,7 +178,8 @@ fn begin_log(ctx: &mut Context<'_>, poll: &Poll, row: &opening::Opening) -> Resu
     )?;
     polls::log_pending_removals(ctx, poll)?;
 
-    let ends = poll.course.ends().ok_or(InternalError::Impossible("an open poll without an end"))?;
+    let ends =
+        poll.course.ends().ok_or(InternalError::Impossible("an open poll without an end"))?;
     Ok(timer::set(ctx.conn, &id, TimerAction::Close, ends)?)
 }
 

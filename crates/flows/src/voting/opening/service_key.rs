@@ -6,10 +6,10 @@
 //! The key is made only while the opening is prepared. The poll has been announced by then, so its
 //! voting method can no longer change, and later polls never inherit a key.
 
-use yepiao_store::ids::PollId;
 use yepiao_election::disclosure::{Incident, IncidentKind};
 use yepiao_election::json;
 use yepiao_election::participants::custody::Custody;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::poll_key::{self, Purpose};
 
 use crate::voting::log;
@@ -45,8 +45,9 @@ pub(super) fn create(ctx: &mut Context<'_>, access: &CommunityAccess, poll: &Pol
     let secret = custody.to_json().or_corrupt("poll_keys.seed")?;
     log::save_secret(ctx, &poll.row.id, Purpose::Trustee, &secret)?;
 
-    let public_key =
-        custody.single_item(ctx.rng).ok_or(InternalError::Impossible("a key without a public part"))?;
+    let public_key = custody
+        .single_item(ctx.rng)
+        .ok_or(InternalError::Impossible("a key without a public part"))?;
     let bytes = json::to_canonical(&public_key).or_corrupt("trustee_messages.message")?;
     let message = String::from_utf8(bytes).or_corrupt("trustee_messages.message")?;
     trustees::submit_message(ctx, &link.secret, PUBLIC_KEY_STEP, &message)?;

@@ -6,9 +6,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use yepiao_store::ids::PollId;
 use yepiao_election::log::opening::Opening;
 use yepiao_store::Connection;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::{opening, slip_origin};
 
 use crate::{Context, Result, ResultExt as _};

@@ -9,10 +9,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use yepiao_store::ids::{PollId, SlipId};
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;
+use yepiao_store::ids::{PollId, SlipId};
 pub use yepiao_store::voting::slip::VoidReason;
 use yepiao_store::voting::slip::{self, Slip};
 use yepiao_store::voting::voter::{self, Voter};
@@ -157,7 +157,10 @@ pub(crate) fn decrypt_serial(ctx: &Context<'_>, slip: &Slip) -> Result<Serial> {
 }
 
 /// The serials of all valid printed slips, by voter.
-pub(super) fn serials_by_voter(ctx: &mut Context<'_>, poll: &PollId) -> Result<BTreeMap<i64, Serial>> {
+pub(super) fn serials_by_voter(
+    ctx: &mut Context<'_>,
+    poll: &PollId,
+) -> Result<BTreeMap<i64, Serial>> {
     let slips = slip::list_valid(ctx.conn, poll)?;
     slips
         .iter()

@@ -8,7 +8,6 @@
 //! trustees need not trust this service. A stored message cannot be changed or replaced. To restart
 //! the ceremony, the chair appoints the trustees again.
 
-use yepiao_store::ids::PollId;
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::json;
@@ -18,6 +17,7 @@ use yepiao_election::participants::ceremony::{
 };
 use yepiao_election::participants::custody::Step;
 use yepiao_election::trustees::{Item, Trustees};
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::trustee::{self, KeyCeremony, Message, TrusteeRow};
 use yepiao_store::voting::{opening, poll, team};
 use zeroize::Zeroizing;
@@ -25,7 +25,9 @@ use zeroize::Zeroizing;
 use crate::accounts::audit::{self, Action};
 use crate::base::{fields, token};
 use crate::voting::polls::Poll;
-use crate::{CommunityAccess, Context, Error, InternalError, FieldError, Refusal, Result, ResultExt as _};
+use crate::{
+    CommunityAccess, Context, Error, FieldError, InternalError, Refusal, Result, ResultExt as _,
+};
 
 /// Maximum number of trustees in a poll. If there were more, some would probably be absent on the
 /// day of the count.
@@ -278,8 +280,8 @@ pub fn submit_message(
     // waiting.
     let ceremony = trustee::lock_and_increment(ctx.conn, &seat.poll_id)?
         .ok_or(Refusal::TrusteeLinkWorthless)?;
-    let row =
-        poll::by_id(ctx.conn, &seat.poll_id)?.ok_or(InternalError::Impossible("trustees of no poll"))?;
+    let row = poll::by_id(ctx.conn, &seat.poll_id)?
+        .ok_or(InternalError::Impossible("trustees of no poll"))?;
     let mut state = CeremonyState::load(ctx, ceremony)?;
     // Check the link again, because the chair may have appointed other trustees in the meantime.
     if !state.seats.iter().any(|current| current.link_digest == seat.link_digest) {
@@ -482,9 +484,10 @@ fn build_trustees_json(state: &CeremonyState) -> Result<Option<String>> {
     let bytes = json::to_canonical(&items).or_corrupt("trustee_boards.list")?;
     let (trustees, faults) = Trustees::parse(&bytes);
     if !faults.is_empty() || trustees.joint_key().is_none_or(|key| key.is_identity()) {
-        return Err(
-            InternalError::Impossible("trustees whose messages were good and whose list is not").into()
-        );
+        return Err(InternalError::Impossible(
+            "trustees whose messages were good and whose list is not",
+        )
+        .into());
     }
     Ok(Some(String::from_utf8(bytes).or_corrupt("trustee_boards.list")?))
 }

@@ -10,7 +10,6 @@
 use std::collections::BTreeMap;
 
 use rayon::prelude::*;
-use yepiao_store::ids::{OwnerId, PollId, VoterId};
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_assembly::message::phone::takes_sms;
 use yepiao_crypto::group::Point;
@@ -19,6 +18,7 @@ use yepiao_election::log::opening::Maker as CredentialMaker;
 use yepiao_election::participants::registrar::{self, Points, PointsFault, Voters};
 use yepiao_election::roll::{MaskedVoter, UnitAddress};
 use yepiao_election::weight::Weight;
+use yepiao_store::ids::{OwnerId, PollId, VoterId};
 use yepiao_store::voting::opening;
 use yepiao_store::voting::voter::{self, Voter, VoterList};
 use yepiao_store::{Millis, StoreError, TextEnum};
@@ -31,7 +31,7 @@ use crate::voting::late_owners;
 use crate::voting::opening::{slip_origins, slips};
 use crate::voting::polls::Poll;
 use crate::{
-    CommunityAccess, Context, Error, InternalError, FieldError, Refusal, Result, ResultExt as _,
+    CommunityAccess, Context, Error, FieldError, InternalError, Refusal, Result, ResultExt as _,
     StorageLocation,
 };
 
@@ -482,7 +482,8 @@ pub fn import(
         id,
         &[("points", points.points.len().into())],
     )?;
-    find_frozen_list(ctx, id)?.ok_or_else(|| InternalError::Impossible("a list that is frozen").into())
+    find_frozen_list(ctx, id)?
+        .ok_or_else(|| InternalError::Impossible("a list that is frozen").into())
 }
 
 /// Converts an error in the imported file to a field error with a JSON pointer into the request.

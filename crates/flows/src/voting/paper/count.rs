@@ -3,12 +3,12 @@
 //! numbers. Superseded totals are erased, because their difference can reveal a single ballot.
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::PollId;
 use yepiao_election::exposure::find_impossible;
 use yepiao_election::package::{AgendaItem, CommitteeVote};
 use yepiao_election::paper::check::{PaperFault, counted};
 use yepiao_election::paper::{Pile, QuestionTotals, differences};
 use yepiao_election::weight::{SquareMetres, Weight};
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::paper::{self, Count};
 use yepiao_store::{Millis, text_enum};
 

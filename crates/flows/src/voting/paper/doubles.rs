@@ -7,9 +7,9 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::AccountId;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::Millis;
+use yepiao_store::ids::AccountId;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::paper::{self, InvalidReason, Paper, PaperReturn};
 
@@ -90,7 +90,11 @@ impl Double {
 }
 
 fn read_issue(row: &Paper) -> Result<(&AccountId, Millis)> {
-    Ok(row.issued_by.as_ref().zip(row.issued_at).ok_or(InternalError::Impossible("a paper of nobody"))?)
+    Ok(row
+        .issued_by
+        .as_ref()
+        .zip(row.issued_at)
+        .ok_or(InternalError::Impossible("a paper of nobody"))?)
 }
 
 fn is_second_envelope(row: &Paper) -> bool {
@@ -182,7 +186,8 @@ fn give_leaf_to(
     }
 
     let receipt = chosen.row.returned_by.clone().zip(chosen.row.returned_at);
-    let (returned_by, returned_at) = receipt.ok_or(InternalError::Impossible("an unreturned duplicate"))?;
+    let (returned_by, returned_at) =
+        receipt.ok_or(InternalError::Impossible("an unreturned duplicate"))?;
     let change = PaperReturn {
         returned_by,
         returned_at,

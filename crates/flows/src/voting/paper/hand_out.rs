@@ -1,10 +1,10 @@
 //! Issues paper ballots: prints a stock of them, assigns them to voters, and records that a voter
 //! has received one.
 
-use yepiao_store::ids::{CommunityId, PaperId, PollId};
 use yepiao_election::language::Text;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;
+use yepiao_store::ids::{CommunityId, PaperId, PollId};
 use yepiao_store::voting::paper::{self, Paper};
 use yepiao_store::voting::voter::{self, Voter};
 
@@ -19,7 +19,9 @@ use crate::voting::paper::{
     find,
 };
 use crate::voting::polls::Poll;
-use crate::{CommunityAccess, Context, Error, InternalError, FieldError, Refusal, Result, StorageLocation};
+use crate::{
+    CommunityAccess, Context, Error, FieldError, InternalError, Refusal, Result, StorageLocation,
+};
 
 /// Maximum number of papers that can be printed in one request.
 const MAX_PRINT_COUNT: u32 = 500;
@@ -311,8 +313,8 @@ pub fn record_handover(
     let (paper, serial) = find(ctx, poll, serial_text)?;
     let number = paper.number.ok_or(Refusal::PaperNotIssued)?;
     let id = &poll.row.id;
-    let voter =
-        voter::by_number(ctx.conn, id, number)?.ok_or(InternalError::Impossible("a paper of nobody"))?;
+    let voter = voter::by_number(ctx.conn, id, number)?
+        .ok_or(InternalError::Impossible("a paper of nobody"))?;
     if !access.may_work_in(&voter.building) {
         return Err(Refusal::OtherBuilding.into());
     }

@@ -47,12 +47,12 @@ pub(crate) use sheet::{load_logged_sheet, load_totals_in_force};
 pub use state::{
     PaperProgress, PaperState, PaperSummary, count_printed, list, list_by_voter, state,
 };
-use yepiao_store::ids::PollId;
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_crypto::hash::Digest;
 use yepiao_election::channels::line::{Channel, Line, minute};
 use yepiao_election::rules::Identification;
 use yepiao_election::serial::Serial;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::paper::{self, Paper};
 use yepiao_store::voting::voter::{self, Voter};
 
@@ -60,7 +60,8 @@ use crate::accounts::roles::Role;
 use crate::accounts::two_people::Person;
 use crate::voting::polls::{Poll, check_no_conflict};
 use crate::{
-    CommunityAccess, Context, Error, InternalError, Refusal, Result, ResultExt as _, Permission, StorageLocation,
+    CommunityAccess, Context, Error, InternalError, Permission, Refusal, Result, ResultExt as _,
+    StorageLocation,
 };
 
 const SERIAL_COLUMN: &str = "papers.serial";

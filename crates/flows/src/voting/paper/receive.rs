@@ -1,7 +1,6 @@
 //! Receives returned envelopes and decides immediately whether each paper counts. A voter's first
 //! valid envelope counts, whichever of their papers it holds.
 
-use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::message::kind::Kind;
 use yepiao_crypto::hash::Digest;
@@ -12,6 +11,7 @@ use yepiao_election::log::leaf::Entry;
 use yepiao_election::roll::UnitAddress;
 use yepiao_election::serial::Serial;
 use yepiao_store::Millis;
+use yepiao_store::ids::PollId;
 pub use yepiao_store::voting::envelope::EnvelopeVerdict;
 use yepiao_store::voting::paper::{self, InvalidReason, PaperReturn, PaperStatus};
 use yepiao_store::voting::{envelope as envelopes, log as logs};

@@ -3,10 +3,10 @@
 //! A recount is a further round of the poll's paper count. The first sheet stays in the log and in
 //! the record, and its scan is kept.
 
-use yepiao_store::ids::{AccountId, CommunityId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_election::exposure::count_exposed_by_recount;
 use yepiao_election::paper::QuestionTotals;
+use yepiao_store::ids::{AccountId, CommunityId, PollId};
 use yepiao_store::voting::paper::{self, Count};
 use yepiao_store::voting::{count, poll};
 
@@ -17,7 +17,7 @@ use crate::voting::paper::count::{new_paper_count, parse_totals};
 use crate::voting::paper::{check_teller, drafts, wrong_phase_error};
 use crate::voting::polls::Poll;
 use crate::voting::{rulings, secrecy};
-use crate::{CommunityAccess, Context, Error, InternalError, Refusal, Result, Permission};
+use crate::{CommunityAccess, Context, Error, InternalError, Permission, Refusal, Result};
 
 /// Authorizes a request to count paper ballots. A recount is not limited to tellers.
 pub fn authorize_counting(

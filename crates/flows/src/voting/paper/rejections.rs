@@ -1,10 +1,10 @@
 //! Lets a second person review rejected envelopes, and accept them until the log closes.
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::AccountId;
 use yepiao_election::envelope::LaterEntry;
 use yepiao_election::roll::UnitAddress;
 use yepiao_store::Millis;
+use yepiao_store::ids::AccountId;
 use yepiao_store::voting::envelope;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::paper::{self, InvalidReason, Paper, PaperStatus};

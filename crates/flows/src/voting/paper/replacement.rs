@@ -8,8 +8,8 @@
 //! therefore not remove a vote just by upholding an objection.
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::PollId;
 use yepiao_store::Millis;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::memo::MemoKind;
 use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::paper::{self, InvalidReason};

@@ -4,11 +4,11 @@
 //! scan exactly that many envelopes. The log's `close` entry waits for this ([`super::boxes`]).
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::AccountId;
 use yepiao_assembly::pasted::clean_line;
 use yepiao_election::channels::line::{MAX_NAME, minute};
 use yepiao_election::envelope::LaterEntry;
 use yepiao_store::Millis;
+use yepiao_store::ids::AccountId;
 use yepiao_store::voting::envelope::{self, BoxScan};
 use yepiao_store::voting::memo::MemoKind;
 

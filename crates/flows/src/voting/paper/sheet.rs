@@ -1,13 +1,13 @@
 //! The count sheet of the paper ballots (纸质选票计票单). Both tellers sign it by hand; it is then
 //! sealed and logged.
 
-use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::log::leaf::Entry;
 use yepiao_election::paper::{Counting, QuestionTotals, Serials, Sheet, Teller};
 use yepiao_election::parameters::Question;
 use yepiao_store::base::file::{File, StoredMediaType};
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::paper::{self, Count};
 use zeroize::Zeroizing;
 

@@ -3,10 +3,10 @@
 
 use std::collections::BTreeMap;
 
-use yepiao_store::ids::{PaperId, PollId};
 use yepiao_election::exposure::is_small;
 use yepiao_election::paper::{Serials, Teller};
 use yepiao_election::roll::UnitAddress;
+use yepiao_store::ids::{PaperId, PollId};
 use yepiao_store::voting::paper::{self, InvalidReason, PaperStatus, Tally};
 use yepiao_store::voting::voter;
 use yepiao_store::{Millis, text_enum};

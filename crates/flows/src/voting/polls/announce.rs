@@ -1,9 +1,9 @@
 //! Announces the meeting (会议公告): freezes the roll, questions and rules, and sets the voting
 //! dates.
 
-use yepiao_store::ids::RollId;
 use yepiao_assembly::course::{CheckedPackage, CourseRefusal};
 use yepiao_election::package::{Agenda, AgendaFault, AgendaProblem, PackageProblem};
+use yepiao_store::ids::RollId;
 use yepiao_store::voting::objection::ObjectionTopic;
 use yepiao_store::voting::published::{self, AnnouncedPackage};
 
@@ -12,8 +12,8 @@ use crate::owners::rolls::{StoredRoll, complete};
 use crate::owners::sms_signature;
 use crate::voting::nominations;
 use crate::voting::polls::{
-    Action, CommunityAccess, Context, Error, InternalError, Poll, Refusal, WaiverReasons, apply, offers,
-    roll, steps,
+    Action, CommunityAccess, Context, Error, InternalError, Poll, Refusal, WaiverReasons, apply,
+    offers, roll, steps,
 };
 use crate::{Result, ResultExt as _};
 

@@ -1,6 +1,5 @@
 //! Creates polls and changes their questions until the announcement.
 
-use yepiao_store::ids::{CommunityId, NamedListId, PollId};
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::{Course, CourseRefusal, Phase};
 use yepiao_assembly::meaning::PollMeaning;
@@ -10,6 +9,7 @@ use yepiao_election::package::{
     AgendaFault, AgendaItem, AgendaMatter, Annex, ChoiceItem, CommitteeItem, CommitteeVote, Offer,
     Part, Scope,
 };
+use yepiao_store::ids::{CommunityId, NamedListId, PollId};
 use yepiao_store::voting::poll::{self, Poll as Row};
 
 use crate::Result;

@@ -1,12 +1,12 @@
 //! Decides which polls accept advance identity checks, and tells owners how to get one.
 
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::notice::{Kind, Notice, Part};
 use yepiao_election::rules::Identification;
 use yepiao_store::Millis;
 use yepiao_store::accounts::{community, membership};
 use yepiao_store::base::cursor::{StaffCursor, TimeCursor};
+use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_store::owners::identity_check;
 use yepiao_store::voting::{poll_staff, slip};
 
@@ -102,7 +102,10 @@ pub fn find(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<Che
     }))
 }
 
-fn find_between_polls(ctx: &mut Context<'_>, community: &CommunityId) -> Result<Option<CheckOffer>> {
+fn find_between_polls(
+    ctx: &mut Context<'_>,
+    community: &CommunityId,
+) -> Result<Option<CheckOffer>> {
     let mut staff = membership::page(ctx.conn, community, StaffCursor::START, i64::MAX)?;
     staff.retain(|row| roles::has_permission(row.membership.role, Permission::CheckOwners));
     let has_witness = !staff.is_empty() || offices::has_supervising_staff(ctx, community)?;

@@ -23,7 +23,8 @@ pub(super) fn delete_voting_secrets(ctx: &mut Context<'_>, poll: &PollId) -> Res
     let sent = slip::list_sent_by_sms(ctx.conn, poll)?;
     let slips: Vec<&SlipId> = sent.iter().map(|(slip, _)| slip).collect();
     release::delete_by_slips(ctx.conn, &slips)?;
-    let messages: Vec<&MessageId> = sent.iter().filter_map(|(_, message)| message.as_ref()).collect();
+    let messages: Vec<&MessageId> =
+        sent.iter().filter_map(|(_, message)| message.as_ref()).collect();
     message::cancel(ctx.conn, &messages, ctx.now)?;
 
     // Also delete the expired codes and stored replies of all polls. Otherwise they would stay

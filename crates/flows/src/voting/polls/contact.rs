@@ -5,9 +5,9 @@
 //! is moved. They are printed on every slip and shown on the owners' page, so they are not
 //! encrypted. They can be changed until the result is final.
 
-use yepiao_store::ids::PollId;
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_assembly::roll_import::typed;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::poll_contact::{self, PollContact};
 
 use crate::accounts::audit::{self, Action as Entry};

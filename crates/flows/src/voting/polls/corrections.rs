@@ -4,10 +4,10 @@
 
 use std::sync::Arc;
 
-use yepiao_store::ids::{PollId, RollId};
 use yepiao_assembly::course::Phase;
 use yepiao_election::package::Part;
 use yepiao_election::roll::{Change, Facet};
+use yepiao_store::ids::{PollId, RollId};
 use yepiao_store::owners::roll;
 use yepiao_store::voting::published;
 
@@ -116,12 +116,13 @@ pub fn has_public_corrections(ctx: &mut Context<'_>, poll: &Poll) -> Result<bool
 
 /// Returns the corrected list of a public poll, or `None` if there are no corrections. Fails after
 /// voting has ended.
-pub fn load_public_corrections(ctx: &mut Context<'_>, id: &PollId) -> Result<Option<Arc<MaskedList>>> {
+pub fn load_public_corrections(
+    ctx: &mut Context<'_>,
+    id: &PollId,
+) -> Result<Option<Arc<MaskedList>>> {
     let (poll, _) = load_public(ctx, id)?;
     if poll.phase() > Phase::Open {
         return Err(Refusal::RollTakenDown.into());
     }
-    Corrections::find(ctx, &poll)?
-        .map(|corrections| corrections.list(ctx, &poll.scope))
-        .transpose()
+    Corrections::find(ctx, &poll)?.map(|corrections| corrections.list(ctx, &poll.scope)).transpose()
 }

@@ -1,11 +1,11 @@
 //! Reads the decisions of a counted poll. Its phase alone does not show them, because a poll that
 //! misses the quorum also becomes final.
 
-use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::AgendaItem;
 use yepiao_store::governance::duty;
+use yepiao_store::ids::PollId;
 
 use crate::voting::polls::Poll;
 use crate::voting::polls::signed_result::{ItemTotals, SignedResult, Verdict};

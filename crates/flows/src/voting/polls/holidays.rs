@@ -7,10 +7,10 @@
 //! move the poll back to draft or, if the meeting is already announced, continue by giving a public
 //! reason.
 
-use yepiao_store::ids::PollId;
 use yepiao_assembly::course::{PeriodDates, Phase};
 use yepiao_election::rules::{CalendarFault, HolidayTable, RuleSet};
 use yepiao_election::time::DAY_MS;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::poll;
 use yepiao_store::{Connection, Millis};
 

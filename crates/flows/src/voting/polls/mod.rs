@@ -20,7 +20,6 @@ mod contact;
 mod corrections;
 mod deadlines;
 mod decisions;
-mod scope;
 mod gaps;
 mod holidays;
 mod meaning;
@@ -36,6 +35,7 @@ mod result;
 mod result_sentences;
 mod roll;
 mod rules;
+mod scope;
 pub mod signed_result;
 mod staff;
 mod steps;
@@ -54,10 +54,6 @@ pub(crate) use corrections::current_version_id;
 pub use corrections::{has_public_corrections, load_public_corrections};
 pub use deadlines::{check_candidates_public, hides_candidate_details, retention_deadlines};
 pub(crate) use decisions::{ItemDecision, load_decisions, read_decisions};
-pub use scope::check_in_scope;
-pub(crate) use scope::{
-    count_few_voters, find_effective_version, has_empty_part, load_voter_list,
-};
 pub(crate) use gaps::{GAP_START, check_no_gaps};
 pub(crate) use holidays::add_missing_holidays;
 pub use holidays::{MissingHolidays, find_missing_holidays};
@@ -81,6 +77,8 @@ pub use result_sentences::ResultSentences;
 pub(crate) use roll::{check_publishable, load_original_roll};
 pub use roll::{load_public_roll, publish_roll};
 pub use rules::choose_variants;
+pub use scope::check_in_scope;
+pub(crate) use scope::{count_few_voters, find_effective_version, has_empty_part, load_voter_list};
 pub(crate) use staff::{
     add_appointment, check_no_conflict, check_no_interest, check_person_has_no_conflict,
     dismiss_from_all_polls,
@@ -95,7 +93,6 @@ pub(crate) use strikes::{
 };
 pub use strikes::{RemovedCandidate, remove_candidate_by_chair};
 pub(crate) use titles::find_free_title;
-use yepiao_store::ids::{AccountId, CommunityId, PollId};
 use yepiao_assembly::course::{
     Act, Action, Actor, Course, LegalPeriod, NoticeRecord, NoticeRecords, PeriodDates,
     PeriodEvidence, Phase,
@@ -111,6 +108,7 @@ use yepiao_election::rules::RuleSet;
 use yepiao_store::Millis;
 use yepiao_store::accounts::community::{self, Community};
 use yepiao_store::base::cursor::TimeCursor;
+use yepiao_store::ids::{AccountId, CommunityId, PollId};
 use yepiao_store::voting::poll::{self, Poll as Row};
 use yepiao_store::voting::poll_origin::{self, Origin};
 use yepiao_store::voting::poll_step::{self, Step, StepAction};

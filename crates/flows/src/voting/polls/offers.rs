@@ -6,8 +6,8 @@
 //!
 //! Someone who controls the server's clock could still influence the seed.
 
-use yepiao_store::ids::PollId;
 use yepiao_assembly::nomination::order::draw::draw;
+use yepiao_store::ids::PollId;
 
 use crate::base::column;
 use crate::voting::polls::{AgendaItem, Millis, Poll};

@@ -1,9 +1,9 @@
 //! Tracks a poll's convener (召集人) and the earlier polls that it was copied from.
 
-use yepiao_store::ids::PollId;
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::relay::Enterer;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::poll_origin::{self, Origin};
 
 use crate::accounts::relay;

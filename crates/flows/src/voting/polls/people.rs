@@ -1,7 +1,7 @@
 //! Identifies the people behind the accounts that act in a poll.
 
-use yepiao_store::ids::AccountId;
 use yepiao_store::Millis;
+use yepiao_store::ids::AccountId;
 use yepiao_store::voting::team;
 
 use crate::accounts::history::History;

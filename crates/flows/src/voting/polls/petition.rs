@@ -1,9 +1,9 @@
 //! Links a poll to the petition (联名) that requested it.
 
 use jiff::civil::Date;
-use yepiao_store::ids::NamedListId;
 use yepiao_assembly::petition::PetitionRules;
 use yepiao_store::governance::petition;
+use yepiao_store::ids::NamedListId;
 use yepiao_store::voting::poll_origin;
 
 use crate::base::column;

@@ -164,7 +164,8 @@ pub(crate) fn plan_first_assembly(
     community: &Community,
 ) -> Result<Vec<Stage>> {
     let Some(formed_date) = group_formation_date(community) else { return Ok(Vec::new()) };
-    let rules = community_rules::parse_rules(&community_rules::rules_for_region(ctx, &community.rules)?)?;
+    let rules =
+        community_rules::parse_rules(&community_rules::rules_for_region(ctx, &community.rules)?)?;
     let voters = count_voters(ctx, community)?;
 
     let plan = || -> Result<Vec<Stage>, CalendarFault> {
@@ -185,7 +186,8 @@ pub(crate) fn load_planning_defaults(
     community: &Community,
     elects: bool,
 ) -> Result<(RuleSet, History)> {
-    let rules = community_rules::parse_rules(&community_rules::rules_for_region(ctx, &community.rules)?)?;
+    let rules =
+        community_rules::parse_rules(&community_rules::rules_for_region(ctx, &community.rules)?)?;
     let mut history = History::new(communities::local_date(community, ctx.now)?, None, elects);
     if elects {
         history.voters = count_voters(ctx, community)?;

@@ -2,7 +2,6 @@
 
 use std::sync::Arc;
 
-use yepiao_store::ids::{PollId, RollId};
 use yepiao_assembly::course::{LegalPeriod, Phase};
 use yepiao_assembly::english::english_flat;
 use yepiao_election::parameters::Question;
@@ -10,6 +9,7 @@ use yepiao_election::record;
 use yepiao_election::roll::{Change, MaskedRoll};
 use yepiao_election::rules::{Revote, RuleSet};
 use yepiao_store::accounts::community::Community;
+use yepiao_store::ids::{PollId, RollId};
 use yepiao_store::voting::published::{self, PublishedRoll};
 
 use crate::accounts::audit::{self, Action as Entry};
@@ -17,8 +17,8 @@ use crate::base::column;
 use crate::owners::masked_lists::{self, MaskedList};
 use crate::owners::rolls::{self, StoredRoll, overlaps};
 use crate::voting::polls::corrections::Corrections;
-use crate::voting::polls::scope::check_parts_on_roll;
 use crate::voting::polls::holidays::add_missing_holidays;
+use crate::voting::polls::scope::check_parts_on_roll;
 use crate::voting::polls::{
     Action, CommunityAccess, Context, Error, InternalError, Poll, Refusal, WaiverReasons, apply,
     load_public,
@@ -73,8 +73,9 @@ fn add_new_holidays(
         return Ok(());
     }
 
-    poll.rules =
-        RuleSet::parse(text.as_bytes()).map_err(Faults).or_internal("rules that take no holidays")?;
+    poll.rules = RuleSet::parse(text.as_bytes())
+        .map_err(Faults)
+        .or_internal("rules that take no holidays")?;
     poll.row.rules = text;
 
     let details =
@@ -237,7 +238,10 @@ pub struct PublicRoll {
 
 /// Loads a poll's published roll with its corrections. Fails in the same cases as
 /// [`load_original_roll`].
-pub fn load_public_roll(ctx: &mut Context<'_>, id: &PollId) -> Result<(Poll, Community, PublicRoll)> {
+pub fn load_public_roll(
+    ctx: &mut Context<'_>,
+    id: &PollId,
+) -> Result<(Poll, Community, PublicRoll)> {
     let (poll, community, mut roll) = load_original_roll(ctx, id)?;
     if let Some(corrections) = Corrections::find(ctx, &poll)? {
         roll.list = corrections.list(ctx, &poll.scope)?;

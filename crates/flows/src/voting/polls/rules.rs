@@ -33,7 +33,9 @@ pub fn choose_variants(
         AgendaFault::At { problem, .. } => {
             Error::field("/changes", problem.code(), problem.words())
         }
-        AgendaFault::Json(_) => InternalError::Impossible("a package of ours that is no JSON").into(),
+        AgendaFault::Json(_) => {
+            InternalError::Impossible("a package of ours that is no JSON").into()
+        }
     })?;
 
     save(ctx, poll)?;

@@ -3,12 +3,12 @@
 
 use std::sync::Arc;
 
-use yepiao_store::ids::RollId;
 use yepiao_assembly::course::Phase;
 use yepiao_assembly::english::english_part;
 use yepiao_assembly::scope::{FEW_VOTERS, add_to_title};
 use yepiao_election::package::{Part, extent_label};
 use yepiao_election::roll::{Roll, UnitAddress};
+use yepiao_store::ids::RollId;
 
 use crate::base::cache::{Cache, Cached};
 use crate::owners::masked_lists::MaskedList;
@@ -97,13 +97,11 @@ pub(crate) fn has_empty_part(ctx: &mut Context<'_>, poll: &Poll, version: &RollI
     }
 
     let cache: &Cache = ctx.cache;
-    let found = cache.get_or_load(
-        &format!("{version} {:?}", poll.scope),
-        || -> Result<HasEmptyPart> {
+    let found =
+        cache.get_or_load(&format!("{version} {:?}", poll.scope), || -> Result<HasEmptyPart> {
             let roll = rolls::load_part(ctx, &poll.row.community_id, version, &poll.scope)?;
             Ok(HasEmptyPart(find_empty_part(&poll.scope, &roll).is_some()))
-        },
-    )?;
+        })?;
     Ok(found.0)
 }
 

@@ -1,11 +1,11 @@
 //! Tellers (监票人、计票人) and canvassers (三长) of one poll. The chair appoints them from the
 //! community's staff, and they must have no interest in the outcome.
 
-use yepiao_store::ids::AccountId;
 use yepiao_assembly::course::{CourseRefusal, Phase};
 use yepiao_store::TextEnum;
 use yepiao_store::accounts::membership;
 use yepiao_store::base::cursor::StaffCursor;
+use yepiao_store::ids::AccountId;
 use yepiao_store::voting::poll;
 use yepiao_store::voting::poll_staff::{self, Appointment};
 
@@ -91,7 +91,11 @@ pub(crate) fn add_appointment(
 
 /// Refuses an account that somebody with a conflict of interest could be using. A conflict can arise
 /// at any time, so this is checked whenever the account handles a vote.
-pub(crate) fn check_no_conflict(ctx: &mut Context<'_>, poll: &Poll, account: &AccountId) -> Result<()> {
+pub(crate) fn check_no_conflict(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    account: &AccountId,
+) -> Result<()> {
     let person = poll.identify(ctx, account)?;
     check_person_has_no_conflict(ctx, poll, &person)
 }
@@ -117,7 +121,11 @@ pub(crate) fn check_person_has_no_conflict(
 
 /// Refuses a candidate, a member who faces recall in this poll, or an employee of the property
 /// company. This is enough for an appointment, because a colleague can settle mere doubts later.
-pub(crate) fn check_no_interest(ctx: &mut Context<'_>, poll: &Poll, account: &AccountId) -> Result<()> {
+pub(crate) fn check_no_interest(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    account: &AccountId,
+) -> Result<()> {
     let memberships = membership::list_in_community(ctx.conn, &poll.row.community_id, account)?;
     let property_staff = memberships.iter().any(|membership| membership.property_staff);
     term_guards::check_not_recalled(ctx, poll, account)?;

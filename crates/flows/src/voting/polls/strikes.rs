@@ -3,10 +3,10 @@
 //!
 //! Before the announcement, the list of candidates is simply published again.
 
-use yepiao_store::ids::{AccountId, PollId};
 use yepiao_assembly::course::CourseRefusal;
 use yepiao_election::strike::{MAX_REASON, Strike, StrikeCause};
 use yepiao_store::Millis;
+use yepiao_store::ids::{AccountId, PollId};
 use yepiao_store::voting::candidate_strike::{self, CandidateRemoval as Row};
 
 use crate::accounts::audit::{self, Action as Entry};

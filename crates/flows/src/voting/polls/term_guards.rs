@@ -1,11 +1,11 @@
 //! Checks a poll against the committee's current term. The checks cover recalls, conflicts of
 //! interest, the convener and the ban on major proposals during a renewal.
 
-use yepiao_store::ids::AccountId;
 use yepiao_assembly::convener::Convener;
 use yepiao_assembly::nomination::conflict::Conflict;
 use yepiao_election::outcome::Subject;
 use yepiao_election::package::{AgendaItem, PackageProblem};
+use yepiao_store::ids::AccountId;
 
 use crate::accounts::committee::{
     self, PollPurpose, find_current, list_recalls, list_running_polls, load_law_and_today,
@@ -13,7 +13,7 @@ use crate::accounts::committee::{
 use crate::base::fields;
 use crate::voting::nominations;
 use crate::voting::polls::Poll;
-use crate::{CommunityAccess, Context, Error, Refusal, Result, Permission};
+use crate::{CommunityAccess, Context, Error, Permission, Refusal, Result};
 
 /// Maximum length of a public reason, in characters.
 const MAX_REASON_LEN: usize = 1_000;
@@ -57,15 +57,22 @@ pub(super) fn link_recalls(ctx: &mut Context<'_>, poll: &mut Poll) -> Result<()>
 }
 
 /// Refuses an account if this poll proposes to recall its owner.
-pub(super) fn check_not_recalled(ctx: &mut Context<'_>, poll: &Poll, account: &AccountId) -> Result<()> {
+pub(super) fn check_not_recalled(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+    account: &AccountId,
+) -> Result<()> {
     let recalls = list_recalls(&poll.items, &poll.meaning);
     if recalls.is_empty() {
         return Ok(());
     }
 
     let Some(stored_term) = find_current(ctx, &poll.row.community_id)? else { return Ok(()) };
-    let linked =
-        stored_term.term.members.iter().filter(|member| member.account.as_deref() == Some(account.as_str()));
+    let linked = stored_term
+        .term
+        .members
+        .iter()
+        .filter(|member| member.account.as_deref() == Some(account.as_str()));
     let mut own_seats =
         linked.chain(committee::guards::list_own_seats(ctx, &stored_term, account)?);
     let faces_recall = own_seats
@@ -104,8 +111,10 @@ pub(super) fn check_impartial(
         check_not_recalled(ctx, poll, account)?;
     }
 
-    let runs_poll =
-        matches!(access.permission(), Permission::Conduct | Permission::Prepare | Permission::AnswerObjections);
+    let runs_poll = matches!(
+        access.permission(),
+        Permission::Conduct | Permission::Prepare | Permission::AnswerObjections
+    );
     if runs_poll && poll.election().is_some() && !poll.has_ended() {
         if nominations::is_nominee(ctx, poll, account)? {
             return Err(Refusal::Stands(Conflict::CandidateInGroup).into());

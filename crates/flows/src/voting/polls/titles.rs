@@ -1,9 +1,9 @@
 //! Makes suggested poll titles unique, because slips, ballots and lists identify a poll only by its
 //! title.
 
-use yepiao_store::ids::CommunityId;
 use yepiao_assembly::course::Phase;
 use yepiao_store::base::cursor::TimeCursor;
+use yepiao_store::ids::CommunityId;
 use yepiao_store::voting::poll;
 
 use crate::voting::polls::add_title_suffix;

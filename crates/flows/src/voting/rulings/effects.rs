@@ -1,9 +1,9 @@
 //! Carries out confirmed rulings.
 
-use yepiao_store::ids::PollId;
 use yepiao_assembly::course::Phase;
 use yepiao_election::package::AgendaItem;
 use yepiao_election::ruling::{Remedy, Ruling as Correction};
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::{objection, revote};
 
 use crate::accounts::two_people::TwoPeople;
@@ -66,7 +66,8 @@ fn revoke(
     ruling: Ruling,
     people: &TwoPeople,
 ) -> Result<()> {
-    let number = ruling.proposal.revokes.ok_or(InternalError::Impossible("a revocation of nothing"))?;
+    let number =
+        ruling.proposal.revokes.ok_or(InternalError::Impossible("a revocation of nothing"))?;
     let mut revoked = find(ctx, poll, number)?;
     revoked.state = RulingState::Revoked;
     revoked.save(ctx, poll)?;

@@ -9,7 +9,7 @@ use crate::voting::rulings::options::list_options;
 use crate::voting::rulings::panel::{Panel, Requirement};
 use crate::voting::rulings::proposals::{check_confirmer, may_withdraw};
 use crate::voting::rulings::{Awaited, Ruling, RulingKind, RulingOption, RulingState};
-use crate::{CommunityAccess, Context, Refusal, Result, Permission};
+use crate::{CommunityAccess, Context, Permission, Refusal, Result};
 
 pub struct Overview {
     pub awaited: Option<Awaited>,
@@ -76,7 +76,11 @@ pub fn load_overview(
     };
     options.retain_mut(|option| match option.kind {
         // The chair needs no ruling for these steps.
-        RulingKind::Publish | RulingKind::Finalize if access.has_permission(Permission::Conduct) => false,
+        RulingKind::Publish | RulingKind::Finalize
+            if access.has_permission(Permission::Conduct) =>
+        {
+            false
+        }
         RulingKind::Revoke => {
             option.rulings.retain(|number| may_propose(RulingKind::Revoke, Some(*number)));
             !option.rulings.is_empty()

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
-use yepiao_store::ids::AccountId;
 use yepiao_store::accounts::{account, audit as audit_rows, membership};
 use yepiao_store::base::cursor::StaffCursor;
+use yepiao_store::ids::AccountId;
 use yepiao_store::voting::objection::ObjectionDecision;
 use yepiao_store::voting::poll_staff;
 
@@ -162,11 +162,16 @@ impl Panel {
     }
 }
 
-fn list_capacities(ctx: &mut Context<'_>, poll: &Poll) -> Result<BTreeMap<AccountId, Vec<Capacity>>> {
+fn list_capacities(
+    ctx: &mut Context<'_>,
+    poll: &Poll,
+) -> Result<BTreeMap<AccountId, Vec<Capacity>>> {
     let community = &poll.row.community_id;
     let appointments = poll_staff::page(ctx.conn, &poll.row.id, StaffCursor::START, i64::MAX)?;
     let is_appointed_teller = |account: &AccountId| {
-        appointments.iter().any(|(held, _)| held.role == Role::Teller && held.account_id == *account)
+        appointments
+            .iter()
+            .any(|(held, _)| held.role == Role::Teller && held.account_id == *account)
     };
 
     let mut accounts: BTreeMap<AccountId, Vec<Capacity>> = BTreeMap::new();

@@ -3,9 +3,9 @@
 //! Each person can have one open proposal. Nobody has to reject it before proposing something else,
 //! so no single colleague can block the others.
 
-use yepiao_store::ids::AccountId;
 use yepiao_crypto::hash::Digest;
 use yepiao_store::base::file::StoredMediaType;
+use yepiao_store::ids::AccountId;
 use yepiao_store::voting::{objection, ruling as rows};
 use zeroize::Zeroizing;
 

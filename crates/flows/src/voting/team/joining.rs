@@ -1,10 +1,10 @@
 //! Invites the chair's colleagues and gives them their roles.
 
-use yepiao_store::ids::AccountId;
 use yepiao_assembly::course::Phase;
 use yepiao_store::accounts::company_staff;
 use yepiao_store::accounts::invitation::Invitation;
 use yepiao_store::accounts::membership::{self, Membership};
+use yepiao_store::ids::AccountId;
 use yepiao_store::voting::team::{self as rows, TeamMember};
 
 use crate::accounts::audit::{self, Action};

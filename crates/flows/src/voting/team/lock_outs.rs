@@ -1,11 +1,11 @@
 //! Stops a chair from locking out the colleagues who could overrule her.
 
-use yepiao_store::ids::AccountId;
 use yepiao_assembly::course::Phase;
 use yepiao_election::time::DAY_MS;
 use yepiao_store::Millis;
 use yepiao_store::accounts::event::{self, EventKind};
 use yepiao_store::accounts::membership;
+use yepiao_store::ids::AccountId;
 use yepiao_store::upkeep::task;
 
 use crate::accounts::roles::Role;

@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use yepiao_store::ids::AccountId;
 use yepiao_assembly::course::Phase;
 use yepiao_store::accounts::{account, membership};
 use yepiao_store::base::cursor::StaffCursor;
+use yepiao_store::ids::AccountId;
 use yepiao_store::text_enum;
 use yepiao_store::voting::team::{self as rows, Side, TeamMember};
 

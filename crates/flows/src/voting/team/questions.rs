@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use yepiao_store::ids::AccountId;
 use yepiao_assembly::course::Phase;
 use yepiao_store::accounts::event::{self, Event, EventKind};
 use yepiao_store::accounts::{membership, program_token};
 use yepiao_store::base::cursor::StaffCursor;
+use yepiao_store::ids::AccountId;
 use yepiao_store::{Millis, text_enum};
 
 use crate::accounts::audit::{self, Action};

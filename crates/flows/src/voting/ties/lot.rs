@@ -13,12 +13,12 @@
 use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
-use yepiao_store::ids::PollId;
 use yepiao_assembly::nomination::order::draw::draw;
 use yepiao_crypto::hash::Digest;
 use yepiao_election::log::leaf::Entry as LogEntry;
 use yepiao_election::rules::TieRule;
 use yepiao_store::Millis;
+use yepiao_store::ids::PollId;
 use yepiao_store::voting::tie_lot::{self, TieDraw as Row};
 
 use crate::accounts::audit::{self, Action as Entry};
@@ -94,8 +94,10 @@ fn load_unresolved_ties(ctx: &mut Context<'_>, id: &PollId) -> Result<Unresolved
 
             let first = entrants.len();
             for candidate in &tie.candidates {
-                let option =
-                    election.options.get(*candidate).ok_or(InternalError::Impossible("a tie of nobody"))?;
+                let option = election
+                    .options
+                    .get(*candidate)
+                    .ok_or(InternalError::Impossible("a tie of nobody"))?;
                 entrants.push(option.name.clone());
             }
             ties.push((tie.clone(), first..entrants.len()));
@@ -269,7 +271,10 @@ pub fn get_tie_draw(ctx: &mut Context<'_>, id: &PollId) -> Result<TieDrawState> 
 }
 
 /// Returns the result of the draw, and a Chinese sentence that describes it. `None` before the draw.
-pub fn read_tie_break(ctx: &mut Context<'_>, id: &PollId) -> Result<Option<(Vec<TieResult>, String)>> {
+pub fn read_tie_break(
+    ctx: &mut Context<'_>,
+    id: &PollId,
+) -> Result<Option<(Vec<TieResult>, String)>> {
     let Some(row) = find_current_draw(ctx, id)? else { return Ok(None) };
     let lot = load_state(ctx, row)?;
     let Some(((order, ties), seed)) = lot.outcome.zip(lot.row.seed) else { return Ok(None) };

@@ -18,7 +18,8 @@ pub(super) fn measure_next_line(server: &Server, meter: &Meter<'_>, earlier_line
 
     let answer = json!({ "answers": [0] });
     community.enter(&community.chair, &list, &community.line(&list, "3", 101, &answer)).ok(200);
-    let door_lines: Vec<_> = (0..REQUESTS).map(|_| community.line(&list, "3", 102, &answer)).collect();
+    let door_lines: Vec<_> =
+        (0..REQUESTS).map(|_| community.line(&list, "3", 102, &answer)).collect();
 
     // The copies cannot be decrypted, so a request that opened them would fail.
     let copy_lines = format!(

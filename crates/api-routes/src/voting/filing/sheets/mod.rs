@@ -7,7 +7,6 @@ mod result;
 
 use serde::Deserialize;
 use utoipa::ToSchema;
-use yepiao_store::ids::{CommunityId, PollId};
 use yepiao_api::http::reply;
 use yepiao_api::render::print::Document;
 use yepiao_api::render::print::frame::Frame;
@@ -22,6 +21,7 @@ use yepiao_flows::accounts::communities;
 use yepiao_flows::voting::polls::{self, Poll};
 use yepiao_flows::{Context, Error, Permission};
 use yepiao_store::Millis;
+use yepiao_store::ids::{CommunityId, PollId};
 
 pub(super) fn routes(router: &mut Router) {
     add_routes!(router, print_sheet);
@@ -234,8 +234,13 @@ async fn print_sheet(call: Call, path: PathParams<SheetPath>) -> Answer {
 async fn serve_poster(call: Call, path: PathParams<SheetPath>) -> Answer {
     let service = call.shared_service();
     let page = call.query_signed_in_value(move |ctx, caller| {
-        let access =
-            access::authorize_poll(ctx, caller, &path.community, &path.poll, Permission::SeePapers)?;
+        let access = access::authorize_poll(
+            ctx,
+            caller,
+            &path.community,
+            &path.poll,
+            Permission::SeePapers,
+        )?;
         let poll = polls::load(ctx, &access, &path.poll)?;
         Ok(reply::page_with_photos(render_poster(ctx, &service, &poll)?.to_html()))
     });

@@ -3,9 +3,9 @@
 
 use std::collections::{BTreeSet, HashMap};
 
-use yepiao_store::ids::{OwnerId, RollId};
 use yepiao_election::language::Text;
 use yepiao_election::roll::{Identity, IdentityKind};
+use yepiao_store::ids::{OwnerId, RollId};
 use yepiao_store::owners::roll::RollOrigin;
 use yepiao_store::owners::roll_namesake;
 

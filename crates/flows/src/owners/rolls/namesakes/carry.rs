@@ -2,8 +2,8 @@
 
 use std::collections::HashMap;
 
-use yepiao_store::ids::OwnerId;
 use yepiao_assembly::spelling::name;
+use yepiao_store::ids::OwnerId;
 
 use crate::owners::rolls::contact::{GivenNumbers, GivenPhones};
 use crate::owners::rolls::content::{Owner, Unit};
@@ -49,7 +49,11 @@ pub(in crate::owners::rolls) fn carry_merges(
                 continue;
             }
 
-            move_numbers(phones, &owner.key(ctx.vault, community, address), &OwnerId::new(&identity.number));
+            move_numbers(
+                phones,
+                &owner.key(ctx.vault, community, address),
+                &OwnerId::new(&identity.number),
+            );
             owner.merge_into(identity, &earlier.name);
         }
         content.owners.sort();

@@ -15,9 +15,9 @@ use std::collections::HashMap;
 pub use answer::{Answer, Verdict, save_answers};
 pub(super) use carry::carry_merges;
 pub use search::{Namesake, Question};
-use yepiao_store::ids::{CommunityId, OwnerId, RollId};
 use yepiao_election::package::{Part, extent_covers};
 use yepiao_election::roll::UnitAddress;
+use yepiao_store::ids::{CommunityId, OwnerId, RollId};
 use yepiao_store::owners::{roll, roll_namesake};
 
 use crate::accounts::audit::{self, Action};

@@ -3,9 +3,9 @@
 use std::collections::{HashMap, HashSet};
 use std::sync::Arc;
 
-use yepiao_store::ids::{CommunityId, OwnerId};
 use yepiao_assembly::spelling::name;
 use yepiao_election::roll::{Counting, DeveloperHolding, Identity, UnitAddress};
+use yepiao_store::ids::{CommunityId, OwnerId};
 
 use crate::base::cache::{Cache, Cached};
 use crate::base::expiry;
@@ -111,7 +111,11 @@ impl Search {
     }
 }
 
-fn group_by_person(vault: &Vault, community: &CommunityId, holdings: Vec<Holding>) -> Vec<Namesake> {
+fn group_by_person(
+    vault: &Vault,
+    community: &CommunityId,
+    holdings: Vec<Holding>,
+) -> Vec<Namesake> {
     let mut people: Vec<Namesake> = Vec::new();
     let mut positions = HashMap::new();
 
