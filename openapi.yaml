@@ -30927,7 +30927,7 @@ paths:
         "404":
           description: |-
             - The resource does not exist, or you may not know about it (`not_found`).
-            - [`not_in_log`](/problems/not_in_log): This entry is not in the public log. Check the entry number or your tracker
+            - [`not_in_log`](/problems/not_in_log): This entry is not in the public log. Check the entry number or your tracking code
           headers:
             Yepiao-Request:
               schema:
@@ -33203,7 +33203,7 @@ paths:
         example: K7P4-92XD-M3TA
       responses:
         "200":
-          description: The matching trackers
+          description: The matching tracking codes
           content:
             application/json:
               schema:

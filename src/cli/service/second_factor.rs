@@ -148,12 +148,14 @@ fn describe_state(readiness: &Readiness, obstacle: Option<String>, lang: Languag
 
     let mut lines = vec![String::from(lang.pick(
         "登录验证码已开启：工作人员在新的电脑或手机上登录，除了密码，还要输入短信里的验证码。\n\
-         有人收不到短信：sudo yepiaoctl admin sign-in-code 登录名\n\
-         大家都收不到，先关掉：sudo yepiaoctl admin second-factor off",
+         有人收不到短信：yepiao admin sign-in-code 登录名\n\
+         大家都收不到，先关掉：yepiao admin second-factor off\n\
+         用 Debian 安装包装的，请把 yepiao 换成 sudo yepiaoctl。",
         "Sign-in codes are on: on a new computer or phone, staff need an SMS code as well as \
          their password.\n\
-         If someone cannot receive SMS: sudo yepiaoctl admin sign-in-code LOGIN\n\
-         If nobody can: sudo yepiaoctl admin second-factor off",
+         If someone cannot receive SMS: yepiao admin sign-in-code LOGIN\n\
+         If nobody can: yepiao admin second-factor off\n\
+         With the Debian package, replace yepiao with sudo yepiaoctl.",
     ))];
     if let Some(obstacle) = obstacle {
         lines.push(format!(

@@ -76,7 +76,7 @@ impl LostPolls {
         }
 
         let warning = lang.pick(
-            "注意：有这次表决的检查点，备份里却没有它。除非是以前删除的（例如演练），否则它已经丢失，请找更新的备份。",
+            "注意：有这次表决的检查点，备份里却没有它。除非是以前删除的（例如彩排），否则它已经丢失，请找更新的备份。",
             "Warning: this poll has a checkpoint, but is not in the backup. Unless it was deleted, \
              as rehearsals are, it has been lost. Look for a newer backup.",
         );

@@ -62,9 +62,9 @@ pub(super) fn ask(
                 plan.settings.set(variable, "");
             }
             dialogue.warn([
-                "没有短信也能选举：业主请工作人员当面看一次身份证，就能用手机投票。联名和记名表决只能在纸上签。有了短信账户，再运行 sudo yepiao setup",
+                "没有短信也能选举：业主请工作人员当面看一次身份证，就能用手机投票。联名只能在纸上签。有了短信账户，再运行 sudo yepiao setup",
                 "without SMS, staff must check each owner's ID in person before the owner can \
-                 vote by phone, and petitions and recorded votes need paper. When you have an \
+                 vote by phone, and petitions need paper. When you have an \
                  account, run sudo yepiao setup again",
             ])?;
             return Ok(LATER_LABEL);

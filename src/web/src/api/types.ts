@@ -43377,7 +43377,7 @@ export interface operations {
             400: components["responses"]["BadRequest"];
             /**
              * @description - The resource does not exist, or you may not know about it (`not_found`).
-             *     - [`not_in_log`](/problems/not_in_log): This entry is not in the public log. Check the entry number or your tracker
+             *     - [`not_in_log`](/problems/not_in_log): This entry is not in the public log. Check the entry number or your tracking code
              */
             404: {
                 headers: {
@@ -45286,7 +45286,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The matching trackers */
+            /** @description The matching tracking codes */
             200: {
                 headers: {
                     [name: string]: unknown;

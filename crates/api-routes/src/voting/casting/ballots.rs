@@ -152,7 +152,7 @@ async fn find_receipt(call: Call, path: PathParams<TrackerPath>) -> Answer {
     tag = "voting",
     security(()),
     params(ShortCodePath),
-    responses((status = 200, description = "The matching trackers", body = Trackers))
+    responses((status = 200, description = "The matching tracking codes", body = Trackers))
 )]
 async fn find_trackers(call: Call, path: PathParams<ShortCodePath>) -> Answer {
     let poll = call.casting_poll(&path.poll).await?;

@@ -45,8 +45,8 @@ pub(super) fn check(setup: &Setup<'_>, sender: &Result<&SmsSender, String>) -> V
         Way::Nowhere => {
             let note = Subject(Topic::Messages, ["验证码", "codes to phones"]).note(
                 [
-                    "没有短信也能选举，由工作人员当面核验业主；联名和记名表决不能用手机。",
-                    "elections work without SMS, because staff check owners in person, but petitions and recorded votes need paper. ",
+                    "没有短信也能选举，由工作人员当面核验业主；联名不能用手机。",
+                    "elections work without SMS, because staff check owners in person, but petitions need paper. ",
                 ],
                 [
                     "要发短信，请设置短信公司（YEPIAO_SMS_PROVIDER）",

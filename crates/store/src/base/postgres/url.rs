@@ -119,6 +119,7 @@ pub(super) struct PostgresUrl {
     pub(super) connect_timeout: Option<Duration>,
     pub(super) keepalive: Option<Keepalive>,
     /// The value of the `tcp_user_timeout` parameter.
+    #[cfg_attr(not(target_os = "linux"), allow(dead_code, reason = "only Linux has the option"))]
     pub(super) tcp_user_timeout: Option<Duration>,
     /// The remaining parameters, passed on to the client library.
     extra_params: ConnectionParams,

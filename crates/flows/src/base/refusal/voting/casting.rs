@@ -87,7 +87,7 @@ refusal_table! {
         "not_in_log",
         [
             "公开记录里没有这一条；请核对序号或查票码",
-            "This entry is not in the public log. Check the entry number or your tracker"
+            "This entry is not in the public log. Check the entry number or your tracking code"
         ]
     ),
     NotOpenYet => (
