@@ -1,62 +1,51 @@
 /** Tests the OpenAPI viewer that the binary serves. */
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ApiDocument } from '../../src/api-docs/menu.ts';
-import { Program, programPath } from './program.ts';
-import { executable, launch, open, shoot } from './site.ts';
+import { expect, test } from './fixtures.ts';
+import { open, shoot } from './site.ts';
 
-describe.skipIf(!programPath || !executable)('/api/docs', () => {
-  let program: Program;
-  let browser: Browser;
-  beforeAll(async () => {
-    [program, browser] = await Promise.all([Program.start(), launch()]);
+test('/api/docs starts with the tutorial and runs an operation without external requests or CSP violations', async ({
+  browser,
+  program,
+}) => {
+  const { page, context, complaints } = await open(browser, `${program.url}/api/docs`, {
+    width: 1360,
+    height: 900,
+    locale: 'en',
   });
-  afterAll(async () => {
-    await browser?.close();
-    program?.stop();
-  });
+  const menu = page.locator('rapi-doc nav');
+  await menu.getByText('Register owners', { exact: true }).waitFor();
+  await shoot(page, 'api-docs');
 
-  it('starts with the tutorial and runs an operation without external requests or CSP violations', async () => {
-    const { page, context, complaints } = await open(browser, `${program.url}/api/docs`, {
-      width: 1360,
-      height: 900,
-      locale: 'en',
-    });
-    const menu = page.locator('rapi-doc nav');
-    await menu.getByText('Register owners', { exact: true }).waitFor();
-    await shoot(page, 'api-docs');
+  const { info, paths } = (await (await fetch(`${program.url}/api/election.json`)).json()) as ApiDocument;
+  const operations = Object.values(paths).flatMap((item) => Object.values(item));
+  const tutorial = info['x-tutorial'].flatMap((step) => step.operations);
+  const entries = await menu.locator('.nav-bar-path').allTextContents();
+  expect(tutorial).toContain('voting_cast_ballot');
+  for (const [position, id] of tutorial.entries()) {
+    expect(entries[position]).toContain(operations.find(({ operationId }) => operationId === id)?.summary);
+  }
 
-    const { info, paths } = (await (await fetch(`${program.url}/api/election.json`)).json()) as ApiDocument;
-    const operations = Object.values(paths).flatMap((item) => Object.values(item));
-    const tutorial = info['x-tutorial'].flatMap((step) => step.operations);
-    const entries = await menu.locator('.nav-bar-path').allTextContents();
-    expect(tutorial).toContain('voting_cast_ballot');
-    for (const [position, id] of tutorial.entries()) {
-      expect(entries[position]).toContain(operations.find(({ operationId }) => operationId === id)?.summary);
-    }
+  await menu.locator('.nav-bar-path', { hasText: 'Cast a ballot.' }).first().click();
+  await page.getByRole('link', { name: 'ballot format' }).waitFor();
+  await shoot(page, 'api-docs-ballot');
 
-    await menu.locator('.nav-bar-path', { hasText: 'Cast a ballot.' }).first().click();
-    await page.getByRole('link', { name: 'ballot format' }).waitFor();
-    await shoot(page, 'api-docs-ballot');
+  await menu.getByText('Self-registration', { exact: true }).click();
+  await menu.locator('.nav-bar-path', { hasText: 'Register as an owner.' }).click();
+  await page.getByText('The legal basis:').first().waitFor();
+  await shoot(page, 'api-docs-operation');
 
-    await menu.getByText('Self-registration', { exact: true }).click();
-    await menu.locator('.nav-bar-path', { hasText: 'Register as an owner.' }).click();
-    await page.getByText('The legal basis:').first().waitFor();
-    await shoot(page, 'api-docs-operation');
+  // The staff console's session cookie belongs to the same origin.
+  await context.addCookies([{ name: 'session', value: 'of-the-desk', url: program.url }]);
+  await menu.getByText('Public log', { exact: true }).click();
+  await menu.locator('.nav-bar-path', { hasText: 'Get the public keys for checking tokens.' }).click();
+  const [answer] = await Promise.all([
+    page.waitForResponse(`${program.url}/.well-known/jwks.json`),
+    page.getByRole('button', { name: /^try$/i }).click(),
+  ]);
+  expect(answer.status()).toBe(200);
+  expect(await answer.request().headerValue('cookie')).toBeNull();
+  await page.getByText('Ed25519').first().waitFor();
 
-    // The staff console's session cookie belongs to the same origin.
-    await context.addCookies([{ name: 'session', value: 'of-the-desk', url: program.url }]);
-    await menu.getByText('Public log', { exact: true }).click();
-    await menu.locator('.nav-bar-path', { hasText: 'Get the public keys for checking tokens.' }).click();
-    const [answer] = await Promise.all([
-      page.waitForResponse(`${program.url}/.well-known/jwks.json`),
-      page.getByRole('button', { name: /^try$/i }).click(),
-    ]);
-    expect(answer.status()).toBe(200);
-    expect(await answer.request().headerValue('cookie')).toBeNull();
-    await page.getByText('Ed25519').first().waitFor();
-
-    // Chromium reports CSP violations as console errors.
-    expect(complaints).toEqual([]);
-  });
+  // Chromium reports CSP violations as console errors.
+  expect(complaints).toEqual([]);
 });

@@ -1,9 +1,8 @@
 /** Staff add an authenticator app, sign in with it, and remove it with a recovery code. */
 import { createHmac } from 'node:crypto';
-import { expect, it } from 'vitest';
 import { inspect, sitDown } from './desk.ts';
-import { PASSWORD, Program } from './program.ts';
-import { launch } from './site.ts';
+import { expect, test } from './fixtures.ts';
+import { PASSWORD } from './program.ts';
 
 /** Does what an app does with a key that was typed in. */
 function computeCode(key: string, now: number): string {
@@ -19,12 +18,9 @@ function computeCode(key: string, now: number): string {
   return String(number % 1_000_000).padStart(6, '0');
 }
 
-it('an authenticator app protects an account on a service without SMS', async ({ onTestFinished }) => {
-  const [browser, program] = await Promise.all([launch(), Program.start(['--test-without', 'sms'])]);
-  onTestFinished(async () => {
-    await browser.close();
-    program.stop();
-  });
+test.use({ serveOptions: ['--test-without', 'sms'] });
+
+test('an authenticator app protects an account on a service without SMS', async ({ browser, program }) => {
   const operator = await program.operator();
   const { page, complaints } = await sitDown(browser, program, operator, '/account');
   const codeField = page.getByLabel('验证器里的 6 位数字');

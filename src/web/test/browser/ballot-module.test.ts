@@ -5,12 +5,11 @@ import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Browser, JSHandle, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { JSHandle, Page } from '@playwright/test';
 import type * as Module from '../../src/ballot-module/public.d.ts';
 import { EmptyDemo } from './empty-demo.ts';
-import { programPath, run } from './program.ts';
-import { executable, launch } from './site.ts';
+import { expect, test } from './fixtures.ts';
+import { run } from './program.ts';
 
 const AGAINST = [[1]];
 const servers: Server[] = [];
@@ -68,31 +67,29 @@ async function verifyRecord(pollUrl: string, receipt: string): Promise<unknown> 
   }
 }
 
-describe.skipIf(!programPath || !executable)('the ballot module', () => {
-  let browser: Browser;
+test.describe('the ballot module', { tag: '@core' }, () => {
   let demo: EmptyDemo;
   let page: Page;
   let pollUrl: string;
   let link: string;
   let neighbourLink: string;
 
-  beforeAll(async () => {
+  test.beforeAll(async ({ browser }) => {
     const origin = await startApp();
     demo = await EmptyDemo.start(['--cors-origins', origin]);
     ({ pollUrl, link, neighbourLink } = await demo.openPoll());
 
-    browser = await launch();
     page = await browser.newPage();
     await page.goto(origin);
   });
 
-  afterAll(async () => {
+  test.afterAll(async () => {
     demo?.stop();
-    await browser?.close();
+    await page?.close();
     for (const server of servers) server.close();
   });
 
-  it('lets only the listed origin read public data, and never with cookies', async () => {
+  test('lets only the listed origin read public data, and never with cookies', async ({ browser }) => {
     const unlisted = await browser.newPage();
     await unlisted.goto(await startApp());
 
@@ -102,9 +99,8 @@ describe.skipIf(!programPath || !executable)('the ballot module', () => {
     expect(await canRead(unlisted, `${pollUrl}/turnout`)).toBe(false);
   });
 
-  it('casts one ballot that is in the verified tally, despite mistakes and a lost response', async () => {
-    // The code is passed as a string because vitest would rewrite the import.
-    const module = await page.evaluateHandle<typeof Module>(`import('${demo.api}/ballot.mjs')`);
+  test('casts one ballot that is in the verified tally, despite mistakes and a lost response', async () => {
+    const module = await page.evaluateHandle((url) => import(url) as Promise<typeof Module>, `${demo.api}/ballot.mjs`);
     const failToOpen = (text: string): Promise<unknown> =>
       module.evaluate(
         ({ openBallot }, given) =>

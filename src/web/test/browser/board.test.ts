@@ -1,20 +1,13 @@
 /** Tests the community's notice board. Posting the final shares of a repair is covered by `desk-roof.test.ts`. */
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect } from 'vitest';
+import type { Page } from '@playwright/test';
 import { readKeptNote } from '../../src/audit/evidence/kept.ts';
 import { inspect, sitDown } from './desk.ts';
-import { itOn } from './engines.ts';
 import { Estate } from './estate.ts';
+import { expect, SPRING, test } from './fixtures.ts';
 import { Reader, text, USUAL_PHONE } from './reader.ts';
 import { readSavedCode } from './saved-picture.ts';
-import { launch, shoot } from './site.ts';
+import { shoot } from './site.ts';
 import { pressButton, SCAN } from './story.ts';
-
-let browser: Browser;
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
 
 /** Opens a printout, checks that it fits on one A4 page, and returns its text. */
 async function readOnePage(page: Page, button: string): Promise<string> {
@@ -33,7 +26,9 @@ async function post(page: Page): Promise<void> {
   await page.getByRole('dialog').getByRole('button', { name: '发布', exact: true }).click();
 }
 
-itOn('SQLite', 'owners see published accounts, and a file with personal data can be replaced', async (program) => {
+test.use({ serveOptions: SPRING });
+
+test('owners see published accounts, and a file with personal data can be replaced', async ({ browser, program }) => {
   const estate = await Estate.create(program);
   const clerk = await sitDown(browser, program, estate.chair, `/c/${estate.community}/board`);
   const { page } = clerk;

@@ -1,18 +1,10 @@
 /** A member of the preparatory group reviews owner registrations by keyboard while a colleague edits the roll. */
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
 import { sitDown } from './desk.ts';
-import { Program, type Person } from './program.ts';
+import { expect, test } from './fixtures.ts';
 import { inSight } from './sight.ts';
-import { axeViolations, launch, shoot } from './site.ts';
+import { axeViolations, shoot } from './site.ts';
 import { idNumber } from './stage.ts';
-
-let browser: Browser;
-let program: Program;
-let chair: Person;
-let member: Person;
-let community: string;
 
 const ROLL = [
   '楼栋,单元,房号,专有面积,权利人姓名,证件号码,手机号',
@@ -23,29 +15,18 @@ const ROLL = [
 /** A PNG with one grey pixel, used as a photo. */
 const PHOTO = 'iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAAAAAA6fptVAAAACklEQVR4nGNoAAAAggCBd81ytgAAAABJRU5ErkJggg==';
 
-async function submitClaim(room: string, name: string, phone: string): Promise<void> {
-  const body = { unit: { building: '3栋', stair: '2单元', room }, name, phone, basis: 'certificate' };
-  const { number, secret } = await program.ok<Schema<'ClaimMade'>>(
-    'POST',
-    `/api/v1/public/communities/${community}/claims`,
-    { body },
-  );
-  await program.ok('POST', `/api/v1/public/claims/${number}/files`, {
-    raw: Buffer.from(PHOTO, 'base64'),
-    headers: { 'Yepiao-Secret': secret },
-  });
-}
-
-beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start()]);
+test('five registrations can be reviewed by keyboard, and a concurrent edit loses nothing', async ({
+  browser,
+  program,
+}) => {
   const operator = await program.operator();
-  community = (
+  const community = (
     await operator.ok<Schema<'Community'>>('POST', '/api/v1/communities', {
       body: { name: '湖光小区', address: '湖光路 1 号', rules: 'national' },
     })
   ).id;
-  chair = await operator.brings(community, 'chair');
-  member = await chair.brings(community, 'member');
+  const chair = await operator.brings(community, 'chair');
+  const member = await chair.brings(community, 'member');
   const imports = `/api/v1/communities/${community}/roll/imports`;
   const { id } = await chair.ok<Schema<'RollImport'>>('POST', imports, { raw: new TextEncoder().encode(ROLL) });
   await chair.ok('POST', `${imports}/${id}/take`, { body: {}, headers: { 'If-Match': '"1"' } });
@@ -54,16 +35,23 @@ beforeAll(async () => {
   await submitClaim('201', '孙红梅', '13933333333');
   await submitClaim('999', '周德海', '13944444444');
   await submitClaim('102', '王小明', '13955555555');
-});
-afterAll(async () => {
-  await browser.close();
-  program.stop();
-});
 
-const listClaims = async () =>
-  (await chair.ok<{ items: Schema<'Claim'>[] }>('GET', `/api/v1/communities/${community}/claims`)).items;
+  async function submitClaim(room: string, name: string, phone: string): Promise<void> {
+    const body = { unit: { building: '3栋', stair: '2单元', room }, name, phone, basis: 'certificate' };
+    const { number, secret } = await program.ok<Schema<'ClaimMade'>>(
+      'POST',
+      `/api/v1/public/communities/${community}/claims`,
+      { body },
+    );
+    await program.ok('POST', `/api/v1/public/claims/${number}/files`, {
+      raw: Buffer.from(PHOTO, 'base64'),
+      headers: { 'Yepiao-Secret': secret },
+    });
+  }
 
-it('five registrations can be reviewed by keyboard, and a concurrent edit loses nothing', async () => {
+  const listClaims = async () =>
+    (await chair.ok<{ items: Schema<'Claim'>[] }>('GET', `/api/v1/communities/${community}/claims`)).items;
+
   const { page, complaints, outside, close } = await sitDown(browser, program, member, `/c/${community}/claims`);
   await page.getByText('共 5 条').waitFor();
   expect(await axeViolations(page)).toEqual([]);

@@ -1,38 +1,31 @@
-/** Tellers forget their passwords on counting day. Each test depends on the previous one. */
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
-import { inspect, sitDown, type Clerk } from './desk.ts';
-import { SPRING } from './engines.ts';
-import { PASSWORD, Program, type Person } from './program.ts';
-import { launch } from './site.ts';
+/** Tellers forget their passwords on counting day. */
+import { Consoles } from './consoles.ts';
+import { inspect } from './desk.ts';
+import { expect, onTestFinished, SPRING, test } from './fixtures.ts';
+import { PASSWORD, type Person } from './program.ts';
 import { OWNERS, Stage } from './stage.ts';
 import { pressButton, SCAN } from './story.ts';
 import { handOutPapers } from './tellers.ts';
 import { Voting } from './voting.ts';
 
-let browser: Browser;
-let program: Program;
-let stage: Stage;
-let voting: Voting;
-let forgetful: Person;
-let colleague: Person;
-const clerks: Clerk[] = [];
-
-async function appointTeller(name: string): Promise<Person> {
+async function appointTeller(stage: Stage, name: string): Promise<Person> {
   const invitations = `/api/v1/communities/${stage.community}/invitations`;
   const { link } = await stage.chair.ok<{ link: string }>('POST', invitations, { body: { role: 'teller' } });
-  const teller = await program.accepts(link, { name });
+  const teller = await stage.program.accepts(link, { name });
   await stage.chair.ok('PUT', `${stage.path}/staff/${teller.id}/roles/teller`);
   return teller;
 }
 
-beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start(SPRING)]);
+test.use({ serveOptions: SPRING });
+
+test('a teller’s password is reset on counting day with a colleague’s confirmation', async ({ browser, program }) => {
+  const consoles = new Consoles(browser, program);
   const proposal = { type: 'matter', subject: 'property_company', title: '是否续聘物业' };
-  stage = await Stage.new(program, [], [proposal], 'national');
-  voting = new Voting(stage);
-  forgetful = await appointTeller('刘敏');
-  colleague = await appointTeller('陈志远');
+  const stage = await Stage.new(program, [], [proposal], 'national');
+  const voting = new Voting(stage);
+  onTestFinished(() => voting.close());
+  const forgetful = await appointTeller(stage, '刘敏');
+  const colleague = await appointTeller(stage, '陈志远');
 
   await stage.publishRoll();
   await stage.waitFor('roll');
@@ -54,66 +47,48 @@ beforeAll(async () => {
     await teller.signIn();
     await teller.ok('POST', `${stage.path}/papers/tally`, { body });
   }
-});
 
-afterEach(async () => {
-  const finished = clerks.splice(0);
-  for (const { close } of finished) await close();
-  expect(finished.flatMap(({ complaints, outside }) => [...complaints, ...outside])).toEqual([]);
-});
+  await consoles.step('the chair is sent to a colleague, who allows the reset', async () => {
+    const chair = await consoles.open(stage.chair, `/c/${stage.community}/people`);
+    await chair.locator('li', { hasText: '刘敏' }).getByRole('button', { name: /密码/ }).click();
+    await pressButton(chair, '生成设新密码的链接');
+    await chair.getByText(/“同事确认”里点同意/).waitFor();
 
-afterAll(async () => {
-  await browser.close();
-  voting.close();
-  program.stop();
-});
+    const page = await consoles.open(colleague);
+    await page.getByText('同事确认').click();
+    await pressButton(page, '同意给刘敏重设密码');
+    await pressButton(page, '我确认');
+    await page.getByText('请负责人接着办').waitFor();
 
-async function openAs(person: Person, screen = '/'): Promise<Page> {
-  const clerk = await sitDown(browser, program, person, screen);
-  clerks.push(clerk);
-  return clerk.page;
-}
+    const created = chair.waitForResponse((response) => response.url().endsWith('/reset'));
+    await pressButton(chair, '生成设新密码的链接');
+    const { link } = (await (await created).json()) as { link: string };
+    const secret = new URL(link).hash.slice(1);
+    await program.ok('POST', '/api/v1/invitations/reset', { body: { secret, password: PASSWORD } });
+  });
 
-it('the chair is sent to a colleague, who allows the reset', async () => {
-  const chair = await openAs(stage.chair, `/c/${stage.community}/people`);
-  await chair.locator('li', { hasText: '刘敏' }).getByRole('button', { name: /密码/ }).click();
-  await pressButton(chair, '生成设新密码的链接');
-  await chair.getByText(/“同事确认”里点同意/).waitFor();
+  await consoles.step('the chair sees who must confirm, and can draft a notice in case he is away', async () => {
+    const chair = await consoles.open(stage.chair);
+    await chair.getByText(/陈志远.*登录，在这里确认/).waitFor();
+    await inspect(chair, 'confirmation-awaited');
 
-  const page = await openAs(colleague);
-  await page.getByText('同事确认').click();
-  await pressButton(page, '同意给刘敏重设密码');
-  await pressButton(page, '我确认');
-  await page.getByText('请负责人接着办').waitFor();
+    await pressButton(chair, '起草更正公告');
+    await chair
+      .getByText(/工作人员刘敏的账号密码由他人重设过/)
+      .first()
+      .waitFor();
+  });
 
-  const created = chair.waitForResponse((response) => response.url().endsWith('/reset'));
-  await pressButton(chair, '生成设新密码的链接');
-  const { link } = (await (await created).json()) as { link: string };
-  const secret = new URL(link).hash.slice(1);
-  await program.ok('POST', '/api/v1/invitations/reset', { body: { secret, password: PASSWORD } });
-});
+  await consoles.step('the colleague is asked as soon as he signs in, and the tellers seal the sheet', async () => {
+    const page = await consoles.open(colleague);
+    await pressButton(page, '我看着刘敏设了密码');
+    await inspect(page, 'confirmation');
+    await pressButton(page, '我确认');
+    await page.getByText('已经确认').waitFor();
+    expect(await page.getByText('刘敏的密码重设过').count()).toBe(0);
 
-it('the chair sees who must confirm, and can draft a notice in case he is away', async () => {
-  const chair = await openAs(stage.chair);
-  await chair.getByText(/陈志远.*登录，在这里确认/).waitFor();
-  await inspect(chair, 'confirmation-awaited');
-
-  await pressButton(chair, '起草更正公告');
-  await chair
-    .getByText(/工作人员刘敏的账号密码由他人重设过/)
-    .first()
-    .waitFor();
-});
-
-it('the colleague is asked as soon as he signs in, and the tellers seal the sheet', async () => {
-  const page = await openAs(colleague);
-  await pressButton(page, '我看着刘敏设了密码');
-  await inspect(page, 'confirmation');
-  await pressButton(page, '我确认');
-  await page.getByText('已经确认').waitFor();
-  expect(await page.getByText('刘敏的密码重设过').count()).toBe(0);
-
-  await forgetful.signIn();
-  const { scan } = await forgetful.ok<{ scan: string }>('PUT', `${stage.path}/papers/scan`, { raw: SCAN.buffer });
-  await colleague.ok('POST', `${stage.path}/papers/seal`, { body: { scan } });
+    await forgetful.signIn();
+    const { scan } = await forgetful.ok<{ scan: string }>('PUT', `${stage.path}/papers/scan`, { raw: SCAN.buffer });
+    await colleague.ok('POST', `${stage.path}/papers/seal`, { body: { scan } });
+  });
 });

@@ -1,34 +1,36 @@
 /** Tests the front page, invitations, sign-in and the home screen. */
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
 import { goTo, open, sitDown } from './desk.ts';
-import { PASSWORD, Program, type Person } from './program.ts';
-import { axeViolations, launch } from './site.ts';
+import { Estate } from './estate.ts';
+import { expect, test as base } from './fixtures.ts';
+import { PASSWORD, type Person } from './program.ts';
+import { axeViolations } from './site.ts';
 
-let browser: Browser;
-let program: Program;
-let operator: Person;
-let community: string;
+interface Community {
+  readonly id: string;
+  readonly operator: Person;
+  /** Returns the path of a new invitation link. */
+  readonly invite: (role: string) => Promise<string>;
+}
 
-beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start()]);
-  operator = await program.operator();
-  const about = { name: '湖光小区', address: '湖光路 1 号', rules: 'national' };
-  community = (await operator.ok<{ id: string }>('POST', '/api/v1/communities', { body: about })).id;
+const test = base.extend<{ community: Community }>({
+  community: async ({ program }, use) => {
+    const operator = await program.operator();
+    const about = { name: '湖光小区', address: '湖光路 1 号', rules: 'national' };
+    const { id } = await operator.ok<{ id: string }>('POST', '/api/v1/communities', { body: about });
+
+    const invite = async (role: string): Promise<string> => {
+      const { link } = await operator.ok<{ link: string }>('POST', `/api/v1/communities/${id}/invitations`, {
+        body: { role },
+      });
+      return link.slice(program.url.length);
+    };
+
+    await use({ id, operator, invite });
+  },
 });
-afterAll(async () => {
-  await browser.close();
-  program.stop();
-});
 
-const invite = async (role: string): Promise<string> => {
-  const { link } = await operator.ok<{ link: string }>('POST', `/api/v1/communities/${community}/invitations`, {
-    body: { role },
-  });
-  return link.slice(program.url.length);
-};
-
-it('the front page links to the staff console', async () => {
+test('the front page links to the staff console', async ({ browser, program }) => {
+  await Estate.create(program, { owners: [] });
   const { page, complaints, outside, close } = await open(browser, program, '/');
   await page.getByText('现在没有公开的表决').waitFor();
   expect(await axeViolations(page)).toEqual([]);
@@ -38,12 +40,11 @@ it('the front page links to the staff console', async () => {
   await close();
 });
 
-it('a new installation says where to find the setup link, until the first account exists', async ({
-  onTestFinished,
+test('a new installation says where to find the setup link, until the first account exists', async ({
+  browser,
+  program,
 }) => {
-  const service = await Program.start();
-  onTestFinished(() => service.stop());
-  const { page, close } = await open(browser, service, '/');
+  const { page, close } = await open(browser, program, '/');
   const note = page.getByText('请回到启动业票的窗口');
 
   await note.waitFor();
@@ -52,7 +53,7 @@ it('a new installation says where to find the setup link, until the first accoun
   await note.waitFor();
   expect(await axeViolations(page)).toEqual([]);
 
-  await page.goto(service.operatorLink());
+  await page.goto(program.operatorLink());
   await page.getByLabel('姓名').fill('王立');
   await page.getByLabel('登录名').fill('wangli');
   await page.getByLabel('密码', { exact: true }).fill(PASSWORD);
@@ -64,8 +65,12 @@ it('a new installation says where to find the setup link, until the first accoun
   await close();
 });
 
-it('accepting an invitation opens the home screen and removes the secret from the URL', async () => {
-  const address = await invite('chair');
+test('accepting an invitation opens the home screen and removes the secret from the URL', async ({
+  browser,
+  program,
+  community,
+}) => {
+  const address = await community.invite('chair');
   const { page, complaints, close } = await open(browser, program, address);
   await page.getByText('湖光小区：组长').waitFor();
   expect(page.url()).toBe(`${program.url}/desk#/`);
@@ -103,9 +108,9 @@ it('accepting an invitation opens the home screen and removes the secret from th
   await again.close();
 });
 
-it('a newcomer joins in a browser in which a colleague is signed in', async () => {
-  const { page, close } = await sitDown(browser, program, await operator.brings(community, 'chair'), '/');
-  await page.goto(program.url + (await invite('member')));
+test('a newcomer joins in a browser in which a colleague is signed in', async ({ browser, program, community }) => {
+  const { page, close } = await sitDown(browser, program, await community.operator.brings(community.id, 'chair'), '/');
+  await page.goto(program.url + (await community.invite('member')));
   await page.getByRole('button', { name: '我还没有账号，新建一个' }).click();
   await page.getByLabel('姓名').fill('孙立新');
   await page.getByLabel('登录名').fill('sun');
@@ -119,8 +124,8 @@ it('a newcomer joins in a browser in which a colleague is signed in', async () =
   await close();
 });
 
-it('work resumes after re-entering the password when a session expires', async () => {
-  const chair = await operator.brings(community, 'chair');
+test('work resumes after re-entering the password when a session expires', async ({ browser, program, community }) => {
+  const chair = await community.operator.brings(community.id, 'chair');
   const { page, close } = await sitDown(browser, program, chair, '/account');
   await page.getByLabel('姓名', { exact: true }).fill('王大明');
   // End the session only after the click. Otherwise, any request could open the sign-in dialog over the button.
@@ -151,19 +156,19 @@ it('work resumes after re-entering the password when a session expires', async (
   await close();
 });
 
-it('weak passwords are refused or flagged, and a new browser needs a code once sign-in codes are enabled', async ({
-  onTestFinished,
+test('weak passwords are refused or flagged, and a new browser needs a code once sign-in codes are enabled', async ({
+  browser,
+  startProgram,
 }) => {
-  const service = await Program.start(['--sms-templates', '4']);
-  onTestFinished(() => service.stop());
+  const program = await startProgram({ options: ['--sms-templates', '4'] });
   const login = 'admin';
   const phone = '13804312345';
   const weak = 'a123456789';
-  const link = service.operatorLink();
-  const { page, complaints, close } = await open(browser, service, link.slice(service.url.length));
+  const link = program.operatorLink();
+  const { page, complaints, close } = await open(browser, program, link.slice(program.url.length));
   const enterCode = async (): Promise<void> => {
     await page.getByText('验证码已发到尾号 2345 的手机').waitFor();
-    const outbox = await service.ok<{ text: string }[]>('GET', '/api/test-outbox?last=1');
+    const outbox = await program.ok<{ text: string }[]>('GET', '/api/test-outbox?last=1');
     await page.getByLabel('短信验证码').fill(/\d{6}/.exec(outbox[0]?.text ?? '')?.[0] ?? '');
     expect(await axeViolations(page)).toEqual([]);
     await page.keyboard.press('Enter');
@@ -177,7 +182,7 @@ it('weak passwords are refused or flagged, and a new browser needs a code once s
   await signIn();
   await page.locator('.field.wrong').getByText('请不要用手机号、生日').waitFor();
 
-  await service.ok('POST', '/api/v1/invitations/accept', {
+  await program.ok('POST', '/api/v1/invitations/accept', {
     body: { secret: link.slice(link.indexOf('#') + 1), login, name: '王立', phone, password: weak },
   });
   await page.reload();
@@ -185,12 +190,12 @@ it('weak passwords are refused or flagged, and a new browser needs a code once s
   await signIn();
   await page.getByRole('link', { name: '去换一个' }).waitFor();
 
-  await page.goto(`${service.url}/desk#/security`);
+  await page.goto(`${program.url}/desk#/security`);
   await page.getByRole('button', { name: '开启登录验证码' }).click();
   await enterCode();
   await page.getByRole('heading', { name: '登录验证码已开启' }).waitFor();
 
-  await service.wait(60);
+  await program.wait(60);
   await page.context().clearCookies();
   await page.reload();
   await signIn();

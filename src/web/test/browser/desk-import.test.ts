@@ -1,60 +1,52 @@
 /** Imports typical roll files, and checks that assumptions are reported and each question is asked only once. */
 import { readFileSync } from 'node:fs';
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
 import { inspect, openTab, sitDown, type Clerk } from './desk.ts';
-import { Program } from './program.ts';
-import { launch } from './site.ts';
+import { expect, test as base } from './fixtures.ts';
 import { idNumber, Stage } from './stage.ts';
 
-let browser: Browser;
-let program: Program;
-let clerk: Clerk;
-
-beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start()]);
-  clerk = await sitDown(browser, program, (await Stage.new(program)).chair);
-});
-afterAll(async () => {
-  await browser.close();
-  program.stop();
-});
-
 async function upload(
+  { page }: Clerk,
   name: string,
   buffer = readFileSync(new URL(`../../../../tests/data/rolls/${name}`, import.meta.url)),
 ): Promise<void> {
-  const { page } = clerk;
   await openTab(page, '导入名册');
   await page.getByLabel('选择名册文件').setInputFiles({ name, mimeType: 'application/octet-stream', buffer });
   await page.locator('.import-folds').waitFor();
 }
 
-it('reports which area column it used and which worksheet it skipped', async () => {
-  await upload('area-columns-1.xlsx');
+const test = base.extend<{ clerk: Clerk }>({
+  clerk: async ({ browser, program }, use) => {
+    const clerk = await sitDown(browser, program, (await Stage.new(program)).chair);
+    await use(clerk);
+    expect(clerk.complaints).toEqual([]);
+  },
+});
+
+test('reports which area column it used and which worksheet it skipped', async ({ clerk }) => {
+  await upload(clerk, 'area-columns-1.xlsx');
   await clerk.page.getByText('面积按“总面积”；另有“套内面积”，未采用。').waitFor();
-  await upload('small.xls');
+  await upload(clerk, 'small.xls');
   expect(await clerk.page.locator('main .panel.warn').innerText()).toContain('“旧”是隐藏的');
   await inspect(clerk.page, 'import-notes');
 });
 
-it('adds a cellar to its flat when the user confirms it', async () => {
+test('adds a cellar to its flat when the user confirms it', async ({ clerk }) => {
   const { page } = clerk;
-  await upload('area-of-annex-1.xlsx');
+  await upload(clerk, 'area-of-annex-1.xlsx');
   await page.getByLabel(/地下室面积/).selectOption('area');
   await page.locator('details[open] button[type=submit]').click();
   await page.getByText('面积按“建筑面积”“地下室面积”相加。').waitFor();
   expect(await page.locator('.gives').innerText()).toContain('656.03');
 });
 
-it('asks once about masked ID numbers, remembers the answer, and can undo it', async () => {
+test('asks once about masked ID numbers, remembers the answer, and can undo it', async ({ clerk }) => {
   const { page, complaints } = clerk;
-  await upload('masked-ids-1.xlsx');
+  await upload(clerk, 'masked-ids-1.xlsx');
   await page.getByRole('radio', { name: /先不写号码/ }).check();
   await page.getByRole('checkbox', { name: /也这样/ }).check();
   await page.getByRole('button', { name: /^记下这/ }).click();
   await page.getByText('都核对好了').waitFor();
-  await upload('masked-ids-1.xlsx');
+  await upload(clerk, 'masked-ids-1.xlsx');
   await page.getByText('都核对好了').waitFor();
   await inspect(page, 'import-remembered');
   await page.getByRole('button', { name: '收回，重新问我' }).click();
@@ -62,9 +54,10 @@ it('asks once about masked ID numbers, remembers the answer, and can undo it', a
   expect(complaints).toEqual([]);
 });
 
-it('imports a flat whose owner is unknown', async () => {
+test('imports a flat whose owner is unknown', async ({ clerk }) => {
   const { page } = clerk;
   await upload(
+    clerk,
     '空置.csv',
     Buffer.from(`楼栋,房号,建筑面积,业主姓名,证件号码\n1,101,90.50,空置,\n1,102,80.00,王桂兰,${idNumber(1)}\n`),
   );
@@ -74,27 +67,26 @@ it('imports a flat whose owner is unknown', async () => {
   expect(await page.locator('.gives').innerText()).toMatch(/2 位业主.*170\.50/);
 });
 
-async function answerAll(answer: RegExp): Promise<void> {
-  const { page } = clerk;
+async function answerAll({ page }: Clerk, answer: RegExp): Promise<void> {
   await page.getByRole('radio', { name: answer }).check();
   await page.getByRole('checkbox', { name: /也这样/ }).check();
   await page.getByRole('button', { name: /^记下这/ }).click();
 }
 
-it('asks once whether names with a comma are one owner', async () => {
+test('asks once whether names with a comma are one owner', async ({ clerk }) => {
   const rows = ['楼栋,房号,建筑面积,业主姓名', '1,101,90,"Lee, David"', '1,102,80,"Berg, Anna"'];
-  await upload('外籍业主.csv', Buffer.from(rows.join('\n')));
+  await upload(clerk, '外籍业主.csv', Buffer.from(rows.join('\n')));
 
-  await answerAll(/先不写号码/);
-  await answerAll(/是 1 位：Lee, David/);
+  await answerAll(clerk, /先不写号码/);
+  await answerAll(clerk, /是 1 位：Lee, David/);
   await clerk.page.getByText('都核对好了').waitFor();
   expect(await clerk.page.locator('.gives').innerText()).toContain('2 位业主');
 });
 
-it('asks for a name that has a picture for a character', async () => {
+test('asks for a name that has a picture for a character', async ({ clerk }) => {
   const { page } = clerk;
-  await upload('appearance/picture.docx');
-  await answerAll(/先不写号码/);
+  await upload(clerk, 'appearance/picture.docx');
+  await answerAll(clerk, /先不写号码/);
 
   await page.getByRole('radio', { name: '照证件填姓名' }).check();
   await page.getByLabel(/^业主姓名（几位/).fill('孟庆山');
@@ -105,10 +97,10 @@ it('asks for a name that has a picture for a character', async () => {
   expect(await page.locator('.gives').innerText()).toContain('8 位业主');
 });
 
-it('does not call a file checked if it has flats below its table', async () => {
+test('does not call a file checked if it has flats below its table', async ({ clerk }) => {
   const { page } = clerk;
-  await upload('appearance/typed-below.docx');
-  await answerAll(/先不写号码/);
+  await upload(clerk, 'appearance/typed-below.docx');
+  await answerAll(clerk, /先不写号码/);
 
   await page.getByRole('button', { name: '采用这份名册' }).click();
   await page.getByRole('dialog').getByText('没有收进名册').waitFor();
@@ -139,11 +131,11 @@ function makeMessyRoll(): Buffer<ArrayBuffer> {
   return Buffer.from(['楼栋,单元,房号,建筑面积,业主姓名,证件号码,备注', ...rows, ...added].join('\n'));
 }
 
-it('asks one question at a time, shows the row’s remarks, and accepts every answer', async () => {
+test('asks one question at a time, shows the row’s remarks, and accepts every answer', async ({ clerk }) => {
   const { page, complaints } = clerk;
   const card = page.locator('.import-question');
   const save = (): Promise<void> => card.getByRole('button', { name: /^记下/ }).click();
-  await upload('物业给的业主表.csv', makeMessyRoll());
+  await upload(clerk, '物业给的业主表.csv', makeMessyRoll());
   await page.getByRole('heading', { name: '还有 11 行要问您，答完就能导入' }).waitFor();
   await page.getByRole('button', { name: /一套房写了两行/ }).click();
   await card.getByRole('cell', { name: '2025年过户 新业主' }).waitFor();
@@ -179,11 +171,11 @@ it('asks one question at a time, shows the row’s remarks, and accepts every an
   expect(complaints).toEqual([]);
 });
 
-it('confirms whose ID number was entered, and warns when a flat would be left out', async () => {
+test('confirms whose ID number was entered, and warns when a flat would be left out', async ({ clerk }) => {
   const { page } = clerk;
   const save = (): Promise<void> => page.getByRole('button', { name: '记下，问下一个' }).click();
   const rows = [`1,101,90.50,赵德柱、孙玉梅,${idNumber(1)},`, `1,102,80.00,王桂兰,${idNumber(2)},已迁出`];
-  await upload('迁出.csv', Buffer.from(['楼栋,房号,建筑面积,业主姓名,证件号码,备注', ...rows].join('\n')));
+  await upload(clerk, '迁出.csv', Buffer.from(['楼栋,房号,建筑面积,业主姓名,证件号码,备注', ...rows].join('\n')));
   await page.getByRole('radio', { name: /这套房不该在名册里/ }).check();
   await save();
   await page.getByRole('dialog').getByLabel('不是本小区的房屋').check();

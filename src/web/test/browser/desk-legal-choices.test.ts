@@ -1,11 +1,7 @@
 /** Tests the choices that have legal consequences: an item's kind, the candidates' order and the community's place. */
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
 import { confirmWarnings, inspect, sitDown } from './desk.ts';
-import { SPRING } from './engines.ts';
-import { Program } from './program.ts';
-import { launch } from './site.ts';
+import { expect, SPRING, test } from './fixtures.ts';
 import { idNumber, OWNERS, Stage } from './stage.ts';
 
 /** The items of article 278 of the Civil Code, in its order. Items 6 to 8 need three quarters. */
@@ -22,22 +18,16 @@ const ARTICLE_278 = [
 ];
 const MISCLASSIFIED = { type: 'matter', subject: 'use_of_fund', title: '是否补交专项维修资金' };
 
-let browser: Browser;
-let program: Program;
-
-beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start(SPRING)]);
-});
-afterAll(async () => {
-  await browser.close();
-  program.stop();
-});
-
 const screenOf = (stage: Stage, screen: string): string => `/c/${stage.community}/p/${stage.poll}/${screen}`;
 const readItems = async (stage: Stage): Promise<Schema<'Poll'>['items']> =>
   (await stage.chair.ok<Schema<'Poll'>>('GET', stage.path)).items;
 
-it('each of the nine kinds can be chosen and gets its majority, whatever the question says', async () => {
+test.use({ serveOptions: SPRING });
+
+test('each of the nine kinds can be chosen and gets its majority, whatever the question says', async ({
+  browser,
+  program,
+}) => {
   const stage = await Stage.new(program, [], [MISCLASSIFIED]);
   const { page, complaints, close } = await sitDown(browser, program, stage.chair, screenOf(stage, 'items/edit'));
   await page.getByRole('button', { name: '删掉' }).click();
@@ -63,7 +53,7 @@ it('each of the nine kinds can be chosen and gets its majority, whatever the que
   await close();
 });
 
-it('the kind of a saved item can be corrected', async () => {
+test('the kind of a saved item can be corrected', async ({ browser, program }) => {
   const stage = await Stage.new(program, [], [MISCLASSIFIED]);
   const { page, close } = await sitDown(browser, program, stage.chair, screenOf(stage, 'items/edit'));
 
@@ -77,7 +67,7 @@ it('the kind of a saved item can be corrected', async () => {
   await close();
 });
 
-it('only a Latin name can be moved, and only moving it needs a reason', async () => {
+test('only a Latin name can be moved, and only moving it needs a reason', async ({ browser, program }) => {
   const stage = await Stage.new(program);
   stage.moreFlats = `3,2,901,80.00,David Lee,${idNumber(90)},13900000090\n`;
   await stage.publishRoll();
@@ -103,7 +93,7 @@ it('only a Latin name can be moved, and only moving it needs a reason', async ()
   await close();
 });
 
-it('an unsupported place stays selected and is named before the first step', async () => {
+test('an unsupported place stays selected and is named before the first step', async ({ browser, program }) => {
   const stage = await Stage.new(program, [], [MISCLASSIFIED], 'national');
   await stage.importRoll();
   const { page, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/settings`);

@@ -1,138 +1,141 @@
 /** Tests drafting, finalising and printing notices, and photographing them once posted. */
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
 import { readCodes } from './copier.ts';
 import { inspect, sitDown } from './desk.ts';
-import { Program, type Person } from './program.ts';
-import { axeViolations, launch, open, shoot } from './site.ts';
+import { expect, test as base } from './fixtures.ts';
+import { axeViolations, open, shoot } from './site.ts';
 import { Stage } from './stage.ts';
 import { SCAN } from './story.ts';
 import { readCode } from './voter.ts';
 
-let browser: Browser;
-let program: Program;
-let stage: Stage;
-let canvasser: Person;
-let screen: string;
-
-beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start()]);
-  stage = await Stage.new(program);
-  await stage.toAnnouncement();
-  canvasser = await stage.chair.brings(stage.community, 'canvasser');
-  screen = `/c/${stage.community}/p/${stage.poll}/notices`;
-});
-afterAll(async () => {
-  await browser.close();
-  program.stop();
-});
 interface Notice {
   readonly id: string;
   readonly digest?: string;
   readonly places: string[];
   readonly hung?: { readonly since?: string; readonly missing: string[] };
 }
-async function fetchNotice(): Promise<Notice> {
+async function fetchNotice(stage: Stage): Promise<Notice> {
   const { items } = await stage.chair.ok<{ items: Schema<'Notice'>[] }>('GET', `${stage.path}/notices`);
   return stage.chair.ok('GET', `${stage.path}/notices/${(items as Notice[])[0]?.id}`);
 }
 
-it('a draft is prefilled from the poll, points to what is missing, and is finalised after a full preview', async () => {
-  const { page, complaints, outside, close } = await sitDown(browser, program, stage.chair, screen);
-  await page.getByText(/最晚 (?:\d+年)?\d+月\d+日/).waitFor();
-  // Notices for later stages are hidden, and optional ones are collapsed.
-  expect(await page.locator('main').innerText()).not.toMatch(/还没到时候|结果公示|产生办法/);
-  await inspect(page, 'notices');
-  await page.getByRole('button', { name: '起草' }).first().click();
-  await page.getByRole('heading', { name: '都填好了' }).waitFor();
-  await inspect(page, 'notice-draft');
-  await page.getByText('改公告的文字').click();
-  // The contact details are prefilled from the poll.
-  await page.getByRole('textbox', { name: '异议' }).waitFor();
-  expect(await page.getByRole('textbox', { name: '异议' }).inputValue()).toContain(
-    '受理人：王书记；地点：社区服务站；电话：0431-88880000',
+const screenOf = ({ community, poll }: Stage): string => `/c/${community}/p/${poll}/notices`;
+
+const test = base.extend<{ stage: Stage }>({
+  stage: async ({ program }, use) => {
+    const stage = await Stage.new(program);
+    await stage.toAnnouncement();
+    await use(stage);
+  },
+});
+
+test('the meeting notice is drafted, finalised and posted', async ({ browser, program, stage }) => {
+  await test.step('a draft is prefilled from the poll, points to what is missing, and is finalised after a full preview', async () => {
+    const { page, complaints, outside, close } = await sitDown(browser, program, stage.chair, screenOf(stage));
+    await page.getByText(/最晚 (?:\d+年)?\d+月\d+日/).waitFor();
+    // Notices for later stages are hidden, and optional ones are collapsed.
+    expect(await page.locator('main').innerText()).not.toMatch(/还没到时候|结果公示|产生办法/);
+    await inspect(page, 'notices');
+    await page.getByRole('button', { name: '起草' }).first().click();
+    await page.getByRole('heading', { name: '都填好了' }).waitFor();
+    await inspect(page, 'notice-draft');
+    await page.getByText('改公告的文字').click();
+    // The contact details are prefilled from the poll.
+    await page.getByRole('textbox', { name: '异议' }).waitFor();
+    expect(await page.getByRole('textbox', { name: '异议' }).inputValue()).toContain(
+      '受理人：王书记；地点：社区服务站；电话：0431-88880000',
+    );
+    expect(await page.getByLabel('贴在哪里').inputValue()).toBe('3栋公告栏');
+    expect(await axeViolations(page)).toEqual([]);
+
+    const known = await page.getByRole('textbox', { name: '异议' }).inputValue();
+    expect(known).toMatch(/请在投票开始（.+）前/);
+    await page.getByRole('textbox', { name: '异议' }).fill(known.replace(/投票开始（.+）前/, '【请填写】前'));
+    expect(await page.locator('.draft-preview mark').allInnerTexts()).toEqual(['【请填写】']);
+    // An incomplete notice cannot be finalised, and the empty field gets focus.
+    await page.getByRole('button', { name: '写好了，定稿' }).click();
+    await page.getByLabel('有异议的，哪天以前提').and(page.locator(':focus')).waitFor();
+    await page.keyboard.type('投票开始');
+    await page.getByLabel('贴在哪里').fill('3栋公告栏\n小区东门\n西门');
+    await page.getByRole('button', { name: '保存草稿' }).click();
+    await page.getByText('草稿已经保存').waitFor();
+    expect((await fetchNotice(stage)).places).toEqual(['3栋公告栏', '小区东门', '西门']);
+    // Any further edit has to be previewed again.
+    await page.getByLabel('贴在哪里').fill('3栋公告栏\n小区东门\n西门\n');
+    await page.getByRole('button', { name: '写好了，定稿' }).click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByText('一个字也不能再改').waitFor();
+    expect(await dialog.locator('article').textContent()).toContain('请在投票开始前向筹备组书面提出');
+    expect(await axeViolations(page)).toEqual([]);
+    await dialog.getByRole('button', { name: '定稿' }).click();
+    await page.getByText('3 个位置，0 个已拍照').waitFor();
+    expect(await readCode(page, page.locator('.to-phone svg').first())).toBe(page.url());
+    expect(await axeViolations(page)).toEqual([]);
+
+    const previewed = await page.locator('.paper [class^=as-]').allTextContents();
+    const countPages = async (): Promise<number | undefined> =>
+      (await page.pdf({ preferCSSPageSize: true })).toString('latin1').match(/\/Type \/Page\b/g)?.length;
+    await page.getByRole('button', { name: '只打印公告' }).click();
+    await page.locator('.notice').getByRole('heading', { name: '湖光示范小区业主大会会议公告' }).waitFor();
+    expect(await page.locator('.notice .text, .notice h2').allTextContents()).toEqual(previewed);
+    expect([await countPages(), await readCodes(page.locator('.notice'), 'meeting', 'print')]).toEqual([
+      1,
+      [program.url + stage.page],
+    ]);
+    await page.getByRole('button', { name: '关闭' }).click();
+    await page.getByRole('button', { name: '打印公告和附件' }).click();
+    await page.getByRole('heading', { name: '表决事项全文' }).waitFor();
+    expect(await countPages()).toBe(await page.locator('.sheet-paper .page').count());
+    expect([complaints, outside]).toEqual([[], []]);
+    await close();
+  });
+
+  await test.step('a canvasser uploads a photo of each location, even after losing the signal', async () => {
+    const canvasser = await stage.chair.brings(stage.community, 'canvasser');
+    const { page, complaints, close } = await sitDown(browser, program, canvasser, screenOf(stage));
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.getByRole('link', { name: '去张贴、拍照' }).click();
+    await page.getByText('还没有照片的位置').waitFor();
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+    const photo = { name: 'a.jpg', mimeType: 'image/jpeg', buffer: await page.screenshot({ type: 'jpeg' }) };
+    await page.getByLabel('一次上传多张照片').setInputFiles([{ ...photo, name: '西门.jpg' }, photo]);
+    await page.getByRole('dialog').waitFor();
+    expect(await axeViolations(page)).toEqual([]);
+    await page.getByRole('button', { name: '上传 2 张' }).click();
+    await page.getByText('3 个位置，2 个已拍照').waitFor();
+    expect((await fetchNotice(stage)).hung?.missing).toEqual(['小区东门']);
+
+    await page.context().setOffline(true);
+    await page.getByLabel(/拍照\s*小区东门/).setInputFiles(photo);
+    await page.getByText('照片还在').waitFor();
+    await page.context().setOffline(false);
+    await page.getByRole('button', { name: '再传一次' }).click();
+    await page.getByText('每个位置都有照片了').waitFor();
+    expect((await fetchNotice(stage)).hung?.since).toBeTruthy();
+    const { next } = await stage.chair.ok<Schema<'PollRoad'>>('GET', `${stage.path}/road`);
+    expect(next?.blockers.map(({ code }) => code)).not.toContain('notice_not_posted');
+
+    await shoot(page, 'notice-posted');
+    await page.getByText(/^已经拍照的位置/).click();
+    await page.getByRole('button', { name: '看照片 小区东门' }).click();
+    await page.getByRole('dialog').getByRole('img').waitFor();
+    expect(await axeViolations(page)).toEqual([]);
+    expect(complaints).toEqual([]);
+    await close();
+  });
+});
+
+test('notices in one round are finalised only when all are complete, and share a print job and photos', async ({
+  browser,
+  program,
+  stage,
+}) => {
+  const { page, complaints, close } = await sitDown(
+    browser,
+    program,
+    stage.chair,
+    `${screenOf(stage)}/write/counting,reminder`,
   );
-  expect(await page.getByLabel('贴在哪里').inputValue()).toBe('3栋公告栏');
-  expect(await axeViolations(page)).toEqual([]);
-
-  const known = await page.getByRole('textbox', { name: '异议' }).inputValue();
-  expect(known).toMatch(/请在投票开始（.+）前/);
-  await page.getByRole('textbox', { name: '异议' }).fill(known.replace(/投票开始（.+）前/, '【请填写】前'));
-  expect(await page.locator('.draft-preview mark').allInnerTexts()).toEqual(['【请填写】']);
-  // An incomplete notice cannot be finalised, and the empty field gets focus.
-  await page.getByRole('button', { name: '写好了，定稿' }).click();
-  await page.getByLabel('有异议的，哪天以前提').and(page.locator(':focus')).waitFor();
-  await page.keyboard.type('投票开始');
-  await page.getByLabel('贴在哪里').fill('3栋公告栏\n小区东门\n西门');
-  await page.getByRole('button', { name: '保存草稿' }).click();
-  await page.getByText('草稿已经保存').waitFor();
-  expect((await fetchNotice()).places).toEqual(['3栋公告栏', '小区东门', '西门']);
-  // Any further edit has to be previewed again.
-  await page.getByLabel('贴在哪里').fill('3栋公告栏\n小区东门\n西门\n');
-  await page.getByRole('button', { name: '写好了，定稿' }).click();
-  const dialog = page.getByRole('dialog');
-  await dialog.getByText('一个字也不能再改').waitFor();
-  expect(await dialog.locator('article').textContent()).toContain('请在投票开始前向筹备组书面提出');
-  expect(await axeViolations(page)).toEqual([]);
-  await dialog.getByRole('button', { name: '定稿' }).click();
-  await page.getByText('3 个位置，0 个已拍照').waitFor();
-  expect(await readCode(page, page.locator('.to-phone svg').first())).toBe(page.url());
-  expect(await axeViolations(page)).toEqual([]);
-
-  const previewed = await page.locator('.paper [class^=as-]').allTextContents();
-  const countPages = async (): Promise<number | undefined> =>
-    (await page.pdf({ preferCSSPageSize: true })).toString('latin1').match(/\/Type \/Page\b/g)?.length;
-  await page.getByRole('button', { name: '只打印公告' }).click();
-  await page.locator('.notice').getByRole('heading', { name: '湖光示范小区业主大会会议公告' }).waitFor();
-  expect(await page.locator('.notice .text, .notice h2').allTextContents()).toEqual(previewed);
-  expect([await countPages(), await readCodes(page.locator('.notice'), 'meeting', 'print')]).toEqual([
-    1,
-    [program.url + stage.page],
-  ]);
-  await page.getByRole('button', { name: '关闭' }).click();
-  await page.getByRole('button', { name: '打印公告和附件' }).click();
-  await page.getByRole('heading', { name: '表决事项全文' }).waitFor();
-  expect(await countPages()).toBe(await page.locator('.sheet-paper .page').count());
-  expect([complaints, outside]).toEqual([[], []]);
-  await close();
-});
-
-it('a canvasser uploads a photo of each location, even after losing the signal', async () => {
-  const { page, complaints, close } = await sitDown(browser, program, canvasser, screen);
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.getByRole('link', { name: '去张贴、拍照' }).click();
-  await page.getByText('还没有照片的位置').waitFor();
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-  const photo = { name: 'a.jpg', mimeType: 'image/jpeg', buffer: await page.screenshot({ type: 'jpeg' }) };
-  await page.getByLabel('一次上传多张照片').setInputFiles([{ ...photo, name: '西门.jpg' }, photo]);
-  await page.getByRole('dialog').waitFor();
-  expect(await axeViolations(page)).toEqual([]);
-  await page.getByRole('button', { name: '上传 2 张' }).click();
-  await page.getByText('3 个位置，2 个已拍照').waitFor();
-  expect((await fetchNotice()).hung?.missing).toEqual(['小区东门']);
-
-  await page.context().setOffline(true);
-  await page.getByLabel(/拍照\s*小区东门/).setInputFiles(photo);
-  await page.getByText('照片还在').waitFor();
-  await page.context().setOffline(false);
-  await page.getByRole('button', { name: '再传一次' }).click();
-  await page.getByText('每个位置都有照片了').waitFor();
-  expect((await fetchNotice()).hung?.since).toBeTruthy();
-  const { next } = await stage.chair.ok<Schema<'PollRoad'>>('GET', `${stage.path}/road`);
-  expect(next?.blockers.map(({ code }) => code)).not.toContain('notice_not_posted');
-
-  await shoot(page, 'notice-posted');
-  await page.getByText(/^已经拍照的位置/).click();
-  await page.getByRole('button', { name: '看照片 小区东门' }).click();
-  await page.getByRole('dialog').getByRole('img').waitFor();
-  expect(await axeViolations(page)).toEqual([]);
-  expect(complaints).toEqual([]);
-  await close();
-});
-
-it('notices in one round are finalised only when all are complete, and share a print job and photos', async () => {
-  const { page, complaints, close } = await sitDown(browser, program, stage.chair, `${screen}/write/counting,reminder`);
   const finalise = page.getByRole('button', { name: '都读过了，一起定稿' });
   await finalise.click();
   await page.getByLabel('计票人有谁').and(page.locator(':focus')).waitFor();
@@ -171,7 +174,11 @@ it('notices in one round are finalised only when all are complete, and share a p
   await close();
 });
 
-it('the first notice asks once for the contact and the group’s founding date, and is public while the poll is a draft', async () => {
+test('the first notice asks once for the contact and the group’s founding date, and is public while the poll is a draft', async ({
+  browser,
+  program,
+  stage,
+}) => {
   const polls = `/api/v1/communities/${stage.community}/polls`;
   const body = { title: '还在筹备的表决', items: [{ type: 'matter', subject: 'other_major', title: '是否起诉' }] };
   const { id } = await stage.chair.ok<{ id: string }>('POST', polls, { body });

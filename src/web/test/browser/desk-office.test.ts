@@ -1,28 +1,10 @@
 /** Tests creating and editing a community, the SMS list, the audit log and rehearsals. */
 import { readFileSync } from 'node:fs';
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { Page } from '@playwright/test';
 import { open, openTab, sitDown } from './desk.ts';
-import { Program, type Person } from './program.ts';
-import { axeViolations, launch, shoot } from './site.ts';
+import { expect, test as base } from './fixtures.ts';
+import { axeViolations, shoot } from './site.ts';
 import { Stage } from './stage.ts';
-
-let browser: Browser;
-let program: Program;
-let stage: Stage;
-let operator: Person;
-
-beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start()]);
-  stage = await Stage.new(program);
-  await stage.publishRoll();
-  // This operator has no phone number.
-  operator = await program.accepts(program.operatorLink(), {});
-});
-afterAll(async () => {
-  await browser.close();
-  program.stop();
-});
 
 /** Waits for the list to have rows, and returns their text. */
 async function readRows(page: Page): Promise<string[]> {
@@ -30,7 +12,21 @@ async function readRows(page: Page): Promise<string[]> {
   return page.locator('.list tbody tr').allInnerTexts();
 }
 
-it('an operator creates a community, sees what is missing, becomes its chair and invites two colleagues', async () => {
+const test = base.extend<{ stage: Stage }>({
+  stage: async ({ program }, use) => {
+    const stage = await Stage.new(program);
+    await stage.publishRoll();
+    await use(stage);
+  },
+});
+
+test('an operator creates a community, sees what is missing, becomes its chair and invites two colleagues', async ({
+  browser,
+  program,
+  stage,
+}) => {
+  // This operator has no phone number. The stage's community is the one to switch to.
+  const operator = await stage.program.accepts(program.operatorLink(), {});
   const { page, complaints, outside, close } = await sitDown(browser, program, operator);
   await page.getByRole('button', { name: /^切换小区/ }).click();
   await page.locator('.side').getByRole('link', { name: '新建小区' }).click();
@@ -73,7 +69,7 @@ it('an operator creates a community, sees what is missing, becomes its chair and
   await dialog.getByRole('button', { name: '发好了' }).click();
   for (const name of ['孙秀兰', '赵国强']) await page.getByRole('listitem').getByText(name).waitFor();
   const invited = await open(browser, program, /\/invite\S+/.exec(message)?.[0] ?? '');
-  await expect.poll(() => invited.page.getByLabel('姓名').inputValue(), { timeout: 30_000 }).toBe('赵国强');
+  await expect.poll(() => invited.page.getByLabel('姓名').inputValue()).toBe('赵国强');
   await invited.close();
 
   // An operator without a phone number is not told to contact the operator.
@@ -88,7 +84,8 @@ it('an operator creates a community, sees what is missing, becomes its chair and
   await close();
 });
 
-it('editing a community does not overwrite a colleague’s change', async () => {
+test('editing a community does not overwrite a colleague’s change', async ({ browser, program, stage }) => {
+  const operator = await program.operator();
   const { page, complaints, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/settings`);
   const name = page.getByLabel('小区名称');
   await expect.poll(() => name.inputValue()).toBe('湖光示范小区');
@@ -111,7 +108,7 @@ it('editing a community does not overwrite a colleague’s change', async () => 
   await close();
 });
 
-it('the message list shows a test message without its phone number', async () => {
+test('the message list shows a test message without its phone number', async ({ browser, program, stage }) => {
   await program.untilDay();
   await stage.chair.signIn();
   const { page, complaints, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/messages`);
@@ -132,8 +129,11 @@ it('the message list shows a test message without its phone number', async () =>
   await close();
 });
 
-it('the audit log shows who viewed an owner, and can be exported as a spreadsheet', async () => {
-  await stage.chair.signIn();
+test('the audit log shows who viewed an owner, and can be exported as a spreadsheet', async ({
+  browser,
+  program,
+  stage,
+}) => {
   const { page, complaints, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/roll`);
   await page.getByRole('link', { name: /3栋2单元101/ }).click();
   await page.getByRole('button', { name: '打电话联系' }).click();
@@ -165,8 +165,11 @@ it('the audit log shows who viewed an owner, and can be exported as a spreadshee
   await close();
 });
 
-it('a dispute puts erasure on hold, and the Today screen shows the hold until it is lifted', async () => {
-  await stage.chair.signIn();
+test('a dispute puts erasure on hold, and the Today screen shows the hold until it is lifted', async ({
+  browser,
+  program,
+  stage,
+}) => {
   const { page, complaints, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/retention`);
   await page.getByText('各种资料保存多久').click();
   await page.getByText('结果生效或表决取消后 30 天').waitFor();
@@ -184,8 +187,7 @@ it('a dispute puts erasure on hold, and the Today screen shows the hold until it
   await close();
 });
 
-it('a rehearsal is labelled on every page and leaves no data behind', async () => {
-  await stage.chair.signIn();
+test('a rehearsal is labelled on every page and leaves no data behind', async ({ browser, program, stage }) => {
   const { page, complaints, close } = await sitDown(browser, program, stage.chair, `/c/${stage.community}/rehearsal`);
   await page.getByText('同样的房子，编出来的业主').waitFor();
   expect(await axeViolations(page)).toEqual([]);

@@ -1,139 +1,127 @@
 /** Tests a poll whose credentials the service generates. `desk-papers.test.ts` covers an independent registrar. */
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
-import { openTab, sitDown, type Clerk } from './desk.ts';
-import { Program } from './program.ts';
-import { axeViolations, launch, shoot } from './site.ts';
+import { openTab, sitDown } from './desk.ts';
+import { expect, test } from './fixtures.ts';
+import { axeViolations, shoot } from './site.ts';
 import { OWNERS, Stage } from './stage.ts';
 import { appointTellers } from './tellers.ts';
 
-let browser: Browser;
-let program: Program;
-let stage: Stage;
-let clerk: Clerk;
-
-beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start()]);
-  stage = await Stage.new(program);
+test('the service generates the slips, and staff print and replace them', async ({ browser, program }) => {
+  const stage = await Stage.new(program);
   await stage.toAnnouncement();
-  clerk = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/opening`);
-});
-afterAll(async () => {
-  await browser.close();
-  program.stop();
-});
+  const clerk = await sitDown(browser, program, stage.chair, `/c/${stage.community}/p/${stage.poll}/opening`);
 
-it('locks the voter list with a reason for letting the service generate the credentials', async () => {
-  const { page } = clerk;
-  await page.getByRole('button', { name: '锁定名册' }).click();
-  expect(await page.getByLabel(/^本系统/).isChecked()).toBe(true);
-  // This service has no https address.
-  await page.getByLabel(/^独立的制作方/).check();
-  await page
-    .getByRole('dialog')
-    .getByText(/不是 https 开头/)
-    .waitFor();
-  expect(await page.getByRole('dialog').getByRole('button', { name: '锁定名册' }).isDisabled()).toBe(true);
-  await page.getByLabel(/^本系统/).check();
-  await page.getByLabel(/^别的理由/).check();
-  await page.getByLabel('理由', { exact: true }).fill('8月1日会议通过');
-  await page.getByLabel(/^小区没有/).check();
-  await shoot(page, 'desk-freeze');
-  await page.getByRole('dialog').getByRole('button', { name: '锁定名册' }).click();
-  await page.getByText(`${OWNERS.length} 位业主可以投票`).waitFor();
-  await page.getByText('小区没有合适的独立制作方').waitFor();
-});
-
-it('shows the slips as they are printed', async () => {
-  const { page, complaints, outside, close } = clerk;
-  await page.getByRole('button', { name: '打印通知单' }).click();
-  await page.getByText('先试印一张').first().waitFor();
-  await shoot(page, 'desk-slips');
-  expect(await axeViolations(page)).toEqual([]);
-
-  await page.getByRole('button', { name: '先试印一张' }).click();
-  await page.locator('article.whole').waitFor();
-  expect((await page.pdf({ preferCSSPageSize: true })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1);
-  await page.getByRole('button', { name: '关闭' }).click();
-
-  await page.getByLabel('省纸').check();
-  await page.getByRole('button', { name: '打印 3栋2单元' }).click();
-  await page.getByText('请先看一遍').waitFor();
-  await page.locator('article.slip').first().waitFor();
-  expect(await page.locator('article.slip').count()).toBe(OWNERS.length);
-
-  // Four slips fit on a page without overflowing.
-  const heights = await page
-    .locator('article.slip')
-    .evaluateAll((all) => all.map((own) => Math.round((own.getBoundingClientRect().height / 96) * 25.4)));
-  expect(new Set(heights)).toEqual(new Set([74]));
-  await shoot(page, 'sheet-slips');
-  expect(await axeViolations(page)).toEqual([]);
-  const pdf = await page.pdf({ preferCSSPageSize: true });
-  expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
-
-  await page.getByRole('button', { name: '关闭' }).click();
-  await page.getByRole('heading', { name: '打印通知单' }).waitFor();
-  expect([complaints, outside]).toEqual([[], []]);
-  await close();
-});
-
-it('lists an owner’s request for a new slip, until it is closed', async () => {
-  const body = JSON.stringify({ building: '3', stair: '2', room: '101', wants: 'slip' });
-  const asked = await fetch(`${program.url}/api/v1/public/polls/${stage.poll}/voter-requests`, {
-    method: 'POST',
-    headers: { 'Content-Type': 'application/json' },
-    body,
+  await test.step('locks the voter list with a reason for letting the service generate the credentials', async () => {
+    const { page } = clerk;
+    await page.getByRole('button', { name: '锁定名册' }).click();
+    expect(await page.getByLabel(/^本系统/).isChecked()).toBe(true);
+    // This service has no https address.
+    await page.getByLabel(/^独立的制作方/).check();
+    await page
+      .getByRole('dialog')
+      .getByText(/不是 https 开头/)
+      .waitFor();
+    expect(await page.getByRole('dialog').getByRole('button', { name: '锁定名册' }).isDisabled()).toBe(true);
+    await page.getByLabel(/^本系统/).check();
+    await page.getByLabel(/^别的理由/).check();
+    await page.getByLabel('理由', { exact: true }).fill('8月1日会议通过');
+    await page.getByLabel(/^小区没有/).check();
+    await shoot(page, 'desk-freeze');
+    await page.getByRole('dialog').getByRole('button', { name: '锁定名册' }).click();
+    await page.getByText(`${OWNERS.length} 位业主可以投票`).waitFor();
+    await page.getByText('小区没有合适的独立制作方').waitFor();
   });
-  expect(asked.status).toBe(204);
-  const { page, complaints, close } = await sitDown(browser, program, stage.chair);
-  await openTab(page, '业主申请');
-  const request = page.getByRole('listitem').filter({ hasText: '3栋2单元101' });
-  expect(await request.innerText()).toMatch(/要补一张通知单[^]*请先向业主核实/);
-  expect(await axeViolations(page)).toEqual([]);
-  await request.getByRole('button', { name: '不用再办' }).click();
-  await request.getByRole('button', { name: '确定结束' }).click();
-  await page.getByText('没有等着办的申请').waitFor();
-  expect(complaints).toEqual([]);
-  await close();
-});
 
-it('the flat’s page identifies the slip, and shows the next steps after it is replaced', async () => {
-  await program.ok('POST', `/api/v1/public/polls/${stage.poll}/voter-requests/own`, {
-    body: { unit: { building: '3', stair: '2', room: '101' }, way: 'slip' },
+  await test.step('shows the slips as they are printed', async () => {
+    const { page, complaints, outside, close } = clerk;
+    await page.getByRole('button', { name: '打印通知单' }).click();
+    await page.getByText('先试印一张').first().waitFor();
+    await shoot(page, 'desk-slips');
+    expect(await axeViolations(page)).toEqual([]);
+
+    await page.getByRole('button', { name: '先试印一张' }).click();
+    await page.locator('article.whole').waitFor();
+    expect((await page.pdf({ preferCSSPageSize: true })).toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(1);
+    await page.getByRole('button', { name: '关闭' }).click();
+
+    await page.getByLabel('省纸').check();
+    await page.getByRole('button', { name: '打印 3栋2单元' }).click();
+    await page.getByText('请先看一遍').waitFor();
+    await page.locator('article.slip').first().waitFor();
+    expect(await page.locator('article.slip').count()).toBe(OWNERS.length);
+
+    // Four slips fit on a page without overflowing.
+    const heights = await page
+      .locator('article.slip')
+      .evaluateAll((all) => all.map((own) => Math.round((own.getBoundingClientRect().height / 96) * 25.4)));
+    expect(new Set(heights)).toEqual(new Set([74]));
+    await shoot(page, 'sheet-slips');
+    expect(await axeViolations(page)).toEqual([]);
+    const pdf = await page.pdf({ preferCSSPageSize: true });
+    expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(2);
+
+    await page.getByRole('button', { name: '关闭' }).click();
+    await page.getByRole('heading', { name: '打印通知单' }).waitFor();
+    expect([complaints, outside]).toEqual([[], []]);
+    await close();
   });
-  const { page, complaints, close } = await sitDown(
-    browser,
-    program,
-    stage.chair,
-    `/c/${stage.community}/p/${stage.poll}/requests`,
-  );
-  await page.getByRole('link', { name: '去办理' }).click();
-  await page.getByText(/原来的通知单：\s*没有送达记录/).waitFor();
-  await page.getByRole('button', { name: '补一张通知单' }).click();
-  await page.getByLabel('丢了').check();
-  await page.getByRole('button', { name: '作废旧的，补新的' }).click();
-  await page.getByRole('heading', { name: '通知单 3栋2单元101' }).waitFor();
-  await page.getByRole('button', { name: '关闭' }).click();
-  await page.getByText('还差一步').waitFor();
-  expect(await page.getByText('要补一张通知单').count()).toBe(0);
-  await shoot(page, 'request-replaced');
-  expect(complaints).toEqual([]);
-  await close();
-});
 
-it('lets a teller replace a paper ballot that never arrived', async () => {
-  const [teller] = await appointTellers(stage);
-  const { page, complaints, close } = await sitDown(browser, program, teller, `/c/${stage.community}/roll/3-2-101`);
-  for (const name of ['给一张纸质选票', '选票丢了或没寄到，补发一张', '确定补发'])
-    await page.getByRole('button', { name }).click();
-  const papers = page.getByRole('listitem').filter({ hasText: /编号 \w{4}-\w{4}/ });
-  await papers.nth(1).waitFor();
-  expect(await papers.last().innerText()).toContain('已登记发给业主');
+  await test.step('lists an owner’s request for a new slip, until it is closed', async () => {
+    const body = JSON.stringify({ building: '3', stair: '2', room: '101', wants: 'slip' });
+    const asked = await fetch(`${program.url}/api/v1/public/polls/${stage.poll}/voter-requests`, {
+      method: 'POST',
+      headers: { 'Content-Type': 'application/json' },
+      body,
+    });
+    expect(asked.status).toBe(204);
+    const { page, complaints, close } = await sitDown(browser, program, stage.chair);
+    await openTab(page, '业主申请');
+    const request = page.getByRole('listitem').filter({ hasText: '3栋2单元101' });
+    expect(await request.innerText()).toMatch(/要补一张通知单[^]*请先向业主核实/);
+    expect(await axeViolations(page)).toEqual([]);
+    await request.getByRole('button', { name: '不用再办' }).click();
+    await request.getByRole('button', { name: '确定结束' }).click();
+    await page.getByText('没有等着办的申请').waitFor();
+    expect(complaints).toEqual([]);
+    await close();
+  });
 
-  const listed = await papers.last().innerText();
-  await page.getByRole('button', { name: '打印这张票' }).click();
-  expect(listed).toContain(await page.locator('.serial').innerText());
-  expect(complaints).toEqual([]);
-  await close();
+  await test.step('the flat’s page identifies the slip, and shows the next steps after it is replaced', async () => {
+    await program.ok('POST', `/api/v1/public/polls/${stage.poll}/voter-requests/own`, {
+      body: { unit: { building: '3', stair: '2', room: '101' }, way: 'slip' },
+    });
+    const { page, complaints, close } = await sitDown(
+      browser,
+      program,
+      stage.chair,
+      `/c/${stage.community}/p/${stage.poll}/requests`,
+    );
+    await page.getByRole('link', { name: '去办理' }).click();
+    await page.getByText(/原来的通知单：\s*没有送达记录/).waitFor();
+    await page.getByRole('button', { name: '补一张通知单' }).click();
+    await page.getByLabel('丢了').check();
+    await page.getByRole('button', { name: '作废旧的，补新的' }).click();
+    await page.getByRole('heading', { name: '通知单 3栋2单元101' }).waitFor();
+    await page.getByRole('button', { name: '关闭' }).click();
+    await page.getByText('还差一步').waitFor();
+    expect(await page.getByText('要补一张通知单').count()).toBe(0);
+    await shoot(page, 'request-replaced');
+    expect(complaints).toEqual([]);
+    await close();
+  });
+
+  await test.step('lets a teller replace a paper ballot that never arrived', async () => {
+    const [teller] = await appointTellers(stage);
+    const { page, complaints, close } = await sitDown(browser, program, teller, `/c/${stage.community}/roll/3-2-101`);
+    for (const name of ['给一张纸质选票', '选票丢了或没寄到，补发一张', '确定补发'])
+      await page.getByRole('button', { name }).click();
+    const papers = page.getByRole('listitem').filter({ hasText: /编号 \w{4}-\w{4}/ });
+    await papers.nth(1).waitFor();
+    expect(await papers.last().innerText()).toContain('已登记发给业主');
+
+    const listed = await papers.last().innerText();
+    await page.getByRole('button', { name: '打印这张票' }).click();
+    expect(listed).toContain(await page.locator('.serial').innerText());
+    expect(complaints).toEqual([]);
+    await close();
+  });
 });

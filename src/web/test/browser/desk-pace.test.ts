@@ -1,12 +1,9 @@
 /** Times the tellers' work for benches/README.md. It runs only with `YEPIAO_BENCH=1`. */
-import { expect, it, onTestFinished } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
 import { sitDown } from './desk.ts';
-import { SPRING } from './engines.ts';
+import { expect, onTestFinished, SPRING, test } from './fixtures.ts';
 import { enter, recordOpening, splitIntoBundles, writeCover } from './paper-count.ts';
 import { announceInEstate, markBallot, toLine } from './paper-estate.ts';
-import { Program } from './program.ts';
-import { launch } from './site.ts';
 import { appointTellers } from './tellers.ts';
 import { Voting } from './voting.ts';
 
@@ -35,9 +32,12 @@ async function timeLines(lines: readonly string[]): Promise<number[]> {
 
 const median = (values: number[]): number => values.sort((one, other) => one - other)[values.length >> 1] ?? NaN;
 
-it.runIf(process.env['YEPIAO_BENCH'])('the last ballots cost at most twice as much as the first', async () => {
-  const [browser, program] = await Promise.all([launch(), Program.start(SPRING)]);
-  onTestFinished(() => browser.close().then(() => program.stop()));
+test.skip(!process.env['YEPIAO_BENCH'], 'needs YEPIAO_BENCH=1');
+
+// Tracing would add to the measured times.
+test.use({ serveOptions: SPRING, trace: 'off' });
+
+test('the last ballots cost at most twice as much as the first', { tag: '@bench' }, async ({ browser, program }) => {
   const { stage, buildings } = await announceInEstate(program, PAPER_COUNT);
   const voting = new Voting(stage);
   onTestFinished(() => voting.close());

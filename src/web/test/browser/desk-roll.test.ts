@@ -1,17 +1,10 @@
 /** Tests the roll's voter list and change history, and replacing a lost slip. */
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
 import { sitDown } from './desk.ts';
-import { Program, type Person } from './program.ts';
-import { axeViolations, launch } from './site.ts';
+import { expect, test } from './fixtures.ts';
+import type { Program, Person } from './program.ts';
+import { axeViolations } from './site.ts';
 import { idNumber } from './stage.ts';
-
-let browser: Browser;
-let program: Program;
-let chair: Person;
-let community: string;
-let poll: string;
 
 const FLATS = [
   ['101', '丁建国', 1],
@@ -29,7 +22,7 @@ const ROLL = [
 /**
  * Makes 李秀英 a co-owner of another flat. This creates a new roll version in which two voters have overlapping ownership.
  */
-async function addCoOwner(): Promise<void> {
+async function addCoOwner(program: Program, chair: Person, community: string): Promise<void> {
   const unit = { building: '3', stair: '2', room: '202' };
   await program.ok('POST', `/api/v1/public/communities/${community}/claims`, {
     body: { unit, name: '李秀英', phone: '13900000003', basis: 'certificate' },
@@ -45,7 +38,12 @@ async function addCoOwner(): Promise<void> {
 }
 
 /** Creates a poll with one question and generates its slips. */
-async function createPollWithSlips(version: string): Promise<string> {
+async function createPollWithSlips(
+  program: Program,
+  chair: Person,
+  community: string,
+  version: string,
+): Promise<string> {
   const item = { type: 'matter', subject: 'raising_of_fund', title: '是否续筹维修资金' };
   const polls = `/api/v1/communities/${community}/polls`;
   const { id } = await chair.ok<Schema<'Poll'>>('POST', polls, {
@@ -73,30 +71,27 @@ async function createPollWithSlips(version: string): Promise<string> {
   return id;
 }
 
-beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start()]);
+async function setUp(program: Program): Promise<{ chair: Person; community: string; poll: string }> {
   const operator = await program.operator();
-  community = (
+  const community = (
     await operator.ok<Schema<'Community'>>('POST', '/api/v1/communities', {
       body: { name: '湖光小区', address: '湖光路 1 号', rules: 'jilin-changchun' },
     })
   ).id;
-  chair = await operator.brings(community, 'chair');
+  const chair = await operator.brings(community, 'chair');
   const imports = `/api/v1/communities/${community}/roll/imports`;
   const { id } = await chair.ok<Schema<'RollImport'>>('POST', imports, { raw: new TextEncoder().encode(ROLL) });
   const { version } = await chair.ok<Schema<'TakenRoll'>>('POST', `${imports}/${id}/take`, {
     body: {},
     headers: { 'If-Match': '"1"' },
   });
-  poll = await createPollWithSlips(version.id);
-  await addCoOwner();
-});
-afterAll(async () => {
-  await browser.close();
-  program.stop();
-});
+  const poll = await createPollWithSlips(program, chair, community, version.id);
+  await addCoOwner(program, chair, community);
+  return { chair, community, poll };
+}
 
-it('explains why three flats share one vote, and lists the changes to the roll', async () => {
+test('explains why three flats share one vote, and lists the changes to the roll', async ({ browser, program }) => {
+  const { chair, community } = await setUp(program);
   const { page, complaints, outside, close } = await sitDown(browser, program, chair, `/c/${community}/roll`);
   await page.getByRole('link', { name: '3栋2单元202' }).waitFor();
   expect(await axeViolations(page)).toEqual([]);
@@ -137,7 +132,8 @@ it('explains why three flats share one vote, and lists the changes to the roll',
   await close();
 });
 
-it('issues a replacement slip in person and records its delivery', async () => {
+test('issues a replacement slip in person and records its delivery', async ({ browser, program }) => {
+  const { chair, community, poll } = await setUp(program);
   const slip = async () =>
     (
       await chair.ok<{ items: Schema<'SlipListed'>[] }>(

@@ -1,25 +1,48 @@
 /**
  * Checks every staff console screen on a laptop, on a phone, at double text size, in English and by keyboard. The
- * community has a roll, nominations, notices and an objection, so that the screens are not empty.
+ * community has a record of each kind, so that the screens are not empty.
  */
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
-import { SCREENS } from '../../src/desk/screens.ts';
+import type { Page } from '@playwright/test';
+import type { App } from 'vue';
+import type { Router } from 'vue-router';
+import { DAY } from '../../src/desk/local-time.ts';
+import type { Screen } from '../../src/desk/screen.ts';
 import { sitDown } from './desk.ts';
-import { Program } from './program.ts';
+import { expect, test } from './fixtures.ts';
+import { Program, type Json, type Person } from './program.ts';
 import { inSight } from './sight.ts';
-import { axeViolations, launch } from './site.ts';
+import { axeViolations } from './site.ts';
 import { HELPER, OWNERS, Stage } from './stage.ts';
 
-let browser: Browser;
+const COMMUNITY = '/c/:community';
+const POLL = `${COMMUNITY}/p/:poll`;
+/** This route only redirects to a notice's screen. */
+const WRITE_NOTICE = `${POLL}/notices/write/:kind`;
+
+/** The values of route parameters. Each key includes the preceding segment, because several routes have an `:id`. */
+type RouteValues = Readonly<Record<string, string>>;
+
+// The tests only look at the screens, so they share one server.
 let program: Program;
 let stage: Stage;
-/** The URL of each screen, by name. */
-const addresses = new Map<string, string>();
+/** A chair who is also an operator and works for the subdistrict office, and so may open every screen. */
+let visitor: Person;
+let routeValues: RouteValues;
 
-beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start()]);
-  stage = await Stage.new(program);
+const create = async (path: string, body: Json): Promise<string> =>
+  (await visitor.ok<{ id: string }>('POST', path, { body })).id;
+
+async function join(path: string, body: Json): Promise<void> {
+  const { link } = await visitor.ok<{ link: string }>('POST', `${path}/invitations`, { body });
+  await visitor.ok('POST', '/api/v1/invitations/join', { body: { secret: new URL(link).hash.slice(1) } });
+}
+
+async function fetchFirstId(list: string): Promise<string> {
+  const { items } = await stage.chair.ok<{ items: { id: string }[] }>('GET', `${list}?limit=1`);
+  return items[0]?.id ?? '';
+}
+
+async function fillPoll(): Promise<RouteValues> {
   await stage.publishRoll();
   await stage.says(HELPER);
   await stage.object('我家是 89.56 平方米，名册上写错了。');
@@ -27,41 +50,106 @@ beforeAll(async () => {
   await stage.waitFor('roll');
   await stage.step('open-nomination', {});
   for (const owner of OWNERS.slice(0, 2)) await stage.nominate(owner);
-
-  const { chair, community, path } = stage;
-  const fetchFirstId = async (list: string): Promise<string> =>
-    (await chair.ok<{ items: { id: string }[] }>('GET', `${list}?limit=1`)).items[0]?.id ?? '';
   await stage.notice();
-  const made = await chair.ok<{ id: string }>('POST', `/api/v1/communities/${community}/roll/imports`, {
-    raw: new TextEncoder().encode(
-      '楼栋,单元,房号,专有面积,权利人姓名,证件号码\n3,2,101,,空置,\n3,2,102,-1,王桂兰,123\n',
-    ),
+
+  const notice = await fetchFirstId(`${stage.path}/notices`);
+  return {
+    'p/:poll': stage.poll,
+    'nominations/:nomination': await fetchFirstId(`${stage.path}/nominations`),
+    'notices/:notice': notice,
+    'round/:notices': notice,
+  };
+}
+
+async function fillCommunity(): Promise<RouteValues> {
+  const path = `/api/v1/communities/${stage.community}`;
+  await join(path, { role: 'chair' });
+
+  const roll = '楼栋,单元,房号,专有面积,权利人姓名,证件号码\n3,2,101,,空置,\n3,2,102,-1,王桂兰,123\n';
+  const imported = await visitor.ok<{ id: string }>('POST', `${path}/roll/imports`, { raw: Buffer.from(roll) });
+
+  const lift = {
+    purpose: 'signed_vote',
+    subject: 'rebuilding',
+    title: '加装电梯',
+    text: '装在北侧。',
+    extent: [{ building: '3' }],
+  };
+  const published = await create(`${path}/lists`, lift);
+  await visitor.ok('POST', `${path}/lists/${published}/publish`);
+
+  const now = await program.now();
+  const inDays = (days: number): string => new Date(now + days * DAY).toISOString().slice(0, 10);
+  const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((name, index) => ({
+    name,
+    office: index === 0 ? 'director' : 'member',
+  }));
+  await create(`${path}/terms`, { starts_on: inDays(-100), ends_on: inDays(1000), seats: 5, members });
+  const meeting = { day: inDays(-1), time: '19:00', place: '社区活动室', agenda: ['补种草坪'] };
+
+  return {
+    'c/:community': stage.community,
+    'import/:import': imported.id,
+    'versions/:version': await fetchFirstId(`${path}/roll/versions`),
+    'roll/:unit': encodeURIComponent('3栋-2-101'),
+    'board/:id': await create(`${path}/board`, { kind: 'notice', title: '停水', text: '明天停水。' }),
+    'lists/:id': published,
+    // Only a draft can be edited.
+    'lists/:list': await create(`${path}/lists`, lift),
+    'meetings/:id': await create(`${path}/meetings`, meeting),
+  };
+}
+
+async function fillOffice(): Promise<RouteValues> {
+  const office = await create('/api/v1/offices', { kind: 'street', name: '湖滨街道' });
+  await create(`/api/v1/offices/${office}/communities`, { name: '柳岸新村', address: '湖滨路', rules: 'national' });
+  await join(`/api/v1/offices/${office}`, { name: '王小明' });
+  return { 'offices/:office': office };
+}
+
+test.beforeAll(async () => {
+  program = await Program.start();
+  visitor = await program.operator();
+  stage = await Stage.new(program);
+
+  const pollValues = await fillPoll();
+  await visitor.signIn();
+  routeValues = { ...pollValues, ...(await fillCommunity()), ...(await fillOffice()) };
+});
+
+test.afterAll(() => program?.stop());
+
+/** Asks the running console's router for its routes, including those that it registers on first use. */
+const listRoutes = (page: Page): Promise<string[]> =>
+  page.locator('#app').evaluate(async (root: HTMLElement & { __vue_app__: App }) => {
+    const router: Router = root.__vue_app__.config.globalProperties.$router;
+    const paths = new Set<string>();
+
+    async function add(path: string, screen?: Screen): Promise<void> {
+      paths.add(path);
+      if (!screen?.more) return;
+
+      const prefix = path.slice(0, -screen.path.length);
+      for (const child of (await screen.more()).SCREENS) await add(prefix + child.path, child);
+    }
+
+    for (const { path, meta } of router.getRoutes()) {
+      // Catch-all routes have no screen of their own.
+      if (!path.includes(':rest')) await add(path, meta['screen'] as Screen | undefined);
+    }
+    return [...paths].sort();
   });
 
-  const ids: Readonly<Record<string, string>> = {
-    ':import': made.id,
-    ':nomination': await fetchFirstId(`${path}/nominations`),
-    ':notice': await fetchFirstId(`${path}/notices`),
-    ':notices': await fetchFirstId(`${path}/notices`),
-    ':version': await fetchFirstId(`/api/v1/communities/${community}/roll/versions`),
-    ':unit': encodeURIComponent('3栋-2-101'),
-  };
-
-  // The excluded route only redirects to a notice's screen.
-  for (const { of, path: own } of SCREENS.filter((screen) => screen.path !== 'notices/write/:kind')) {
-    const before =
-      of === 'service' ? '/' : of === 'community' ? `/c/${community}/` : `/c/${community}/p/${stage.poll}/`;
-    addresses.set(`${of} ${own}`, (before + own.replace(/:\w+/, (name) => ids[name] ?? '')).replace(/(.)\/$/, '$1'));
-  }
-  addresses.set('today', '/');
-});
-afterAll(async () => {
-  await browser.close();
-  program.stop();
-});
+const toAddress = (route: string): string =>
+  route.replace(/([\w-]+)\/:\w+/g, (key, segment: string) => {
+    const value = routeValues[key];
+    if (!value) throw new Error(`Cannot open ${route}. Add a value for ${key} to this file's set-up.`);
+    return `${segment}/${value}`;
+  });
 
 /** Navigates to a screen without reloading, and waits for its content. */
-async function show(page: Page, address: string): Promise<void> {
+async function show(page: Page, route: string): Promise<void> {
+  const address = toAddress(route);
   // Wait for the initial navigation, which would otherwise override this one.
   await page.locator('main h1').first().waitFor();
   await page.evaluate(async (own) => {
@@ -97,16 +185,19 @@ const findOverflow = (page: Page): Promise<string[]> =>
 async function checkAllScreens(page: Page, look: (page: Page) => Promise<string[]>): Promise<Record<string, string[]>> {
   const found: Record<string, string[]> = {};
   await page.locator('main h1').first().waitFor();
-  for (const [name, address] of addresses) {
-    await show(page, address);
+  const routes = (await listRoutes(page)).filter((route) => route !== WRITE_NOTICE);
+  expect(routes).toEqual(expect.arrayContaining(['/', POLL, `${COMMUNITY}/board/new`]));
+
+  for (const route of routes) {
+    await show(page, route);
     const own = await look(page);
-    if (own.length > 0) found[name] = own;
+    if (own.length > 0) found[route] = own;
   }
   return found;
 }
 
-it('on a laptop no screen is too wide, and none breaks a WCAG rule', async () => {
-  const { page, complaints, outside, close } = await sitDown(browser, program, stage.chair);
+test('on a laptop no screen is too wide, and none breaks a WCAG rule', async ({ browser }) => {
+  const { page, complaints, outside, close } = await sitDown(browser, program, visitor);
   expect(
     await checkAllScreens(page, async () => [...(await findOverflow(page)), ...(await axeViolations(page))]),
   ).toEqual({});
@@ -114,8 +205,8 @@ it('on a laptop no screen is too wide, and none breaks a WCAG rule', async () =>
   await close();
 });
 
-it('on a phone no screen is too wide, and none breaks a WCAG rule', async () => {
-  const { page, close } = await sitDown(browser, program, stage.chair);
+test('on a phone no screen is too wide, and none breaks a WCAG rule', async ({ browser }) => {
+  const { page, close } = await sitDown(browser, program, visitor);
   await page.setViewportSize({ width: 360, height: 640 });
   expect(
     await checkAllScreens(page, async () => [...(await findOverflow(page)), ...(await axeViolations(page))]),
@@ -123,15 +214,15 @@ it('on a phone no screen is too wide, and none breaks a WCAG rule', async () => 
   await close();
 });
 
-it('with text twice as large nothing is cut off', async () => {
-  const { page, close } = await sitDown(browser, program, stage.chair);
+test('with text twice as large nothing is cut off', async ({ browser }) => {
+  const { page, close } = await sitDown(browser, program, visitor);
   await page.evaluate(() => (document.documentElement.style.fontSize = '200%'));
   expect(await checkAllScreens(page, () => findOverflow(page))).toEqual({});
   await close();
 });
 
-it('no Chinese labels remain when the console is in English', async () => {
-  const { page, close } = await sitDown(browser, program, stage.chair);
+test('no Chinese labels remain when the console is in English', async ({ browser }) => {
+  const { page, close } = await sitDown(browser, program, visitor);
   await page.getByRole('button', { name: 'English' }).click();
   /**
    * Finds untranslated Chinese. Skips users' text, which has a `lang` attribute or is quoted, and the bilingual ballot
@@ -156,8 +247,8 @@ it('no Chinese labels remain when the console is in English', async () => {
   await close();
 });
 
-it('the keyboard reaches every control in page order, with visible focus', async () => {
-  const { page, close } = await sitDown(browser, program, stage.chair);
+test('the keyboard reaches every control in page order, with visible focus', async ({ browser }) => {
+  const { page, close } = await sitDown(browser, program, visitor);
   const tabThroughControls = async (): Promise<string[]> => {
     const wrong: string[] = [];
     await page.evaluate(() => document.querySelector<HTMLElement>('main')?.focus());
@@ -187,13 +278,13 @@ it('the keyboard reaches every control in page order, with visible focus', async
   await close();
 });
 
-it('a dialog returns focus to the button that opened it', async () => {
+test('a dialog returns focus to the button that opened it', async ({ browser }) => {
   const { page, close } = await sitDown(browser, program, stage.chair);
-  for (const [address, name] of [
-    [addresses.get('community people'), '邀请人员'],
-    [addresses.get('poll items'), /找谁帮忙|修改/],
+  for (const [route, name] of [
+    [`${COMMUNITY}/people`, '邀请人员'],
+    [`${POLL}/items`, /找谁帮忙|修改/],
   ] as const) {
-    await show(page, address ?? '/');
+    await show(page, route);
     const button = page.locator('main').getByRole('button', { name }).first();
     await button.focus();
     await page.keyboard.press('Enter');
@@ -206,7 +297,9 @@ it('a dialog returns focus to the button that opened it', async () => {
   await close();
 });
 
-it('screens and dialogs work without Object.hasOwn and showModal, and the menu and footer stay visible', async () => {
+test('screens and dialogs work without Object.hasOwn and showModal, and the menu and footer stay visible', async ({
+  browser,
+}) => {
   const { page, complaints, close } = await sitDown(browser, program, stage.chair);
   await page.locator('.menu a').nth(6).waitFor();
   await page.addInitScript(
@@ -214,12 +307,11 @@ it('screens and dialogs work without Object.hasOwn and showModal, and the menu a
   );
   await page.reload();
   // The first two screens load the hash library, and the last is long enough to scroll.
-  for (const name of ['poll result', 'poll nominations/list', 'poll rules'])
-    await show(page, addresses.get(name) ?? '');
+  for (const path of ['result', 'nominations/list', 'rules']) await show(page, `${POLL}/${path}`);
   await page.evaluate(() => window.scrollTo(0, document.body.scrollHeight));
   expect(await inSight(page.locator('.menu a'))).toBe(7);
 
-  await show(page, addresses.get('community people') ?? '');
+  await show(page, `${COMMUNITY}/people`);
   await page.setViewportSize({ width: 360, height: 400 });
   await page.getByRole('button', { name: '邀请人员' }).click();
   await page.getByLabel(/^三长/).check();

@@ -3,15 +3,14 @@
  * the hundreds of owners are simulated through the API.
  */
 import { fileURLToPath } from 'node:url';
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import type { Browser, Page } from '@playwright/test';
 import type { Schema } from '../../src/base/asked.ts';
 import { goTo, openTab, sitDown } from './desk.ts';
-import { itOn, SPRING } from './engines.ts';
+import { expect, onTestFinished, SPRING, test } from './fixtures.ts';
 import { acceptForms } from './forms.ts';
 import { emptyBox, handOver, uploadScan } from './paper-count.ts';
-import { Program, type Person } from './program.ts';
-import { axeViolations, launch } from './site.ts';
+import type { Program, Person } from './program.ts';
+import { axeViolations } from './site.ts';
 import { FORM, idNumber, type Stage } from './stage.ts';
 import { findLink, openProgress, pressButton, SCAN, Story } from './story.ts';
 import { appointTellers } from './tellers.ts';
@@ -42,18 +41,6 @@ const TOWER_ROLL = [
 const NOMINATIONS_BY_FORM = 3;
 
 const BOARDS = ['1栋公告栏', '2栋公告栏'];
-
-const TIMEOUT = 900_000;
-
-let browser: Browser;
-let photo: Buffer;
-beforeAll(async () => {
-  browser = await launch();
-  const page = await browser.newPage({ viewport: { width: 300, height: 400 } });
-  photo = await page.screenshot();
-  await page.close();
-});
-afterAll(() => browser.close());
 
 interface Group {
   readonly story: Story;
@@ -93,7 +80,7 @@ async function answerImportQuestions(page: Page): Promise<void> {
  * Creates the community and signs up the chair and members. The chair takes the photos if there are two boards, and a
  * member if there is one.
  */
-async function formGroup(program: Program, places: readonly string[]): Promise<Group> {
+async function formGroup(browser: Browser, program: Program, places: readonly string[]): Promise<Group> {
   const story = new Story(browser, program);
   const operator = await story.acceptInvitation(program.operatorLink(), '运维小李', 'yunwei');
   await story.watch.measure('小区 estate', async () => {
@@ -173,7 +160,7 @@ async function publishRoll(election: Election): Promise<void> {
   await story.watch.measure('开始审查 start the reviews', () => story.takeStep(chair, '开始审查报名'));
 }
 
-async function enterNomination(first: Page, owner: Owner): Promise<void> {
+async function enterNomination(first: Page, owner: Owner, photo: Buffer): Promise<void> {
   const [name, building, stair, room] = owner;
   await openTab(first, '报名与审查');
   await first.getByRole('link', { name: '录入纸质报名' }).click();
@@ -204,9 +191,13 @@ async function reviewNominations(page: Page, count: number): Promise<void> {
 
 /** The members enter and review the forms, and the chair gives each its second review. */
 async function nominate({ story, stage, chair, first, second }: Election, owners: readonly Owner[]): Promise<void> {
+  const blankPage = await story.browser.newPage({ viewport: { width: 300, height: 400 } });
+  const photo = await blankPage.screenshot();
+  await blankPage.close();
+
   await story.reopenConsole(first);
   for (const owner of owners.slice(0, NOMINATIONS_BY_FORM))
-    await story.watch.measure('报名 a paper form', () => enterNomination(first, owner));
+    await story.watch.measure('报名 a paper form', () => enterNomination(first, owner, photo));
   await story.reopenConsole(second);
   await story.watch.measure('审查 reviews', () => reviewNominations(second, NOMINATIONS_BY_FORM));
   for (const person of [stage.chair, ...stage.members]) await person.signIn();
@@ -282,7 +273,7 @@ async function openVoting({ story, stage, chair }: Election): Promise<Voting> {
 }
 
 async function openTellerConsole({ story }: Election, teller: Person): Promise<Page> {
-  const clerk = await sitDown(browser, story.program, teller);
+  const clerk = await sitDown(story.browser, story.program, teller);
   story.clerks.push(clerk);
   return clerk.page;
 }
@@ -388,12 +379,10 @@ async function file({ story, stage, chair }: Election): Promise<void> {
   await chair.getByText('材料齐了').waitFor();
 }
 
-it('accepting every default gives no warnings and a complete filing (SQLite)', {
-  timeout: TIMEOUT,
-}, async () => {
-  const program = await Program.start(SPRING);
-  onTestFinished(() => program.stop());
-  const group = await formGroup(program, BOARDS);
+test.use({ serveOptions: SPRING });
+
+test('accepting every default gives no warnings and a complete filing', async ({ browser, program }) => {
+  const group = await formGroup(browser, program, BOARDS);
   const { story, chair } = group;
   await importRoll(group, ROLL);
   const election = await draftPoll(group);
@@ -425,8 +414,12 @@ it('accepting every default gives no warnings and a complete filing (SQLite)', {
   await story.finish();
 });
 
-async function electInTower(program: Program): Promise<void> {
-  const group = await formGroup(program, ['小区东门']);
+test('the ballot, notices and result distinguish namesakes in one tower (PostgreSQL)', async ({
+  browser,
+  startProgram,
+}) => {
+  const program = await startProgram({ engine: 'PostgreSQL' });
+  const group = await formGroup(browser, program, ['小区东门']);
   const { story, chair } = group;
   await importRoll(group, { name: '名册.csv', mimeType: 'text/csv', buffer: Buffer.from(TOWER_ROLL.join('\n')) });
   const election = await draftPoll(group);
@@ -466,7 +459,4 @@ async function electInTower(program: Program): Promise<void> {
     for (const room of ['101', '102']) expect(text, where).toContain(`王伟（${room}室）`);
   }
   await story.finish();
-}
-itOn('PostgreSQL', 'the ballot, notices and result distinguish namesakes in one tower', electInTower, {
-  timeout: TIMEOUT,
 });

@@ -1,22 +1,12 @@
 /** Tests a subdistrict office's setup and overview, and how staff and owners find one community among many. */
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
 import { goTo, inspect, open, openTab, sitDown } from './desk.ts';
-import { PASSWORD, Program } from './program.ts';
-import { launch } from './site.ts';
+import { expect, test } from './fixtures.ts';
+import { PASSWORD } from './program.ts';
 
-let browser: Browser;
-let program: Program;
-
-beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start()]);
-});
-afterAll(async () => {
-  await browser.close();
-  program.stop();
-});
-
-it('staff of a new subdistrict office create a community, invite its chair and find it among many', async () => {
+test('staff of a new subdistrict office create a community, invite its chair and find it among many', async ({
+  browser,
+  program,
+}) => {
   const operator = await program.accepts(program.operatorLink(), {});
   const about = (name: string) => ({ body: { name, address: '湖滨路', rules: 'national' } });
   await operator.ok('POST', '/api/v1/communities', about('柳岸新村'));

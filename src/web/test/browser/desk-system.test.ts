@@ -1,29 +1,21 @@
 /** Tests the System and My Account screens, and the version number that pages show. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
 import { inspect, sitDown } from './desk.ts';
-import { PASSWORD, Program, run } from './program.ts';
-import { axeViolations, launch, open } from './site.ts';
+import { expect, test } from './fixtures.ts';
+import { PASSWORD, run } from './program.ts';
+import { axeViolations, open } from './site.ts';
 
-const backups = mkdtempSync(join(tmpdir(), 'yepiao-backups-'));
 const shownVersion = (): string => run(['--version']).trim().replace('yepiao ', '业票版本：');
-let browser: Browser;
-let program: Program;
 
-beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start(['--backup-dir', backups])]);
-});
-afterAll(async () => {
-  await browser.close();
-  program.stop();
-  rmSync(backups, { recursive: true });
-});
-
-it('the operator finds and fixes a failed health check, sends a test message, and changes name and password', async () => {
+test('the operator finds and fixes a failed health check, sends a test message, and changes name and password', async ({
+  browser,
+  startProgram,
+}) => {
+  const backups = test.info().outputPath('backups');
+  mkdirSync(backups, { mode: 0o700 });
+  const program = await startProgram({ options: ['--backup-dir', backups] });
   const operator = await program.operator();
   const { page, complaints, outside, close } = await sitDown(browser, program, operator);
   await page.getByRole('alert').filter({ hasText: '自动备份' }).getByRole('link', { name: '去处理' }).click();
@@ -82,48 +74,46 @@ it('the operator finds and fixes a failed health check, sends a test message, an
   await close();
 });
 
-it('in December the operator is prompted to enter next year’s holidays', async () => {
-  const later = await Program.start([]);
-  try {
-    const operator = await later.operator();
-    const year = (await operator.ok<{ missing_year: number }>('GET', '/api/v1/system/holidays')).missing_year;
-    const december = Date.parse(`${year - 1}-12-02T01:00:00Z`);
-    for (let left = december - (await later.now()); left > 0; left -= 48 * 86_400_000)
-      await later.wait(Math.min(left / 1000, 48 * 86_400));
+test('in December the operator is prompted to enter next year’s holidays', async ({ browser, program }) => {
+  const operator = await program.operator();
+  const year = (await operator.ok<{ missing_year: number }>('GET', '/api/v1/system/holidays')).missing_year;
+  const december = Date.parse(`${year - 1}-12-02T01:00:00Z`);
+  for (let left = december - (await program.now()); left > 0; left -= 48 * 86_400_000)
+    await program.wait(Math.min(left / 1000, 48 * 86_400));
 
-    const { page, complaints, close } = await sitDown(browser, later, operator);
-    await page.getByRole('alert').filter({ hasText: '放假安排' }).getByRole('link', { name: '去处理' }).click();
-    const days = {
-      元旦: '01-01',
-      春节: '01-26',
-      清明节: '04-04',
-      劳动节: '05-01',
-      端午节: '05-28',
-      中秋节: '10-03',
-      国庆节: '10-02',
-    };
-    const fill = async (name: string, day: string): Promise<void> => {
-      for (const end of ['第一天', '最后一天']) await page.getByLabel(`${name}：${end}`).fill(`${year}-${day}`);
-    };
+  const { page, complaints, close } = await sitDown(browser, program, operator);
+  await page.getByRole('alert').filter({ hasText: '放假安排' }).getByRole('link', { name: '去处理' }).click();
+  const days = {
+    元旦: '01-01',
+    春节: '01-26',
+    清明节: '04-04',
+    劳动节: '05-01',
+    端午节: '05-28',
+    中秋节: '10-03',
+    国庆节: '10-02',
+  };
+  const fill = async (name: string, day: string): Promise<void> => {
+    for (const end of ['第一天', '最后一天']) await page.getByLabel(`${name}：${end}`).fill(`${year}-${day}`);
+  };
 
-    for (const [name, day] of Object.entries(days)) await fill(name, day);
-    await inspect(page, 'system-holidays');
-    await page.getByRole('button', { name: '保存放假安排' }).click();
-    await page.getByText('国庆节的假期要包括 10 月 1 日').waitFor();
+  for (const [name, day] of Object.entries(days)) await fill(name, day);
+  await inspect(page, 'system-holidays');
+  await page.getByRole('button', { name: '保存放假安排' }).click();
+  await page.getByText('国庆节的假期要包括 10 月 1 日').waitFor();
 
-    await fill('国庆节', '10-01');
-    await page.getByRole('button', { name: '保存放假安排' }).click();
-    await page.getByText(`已有到 ${year} 年的`).waitFor();
-    await page.getByText(`还没有 ${year} 年的`).waitFor({ state: 'detached' });
-    expect(complaints.filter((complaint) => !complaint.includes('422'))).toEqual([]);
-    await close();
-  } finally {
-    later.stop();
-  }
+  await fill('国庆节', '10-01');
+  await page.getByRole('button', { name: '保存放假安排' }).click();
+  await page.getByText(`已有到 ${year} 年的`).waitFor();
+  await page.getByText(`还没有 ${year} 年的`).waitFor({ state: 'detached' });
+  expect(complaints.filter((complaint) => !complaint.includes('422'))).toEqual([]);
+  await close();
 });
 
-it('the verifier shows its version whether hosted, downloaded as one file or saved by the CLI', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'yepiao-pages-'));
+test('the verifier shows its version whether hosted, downloaded as one file or saved by the CLI', async ({
+  browser,
+  program,
+}) => {
+  const folder = test.info().outputPath();
   run(['pages', '--out', folder]);
   for (const address of [
     `${program.url}/verify`,
@@ -135,5 +125,4 @@ it('the verifier shows its version whether hosted, downloaded as one file or sav
     expect([...complaints, ...(await axeViolations(page))], address).toEqual([]);
     await context.close();
   }
-  rmSync(folder, { recursive: true });
 });

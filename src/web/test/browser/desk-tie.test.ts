@@ -1,23 +1,14 @@
 /** Tests how the chair proceeds when an election ends in a tie for the last seat, or elects nobody. */
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import type { Browser, Page } from '@playwright/test';
 import { inspect, sitDown } from './desk.ts';
-import { Program } from './program.ts';
-import { launch } from './site.ts';
+import { expect, onTestFinished, test } from './fixtures.ts';
+import type { Program } from './program.ts';
 import { OWNERS, Stage } from './stage.ts';
 import { appointTellers, handOutPapers } from './tellers.ts';
 import { PHOTO, Voting } from './voting.ts';
 
-let browser: Browser;
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
-
 /** Eight owners vote on paper. `favours` has the votes of each candidate. */
-async function publishElection(rule: string, favours = [7, 7, 6, 6, 5, 5]): Promise<Stage> {
-  const program = await Program.start();
-  onTestFinished(() => program.stop());
+async function publishElection(program: Program, rule: string, favours = [7, 7, 6, 6, 5, 5]): Promise<Stage> {
   const stage = await Stage.new(
     program,
     [{ key: 'tie', value: rule, basis: 'S', source: '议事规则' }],
@@ -57,19 +48,19 @@ async function publishElection(rule: string, favours = [7, 7, 6, 6, 5, 5]): Prom
   return stage;
 }
 
-const showResult = async ({ program, chair, community, poll }: Stage): Promise<Page> =>
+const showResult = async (browser: Browser, { program, chair, community, poll }: Stage): Promise<Page> =>
   (await sitDown(browser, program, chair, `/c/${community}/p/${poll}/result`)).page;
 const pressButton = (page: Page, name: string): Promise<void> =>
   page.getByRole('button', { name, exact: true }).last().click();
 
-it('a drawing of lots is announced and held, and its winner is listed as elected', async () => {
-  const stage = await publishElection('lot');
-  const before = await showResult(stage);
+test('a drawing of lots is announced and held, and its winner is listed as elected', async ({ browser, program }) => {
+  const stage = await publishElection(program, 'lot');
+  const before = await showResult(browser, stage);
   await pressButton(before, '公告抽签');
   await pressButton(before, '公告抽签');
   await before.locator('#tie-lot').waitFor();
   await stage.program.wait(5 * 86_400);
-  const page = await showResult(stage);
+  const page = await showResult(browser, stage);
   await pressButton(page, '填号码，排出顺序');
   for (const field of await page.getByRole('dialog').getByRole('textbox').all())
     await field.fill('03 08 11 19 25 31 + 07');
@@ -87,8 +78,8 @@ it('a drawing of lots is announced and held, and its winner is listed as elected
   expect(await page.getByRole('row', { name: /^委员（抽签）/ }).innerText()).toContain(winner);
 });
 
-it('once a revote has been created, the result links to it', async () => {
-  const page = await showResult(await publishElection('revote'));
+test('once a revote has been created, the result links to it', async ({ browser, program }) => {
+  const page = await showResult(browser, await publishElection(program, 'revote'));
   await pressButton(page, '发起再次表决');
   await pressButton(page, '发起再次表决');
   await page.getByRole('button', { name: /公布业主名册/ }).waitFor();
@@ -97,9 +88,12 @@ it('once a revote has been created, the result links to it', async () => {
   expect(await page.getByRole('link', { name: '去再次表决' }).getAttribute('href')).toContain(hash);
 });
 
-it('an election without a winner needs no filing, and can be repeated from the Today screen', async () => {
-  const stage = await publishElection('lot', [7, 2, 2, 2, 1, 1]);
-  const page = await showResult(stage);
+test('an election without a winner needs no filing, and can be repeated from the Today screen', async ({
+  browser,
+  program,
+}) => {
+  const stage = await publishElection(program, 'lot', [7, 2, 2, 2, 1, 1]);
+  const page = await showResult(browser, stage);
   await page.locator('.tabs').getByRole('link', { name: /^备案/ }).click();
   await page.getByRole('heading', { name: '没有形成决定，不用备案' }).waitFor();
   expect(await page.getByText('当选名单').count()).toBe(0);

@@ -1,20 +1,8 @@
 /** Tests creating and revoking API tokens under My Account. */
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { Page } from '@playwright/test';
 import { inspect, sitDown } from './desk.ts';
-import { PASSWORD, Program } from './program.ts';
-import { launch } from './site.ts';
-
-let browser: Browser;
-let program: Program;
-
-beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start([])]);
-});
-afterAll(async () => {
-  await browser.close();
-  program.stop();
-});
+import { expect, test } from './fixtures.ts';
+import { PASSWORD, type Program } from './program.ts';
 
 async function createToken(page: Page, name: string, choices: readonly string[]): Promise<string> {
   await page.getByRole('button', { name: '生成程序令牌' }).click();
@@ -33,14 +21,17 @@ async function createToken(page: Page, name: string, choices: readonly string[])
 }
 
 /** The statuses of a request that any token may make, and of one that needs full access. */
-async function tryToken(token: string): Promise<number[]> {
+async function tryToken(program: Program, token: string): Promise<number[]> {
   const headers = { Authorization: `Bearer ${token}` };
   const account = await program.ask('GET', '/api/v1/me', { headers });
   const tokens = await program.ask('GET', '/api/v1/me/tokens', { headers });
   return [account.status, tokens.status];
 }
 
-it('a token is read-only and expires unless its owner chooses otherwise, and can be revoked', async () => {
+test('a token is read-only and expires unless its owner chooses otherwise, and can be revoked', async ({
+  browser,
+  program,
+}) => {
   const { page, complaints, close } = await sitDown(browser, program, await program.operator());
   await page.getByRole('button', { name: /账号：/ }).click();
   await page.getByRole('link', { name: '我的账号' }).click();
@@ -48,16 +39,16 @@ it('a token is read-only and expires unless its owner chooses otherwise, and can
 
   const readOnly = await createToken(page, '每周报表', []);
   await page.getByText(/只能查看 · 到期/).waitFor();
-  expect(await tryToken(readOnly)).toEqual([200, 403]);
+  expect(await tryToken(program, readOnly)).toEqual([200, 403]);
 
   const full = await createToken(page, '同步名册', ['全部权限', '长期有效']);
   const row = page.getByRole('listitem').filter({ hasText: '全部权限 · 长期有效' });
-  expect(await tryToken(full)).toEqual([200, 200]);
+  expect(await tryToken(program, full)).toEqual([200, 200]);
 
   await row.getByRole('button', { name: '作废' }).click();
   await row.getByRole('button', { name: '确定作废' }).click();
   await page.getByText('程序令牌已作废').waitFor();
-  expect(await tryToken(full)).toEqual([401, 401]);
+  expect(await tryToken(program, full)).toEqual([401, 401]);
 
   expect(complaints).toEqual([]);
   await close();

@@ -1,27 +1,15 @@
 /** Covers the points where a first-time user can get stuck before announcing a poll. */
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { Schema } from '../../src/base/asked.ts';
 import { DAY } from '../../src/desk/local-time.ts';
 import { confirmWarnings, goTo, inspect, open, openTab, sitDown } from './desk.ts';
-import { PASSWORD, Program } from './program.ts';
-import { launch } from './site.ts';
+import { expect, test } from './fixtures.ts';
+import { PASSWORD } from './program.ts';
 import { FORM, HELPER, idNumber, Stage } from './stage.ts';
 import { nameTeam } from './team.ts';
 
 const addDays = (day: string, days: number) => new Date(Date.parse(day) + days * DAY).toISOString().slice(0, 10);
 
-let browser: Browser;
-let program: Program;
-beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start()]);
-});
-afterAll(async () => {
-  await browser.close();
-  program.stop();
-});
-
-it('the error for a short password says that it is too short', async () => {
+test('the error for a short password says that it is too short', async ({ browser, program }) => {
   const { page, close } = await open(browser, program, program.operatorLink().slice(program.url.length));
   await page.getByLabel('姓名').fill('王立');
   await page.getByLabel('登录名').fill('wang.li');
@@ -31,7 +19,7 @@ it('the error for a short password says that it is too short', async () => {
   await close();
 });
 
-it('a user who accepted an invitation can still sign in if the first attempt fails', async () => {
+test('a user who accepted an invitation can still sign in if the first attempt fails', async ({ browser, program }) => {
   const { page, close } = await open(browser, program, program.operatorLink().slice(program.url.length));
   await page.getByLabel('姓名').fill('张新');
   await page.getByLabel('登录名').fill('zhang.xin');
@@ -47,7 +35,7 @@ it('a user who accepted an invitation can still sign in if the first attempt fai
   await close();
 });
 
-it('a problem that blocks publishing the roll links to the screen that resolves it', async () => {
+test('a problem that blocks publishing the roll links to the screen that resolves it', async ({ browser, program }) => {
   const operator = await program.operator();
   const { id } = await operator.ok<{ id: string }>('POST', '/api/v1/communities', {
     body: { name: '南湖小区', address: '南湖路', rules: 'national' },
@@ -85,7 +73,10 @@ it('a problem that blocks publishing the roll links to the screen that resolves 
   await close();
 });
 
-it('the Today screen lists the tasks of every draft, and hides actions that are not available yet', async () => {
+test('the Today screen lists the tasks of every draft, and hides actions that are not available yet', async ({
+  browser,
+  program,
+}) => {
   const first = await Stage.new(program);
   await first.importRoll();
   const titles = ['首次业主大会会议', '更换小区门禁', '修理屋顶', '增设充电棚'];
@@ -130,7 +121,10 @@ it('the Today screen lists the tasks of every draft, and hides actions that are 
   await close();
 });
 
-it('choosing too early a start date shows an explanation before the poll is announced', async () => {
+test('choosing too early a start date shows an explanation before the poll is announced', async ({
+  browser,
+  program,
+}) => {
   const own = await Stage.new(
     program,
     [],
@@ -168,68 +162,65 @@ it('choosing too early a start date shows an explanation before the poll is anno
   await close();
 });
 
-/**
- * The last two tests share this, because new invitation links from the CLI count as expired once the clock has
- * advanced.
- */
-let stage: Stage;
-
-it('after a step, the page links to the notice that is due', async () => {
-  stage = await Stage.new(program);
+test('the chair opens nominations and reviews a paper form', async ({ browser, program }) => {
+  const stage = await Stage.new(program);
   await stage.publishRoll();
   await stage.waitFor('roll');
-  const { page, complaints, close } = await sitDown(
-    browser,
-    program,
-    stage.chair,
-    `/c/${stage.community}/p/${stage.poll}`,
-  );
 
-  await page.getByRole('heading', { name: /^写好《/ }).waitFor();
-  await page.getByRole('button', { name: '开始审查报名' }).click();
-  // The page shows a message while it waits for a slow response.
-  await page.route('**/open-nomination', async (route) => {
-    await new Promise((resolve) => setTimeout(resolve, 2000));
-    await route.continue();
+  await test.step('after a step, the page links to the notice that is due', async () => {
+    const { page, complaints, close } = await sitDown(
+      browser,
+      program,
+      stage.chair,
+      `/c/${stage.community}/p/${stage.poll}`,
+    );
+
+    await page.getByRole('heading', { name: /^写好《/ }).waitFor();
+    await page.getByRole('button', { name: '开始审查报名' }).click();
+    // The page shows a message while it waits for a slow response.
+    await page.route('**/open-nomination', async (route) => {
+      await new Promise((resolve) => setTimeout(resolve, 2000));
+      await route.continue();
+    });
+
+    expect(await page.getByRole('dialog').getByRole('button', { name: '开始审查报名' }).isDisabled()).toBe(true);
+    await confirmWarnings(page);
+    await page.getByRole('dialog').getByRole('button', { name: '开始审查报名' }).click();
+    await page.getByRole('dialog').getByText('正在处理，请稍等…').waitFor();
+    await page.getByText('已完成：开始审查报名').waitFor();
+    await page.getByRole('link', { name: /写好《候选人报名通知》/ }).waitFor();
+
+    // The skipped notice is still listed.
+    await page.getByRole('link', { name: /写好《业主名册公示》/ }).click();
+    await page.getByRole('button', { name: /定稿/ }).waitFor();
+    expect(complaints).toEqual([]);
+    await close();
   });
 
-  expect(await page.getByRole('dialog').getByRole('button', { name: '开始审查报名' }).isDisabled()).toBe(true);
-  await confirmWarnings(page);
-  await page.getByRole('dialog').getByRole('button', { name: '开始审查报名' }).click();
-  await page.getByRole('dialog').getByText('正在处理，请稍等…').waitFor();
-  await page.getByText('已完成：开始审查报名').waitFor();
-  await page.getByRole('link', { name: /写好《候选人报名通知》/ }).waitFor();
+  await test.step('the person who entered a paper form can review it immediately, but a second review is still required', async () => {
+    const body = {
+      origin: { type: 'self_nominated' },
+      name: '丁建国',
+      unit: { building: '3', stair: '2', room: '101' },
+      phone: null,
+      id_number: null,
+      form: FORM,
+    };
+    // The person who enters a paper form has seen the document, but a second person must check it too.
+    await stage.chair.ok('POST', `${stage.path}/nominations`, { body });
 
-  // The skipped notice is still listed.
-  await page.getByRole('link', { name: /写好《业主名册公示》/ }).click();
-  await page.getByRole('button', { name: /定稿/ }).waitFor();
-  expect(complaints).toEqual([]);
-  await close();
-});
-
-it('the person who entered a paper form can review it immediately, but a second review is still required', async () => {
-  const body = {
-    origin: { type: 'self_nominated' },
-    name: '丁建国',
-    unit: { building: '3', stair: '2', room: '101' },
-    phone: null,
-    id_number: null,
-    form: FORM,
-  };
-  // The person who enters a paper form has seen the document, but a second person must check it too.
-  await stage.chair.ok('POST', `${stage.path}/nominations`, { body });
-
-  const { page, complaints, close } = await sitDown(
-    browser,
-    program,
-    stage.chair,
-    `/c/${stage.community}/p/${stage.poll}/nominations`,
-  );
-  await goTo(page, '今天');
-  await page.getByRole('link', { name: '1 份报名等待审查' }).click();
-  await page.getByRole('link', { name: /^审查下一份/ }).click();
-  await page.getByRole('button', { name: /，通过$/ }).click();
-  await page.getByText('等另一位同事审查').waitFor();
-  expect(complaints).toEqual([]);
-  await close();
+    const { page, complaints, close } = await sitDown(
+      browser,
+      program,
+      stage.chair,
+      `/c/${stage.community}/p/${stage.poll}/nominations`,
+    );
+    await goTo(page, '今天');
+    await page.getByRole('link', { name: '1 份报名等待审查' }).click();
+    await page.getByRole('link', { name: /^审查下一份/ }).click();
+    await page.getByRole('button', { name: /，通过$/ }).click();
+    await page.getByText('等另一位同事审查').waitFor();
+    expect(complaints).toEqual([]);
+    await close();
+  });
 });

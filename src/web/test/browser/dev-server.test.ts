@@ -6,9 +6,8 @@ import { type AddressInfo, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { expect, onTestFinished, test } from 'vitest';
-import { hasDemo, startDemo, TO_MAKE } from './demo.ts';
-import { launch } from './site.ts';
+import { startDemo } from './demo.ts';
+import { expect, onTestFinished, test } from './fixtures.ts';
 import { Tourist } from './tourist.ts';
 
 const WEB = fileURLToPath(new URL('../..', import.meta.url));
@@ -47,7 +46,7 @@ async function startDevServer(folder: string, port: number, service: string): Pr
   await expect.poll(() => output, { timeout: 120_000 }).toContain('ready in');
 }
 
-test.runIf(hasDemo)('an edit appears mid-ballot, and the election can be finished', { timeout: TO_MAKE }, async () => {
+test('an edit appears mid-ballot, and the election can be finished', async ({ browser }) => {
   const port = await findFreePort();
   const origin = `http://127.0.0.1:${port}`;
   const demo = await startDemo(origin);
@@ -55,8 +54,6 @@ test.runIf(hasDemo)('an edit appears mid-ballot, and the election can be finishe
   const folder = copySources();
   await startDevServer(folder, port, demo.origin);
 
-  const browser = await launch();
-  onTestFinished(() => browser.close());
   const page = await browser.newPage({ locale: 'zh-CN' });
   const tourist = new Tourist(page, 'zh');
   await page.goto(origin);

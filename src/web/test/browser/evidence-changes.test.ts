@@ -4,10 +4,7 @@
  */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { pack, type Built, type World } from '../../../../tests/tools/evidence/build.mjs';
 import { petition, replacedVotes, survey } from '../../../../tests/tools/evidence/lists.mjs';
 import { auditEvidence, type Evidence } from '../../src/audit/evidence/audit.ts';
@@ -15,6 +12,7 @@ import { judgeKeptNote, readKeptNote } from '../../src/audit/evidence/kept.ts';
 import { sourceOf } from '../../src/audit/input.ts';
 import { describeEvidence } from '../../src/verify/evidence/describe.ts';
 import { describeList, forge, listFields, sign, type Field } from '../evidence-forger.ts';
+import { expect, test } from './fixtures.ts';
 import { programPath } from './program.ts';
 
 const SEED = process.env['SEED'] ?? '1';
@@ -60,11 +58,6 @@ const specification = readFileSync(new URL('../../../../docs/spec/evidence.md', 
 const limits = /## What the file cannot prove\n[^]*?\n## /.exec(specification)?.[0] ?? '';
 const UNPROVABLE = [...limits.matchAll(/`([\w.]+)`/g)].map(([, name]) => name);
 
-const folder = mkdtempSync(join(tmpdir(), 'yepiao-evidence-'));
-afterAll(() => {
-  rmSync(folder, { recursive: true });
-});
-
 function pick<T>(items: readonly T[], label: string): T {
   const random = createHash('sha256').update(`${SEED} ${label}`).digest().readUInt32BE();
   return items[random % items.length] as T;
@@ -91,7 +84,7 @@ function nameField({ path: [part = '', ...rest] }: Field, world: World): string 
 /** Returns nothing if the file is refused. */
 function verifyWithBoth(built: Built, label: string): Evidence | undefined {
   const zip = new Uint8Array(pack(built));
-  const file = join(folder, 'evidence.zip');
+  const file = test.info().outputPath('evidence.zip');
   writeFileSync(file, zip);
 
   const { stdout } = spawnSync(programPath ?? 'yepiao', ['verify', file, '--json'], { encoding: 'utf8' });
@@ -118,9 +111,8 @@ function findSavedNote(honest: Built, { path: [part = '', index] }: Field): stri
   return ['opening', 'questions', 'wording'].includes(part) ? honest.receipt(1) : undefined;
 }
 
-it.each(Object.entries({ vote: replacedVotes, survey, petition }))(
-  'a change to a %s is refused, reported, or documented as unprovable',
-  (purpose, list) => {
+for (const [purpose, list] of Object.entries({ vote: replacedVotes, survey, petition })) {
+  test(`a change to a ${purpose} is refused, reported, or documented as unprovable`, () => {
     const world = describeList(list);
     const honest = sign(world);
     const honestReport = printReport(verifyWithBoth(honest, 'honest') as Evidence);
@@ -148,5 +140,5 @@ it.each(Object.entries({ vote: replacedVotes, survey, petition }))(
       const saved = readKeptNote(findSavedNote(honest, field) ?? '');
       if (saved) expect.soft(judgeKeptNote(saved, evidence).outcome, label).toMatch(/_fork$/);
     }
-  },
-);
+  });
+}

@@ -1,146 +1,136 @@
 /** Owners register and stand for election on a service without SMS. */
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, it } from 'vitest';
 import { inspect, sitDown, type Clerk } from './desk.ts';
+import { expect, test } from './fixtures.ts';
 import { acceptForms, sendForm, sendRegistration, type Sender } from './forms.ts';
-import { Program, type Person } from './program.ts';
-import { axeViolations, launch, shoot } from './site.ts';
+import type { Person } from './program.ts';
+import { axeViolations, shoot } from './site.ts';
 import { FORM, HELPER, OWNERS, Stage } from './stage.ts';
 import { readCode } from './voter.ts';
 
-let browser: Browser;
-let program: Program;
-let stage: Stage;
-let phone: Page;
-
 const toSender = (room: string, name: string): Sender => ({ unit: { building: '3', stair: '2', room }, name });
 
-const openConsole = (person: Person): Promise<Clerk> =>
-  sitDown(browser, program, person, `/c/${stage.community}/p/${stage.poll}/nominations`);
+test.use({ serveOptions: ['--test-without', 'sms'] });
 
-/** Replaces the phone's tab, which loses everything that only the tab remembered. */
-async function openNewTab(fragment = ''): Promise<void> {
-  await phone.close();
-  phone = await phone.context().newPage();
-  await phone.goto(program.url + stage.page + fragment);
-}
-
-async function inspectPhone(name: string): Promise<void> {
-  await shoot(phone, `forms-${name}`);
-  expect(await phone.locator('main').innerText()).not.toMatch(/验证码|短信/);
-  expect(await axeViolations(phone)).toEqual([]);
-}
-
-async function postForm(room: string, name: string): Promise<void> {
-  const body = { ...toSender(room, name), form: FORM };
-  const { status } = await program.ask('POST', `/api/v1/public/polls/${stage.poll}/nominations/forms`, { body });
-  expect(status).toBe(201);
-}
-
-beforeAll(async () => {
-  [browser, program] = await Promise.all([launch(), Program.start(['--test-without', 'sms'])]);
-  stage = await Stage.new(program);
+test('owners register and stand for election without SMS', async ({ browser, program }) => {
+  const stage = await Stage.new(program);
   await stage.says(HELPER);
   await stage.publishRoll();
 
   const context = await browser.newContext({ viewport: { width: 360, height: 640 }, locale: 'zh-CN' });
-  phone = await context.newPage();
-});
+  let phone = await context.newPage();
 
-afterAll(async () => {
-  await browser.close();
-  program.stop();
-});
+  const openConsole = (person: Person): Promise<Clerk> =>
+    sitDown(browser, program, person, `/c/${stage.community}/p/${stage.poll}/nominations`);
 
-it('an owner registers, returns and withdraws without being promised an SMS code', async () => {
-  await openNewTab('#/claims');
-  await phone.getByText('方便工作人员联系您').waitFor();
-  await inspectPhone('register');
-  const number = await sendRegistration(phone, { ...toSender('501', '吴新来'), phone: '13904317788' });
-  await inspectPhone('registered');
+  /** Replaces the phone's tab, which loses everything that only the tab remembered. */
+  async function openNewTab(fragment = ''): Promise<void> {
+    await phone.close();
+    phone = await phone.context().newPage();
+    await phone.goto(program.url + stage.page + fragment);
+  }
 
-  await openNewTab('#/claims/find');
-  await phone.getByRole('button', { name: number }).click();
-  await phone.getByRole('button', { name: '撤回登记' }).press('Enter');
-  await phone.getByRole('button', { name: '确定撤回' }).press('Enter');
-  await phone.getByText('内容已删除').waitFor();
-});
+  async function inspectPhone(name: string): Promise<void> {
+    await shoot(phone, `forms-${name}`);
+    expect(await phone.locator('main').innerText()).not.toMatch(/验证码|短信/);
+    expect(await axeViolations(phone)).toEqual([]);
+  }
 
-it('a form sent during the roll’s display is accepted with one button for each reviewer', async () => {
-  await openNewTab();
-  const number = await sendForm(phone, toSender('101', '丁建国'));
-  await phone.getByText('找两位工作人员核对').waitFor();
-  await inspectPhone('receipt');
+  async function postForm(room: string, name: string): Promise<void> {
+    const body = { ...toSender(room, name), form: FORM };
+    const { status } = await program.ask('POST', `/api/v1/public/polls/${stage.poll}/nominations/forms`, { body });
+    expect(status).toBe(201);
+  }
 
-  await postForm('999', '陌生人');
-  for (const [room, name] of OWNERS.slice(1, 6)) await postForm(room, name);
-  await stage.waitFor('roll');
-  await stage.step('open-nomination', {});
+  await test.step('an owner registers, returns and withdraws without being promised an SMS code', async () => {
+    await openNewTab('#/claims');
+    await phone.getByText('方便工作人员联系您').waitFor();
+    await inspectPhone('register');
+    const number = await sendRegistration(phone, { ...toSender('501', '吴新来'), phone: '13904317788' });
+    await inspectPhone('registered');
 
-  for (const [index, progress] of ['一位工作人员核对过了', '审查通过'].entries()) {
-    const { page, complaints, close } = await openConsole(stage.members[index]!);
-    await acceptForms(page, 6);
+    await openNewTab('#/claims/find');
+    await phone.getByRole('button', { name: number }).click();
+    await phone.getByRole('button', { name: '撤回登记' }).press('Enter');
+    await phone.getByRole('button', { name: '确定撤回' }).press('Enter');
+    await phone.getByText('内容已删除').waitFor();
+  });
+
+  await test.step('a form sent during the roll’s display is accepted with one button for each reviewer', async () => {
+    await openNewTab();
+    const number = await sendForm(phone, toSender('101', '丁建国'));
+    await phone.getByText('找两位工作人员核对').waitFor();
+    await inspectPhone('receipt');
+
+    await postForm('999', '陌生人');
+    for (const [room, name] of OWNERS.slice(1, 6)) await postForm(room, name);
+    await stage.waitFor('roll');
+    await stage.step('open-nomination', {});
+
+    for (const [index, progress] of ['一位工作人员核对过了', '审查通过'].entries()) {
+      const { page, complaints, close } = await openConsole(stage.members[index]!);
+      await acceptForms(page, 6);
+      expect(complaints).toEqual([]);
+      await close();
+
+      await openNewTab('#/nominate');
+      await phone.getByRole('button', { name: number }).click();
+      await phone.locator('[aria-labelledby=own]').getByText(progress).waitFor();
+    }
+  });
+
+  await test.step('a reviewer dismisses one form among many, and its sender reads the reason and withdraws', async () => {
+    for (let sent = 0; sent < 20; sent += 1) await postForm('402', '周德海');
+    await openNewTab();
+    const number = await sendForm(phone, toSender('401', '孙红梅'));
+
+    const { page, complaints, close } = await openConsole(stage.chair);
+    await page.getByRole('button', { name: '显示更多' }).click();
+    await page.getByRole('row', { name: /陌生人.*和名册对不上/ }).waitFor();
+    await page.getByLabel('回执编号或姓名').fill(number);
+    await page.getByRole('button', { name: '查找', exact: true }).click();
+    await page.getByText('陌生人').waitFor({ state: 'detached' });
+    await inspect(page, 'forms');
+
+    await page.getByRole('row', { name: number }).getByRole('link').click();
+    await page.getByText('不是本人交的').click();
+    await page.getByLabel('退回的原因').fill('请补全简历');
+    await inspect(page, 'form');
+    await page.getByRole('button', { name: '退回报名表' }).click();
+    await page.getByRole('heading', { name: '已退回' }).waitFor();
     expect(complaints).toEqual([]);
     await close();
 
-    await openNewTab('#/nominate');
-    await phone.getByRole('button', { name: number }).click();
-    await phone.locator('[aria-labelledby=own]').getByText(progress).waitFor();
-  }
-});
+    const link = await readCode(phone, phone.getByRole('img', { name: '回执的二维码' }));
+    await phone.getByRole('button', { name: '不在这部手机上保存' }).click();
+    await openNewTab();
+    await phone.goto(link);
+    await phone.getByText('原因：请补全简历').waitFor();
+    await phone.getByRole('button', { name: '退出报名' }).press('Enter');
+    await phone.getByRole('button', { name: '确定退出报名' }).press('Enter');
+    await phone.getByText('已经退出。').waitFor();
+    await phone.getByRole('button', { name: '返回报名' }).click();
+    await inspectPhone('blank');
+    expect(await phone.getByRole('button', { name: number }).count()).toBe(0);
+  });
 
-it('a reviewer dismisses one form among many, and its sender reads the reason and withdraws', async () => {
-  for (let sent = 0; sent < 20; sent += 1) await postForm('402', '周德海');
-  await openNewTab();
-  const number = await sendForm(phone, toSender('401', '孙红梅'));
+  await test.step('the published candidate list shows how many nomination forms were excluded', async () => {
+    await stage.publishCandidates();
+    await openNewTab('#/candidates');
+    await phone.getByText('未核对本人 21 份，已退回 0 份').waitFor();
+  });
 
-  const { page, complaints, close } = await openConsole(stage.chair);
-  await page.getByRole('button', { name: '显示更多' }).click();
-  await page.getByRole('row', { name: /陌生人.*和名册对不上/ }).waitFor();
-  await page.getByLabel('回执编号或姓名').fill(number);
-  await page.getByRole('button', { name: '查找', exact: true }).click();
-  await page.getByText('陌生人').waitFor({ state: 'detached' });
-  await inspect(page, 'forms');
+  await test.step('the front page leaves out a candidate who was struck off', async () => {
+    await stage.waitFor('candidates');
+    await stage.announce();
+    await stage.chair.change(
+      'POST',
+      `${stage.path}/candidates/0/strike`,
+      { name: '丁建国', cause: 'died', reason: '家属告知' },
+      stage.path,
+    );
 
-  await page.getByRole('row', { name: number }).getByRole('link').click();
-  await page.getByText('不是本人交的').click();
-  await page.getByLabel('退回的原因').fill('请补全简历');
-  await inspect(page, 'form');
-  await page.getByRole('button', { name: '退回报名表' }).click();
-  await page.getByRole('heading', { name: '已退回' }).waitFor();
-  expect(complaints).toEqual([]);
-  await close();
-
-  const link = await readCode(phone, phone.getByRole('img', { name: '回执的二维码' }));
-  await phone.getByRole('button', { name: '不在这部手机上保存' }).click();
-  await openNewTab();
-  await phone.goto(link);
-  await phone.getByText('原因：请补全简历').waitFor();
-  await phone.getByRole('button', { name: '退出报名' }).press('Enter');
-  await phone.getByRole('button', { name: '确定退出报名' }).press('Enter');
-  await phone.getByText('已经退出。').waitFor();
-  await phone.getByRole('button', { name: '返回报名' }).click();
-  await inspectPhone('blank');
-  expect(await phone.getByRole('button', { name: number }).count()).toBe(0);
-});
-
-it('the published candidate list shows how many nomination forms were excluded', async () => {
-  await stage.publishCandidates();
-  await openNewTab('#/candidates');
-  await phone.getByText('未核对本人 21 份，已退回 0 份').waitFor();
-});
-
-it('the front page leaves out a candidate who was struck off', async () => {
-  await stage.waitFor('candidates');
-  await stage.announce();
-  await stage.chair.change(
-    'POST',
-    `${stage.path}/candidates/0/strike`,
-    { name: '丁建国', cause: 'died', reason: '家属告知' },
-    stage.path,
-  );
-
-  await openNewTab();
-  await phone.getByRole('heading', { name: '5 位候选人' }).waitFor();
-  expect(await phone.locator('.faces').innerText()).not.toContain('丁建国');
+    await openNewTab();
+    await phone.getByRole('heading', { name: '5 位候选人' }).waitFor();
+    expect(await phone.locator('.faces').innerText()).not.toContain('丁建国');
+  });
 });

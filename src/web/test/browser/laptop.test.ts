@@ -5,9 +5,8 @@ import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, onTestFinished, test } from './fixtures.ts';
 import { PASSWORD, programPath } from './program.ts';
-import { launch } from './site.ts';
 import { pressButton } from './story.ts';
 
 const LINK = 'http://localhost:';
@@ -45,10 +44,8 @@ function startDesktop(): Menu {
   return { type: (keys) => child.stdin.write(keys), waitForLine, close };
 }
 
-it('the console leads to the menu for a new link, a backup, a password and a restart', async () => {
+test('the console leads to the menu for a new link, a backup, a password and a restart', async ({ browser }) => {
   const menu = startDesktop();
-  const browser = await launch();
-  onTestFinished(() => browser.close());
   const page = await browser.newPage({ locale: 'zh-CN' });
 
   const replacedLink = await menu.waitForLine(LINK);

@@ -2,24 +2,18 @@
  * Three people hold a first election without SMS or ID numbers. Everything that they and the owners do happens in a
  * browser, and the staff's actions are counted, including each sign-in.
  */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { Page } from 'playwright-core';
-import { expect, it, onTestFinished } from 'vitest';
+import type { Page } from '@playwright/test';
 import type { Schema } from '../../src/base/asked.ts';
 import { DAY } from '../../src/desk/local-time.ts';
 import { readCertificate, unzip } from './bundle.ts';
 import { readCodes } from './copier.ts';
 import { goTo, openTab } from './desk.ts';
-import { SPRING } from './engines.ts';
 import { fileResult, setUpCommunity } from './first-election.ts';
+import { expect, SPRING, test } from './fixtures.ts';
 import { acceptForms, sendForm, sendRegistration } from './forms.ts';
 import { checkOwner, openScanner } from './identity-check.ts';
 import { countPapers, emptyBox, enter, handOver, printPapers, type Paper } from './paper-count.ts';
-import { Program } from './program.ts';
-import { launch } from './site.ts';
 import type { Stage } from './stage.ts';
 import { findLink, pressButton, printSheet, Story } from './story.ts';
 import { decrypt, joinTeam, makeKeys, nameTeam, openTask, type KeyHolder } from './team.ts';
@@ -317,16 +311,13 @@ async function expectLawfulResult({ story, stage }: Election): Promise<void> {
   ]);
 }
 
-it('three people elect a committee without SMS, within 195 fixed actions and 45 days', {
-  timeout: 1_800_000,
-}, async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'yepiao-keys-'));
-  const [browser, program] = await Promise.all([launch(), Program.start([...SPRING, '--test-without', 'sms'])]);
-  onTestFinished(async () => {
-    await browser.close();
-    program.stop();
-    rmSync(folder, { recursive: true });
-  });
+test.use({ serveOptions: [...SPRING, '--test-without', 'sms'] });
+
+test('three people elect a committee without SMS, within 195 fixed actions and 45 days', { tag: '@core' }, async ({
+  browser,
+  program,
+}) => {
+  const folder = test.info().outputPath();
   const story = new Story(browser, program);
   const { watch } = story;
   const began = await program.now();

@@ -1,19 +1,16 @@
 /** Follows a committee meeting from Today to the community page, with five of seven seats filled. */
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, expect } from 'vitest';
 import { goTo, inspect, sitDown } from './desk.ts';
-import { itOn } from './engines.ts';
 import { Estate } from './estate.ts';
-import { launch, shoot } from './site.ts';
+import { expect, SPRING, test } from './fixtures.ts';
+import { shoot } from './site.ts';
 import { pressButton, SCAN } from './story.ts';
 
-let browser: Browser;
-beforeAll(async () => {
-  browser = await launch();
-});
-afterAll(() => browser.close());
+test.use({ serveOptions: SPRING });
 
-itOn('SQLite', 'calling, holding and publishing a meeting creates and clears the matching tasks', async (program) => {
+test('calling, holding and publishing a meeting creates and clears the matching tasks', async ({
+  browser,
+  program,
+}) => {
   const estate = await Estate.create(program);
   const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((name, index) => ({
     name,
@@ -130,7 +127,7 @@ itOn('SQLite', 'calling, holding and publishing a meeting creates and clears the
   await clerk.close();
 });
 
-itOn('SQLite', 'Today lists a meeting requested by members and an expiring contract', async (program) => {
+test('Today lists a meeting requested by members and an expiring contract', async ({ browser, program }) => {
   const estate = await Estate.create(program);
   const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((name, index) => ({
     name,
@@ -197,50 +194,49 @@ itOn('SQLite', 'Today lists a meeting requested by members and an expiring contr
   await close();
 });
 
-itOn(
-  'SQLite',
-  'a meeting that was not held can be rescheduled, whether or not its agenda was posted',
-  async (program) => {
-    const estate = await Estate.create(program);
-    const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((name, index) => ({
-      name,
-      office: index === 0 ? 'director' : 'member',
-    }));
-    await estate.chair.ok('POST', `${estate.path}/terms`, {
-      body: { starts_on: '2026-01-01', ends_on: '2030-12-31', seats: 5, members },
-    });
-    const plan = { day: '2026-03-01', time: '19:00', place: '社区活动室', agenda: ['补种草坪'] };
-    const { id } = await estate.chair.ok<{ id: string }>('POST', `${estate.path}/meetings`, { body: plan });
-    const screen = `/c/${estate.community}/meetings/${id}`;
-    const planner = await sitDown(browser, program, estate.chair, screen);
-    let { page } = planner;
-    const readPlan = (): Promise<string[]> =>
-      Promise.all([page.getByLabel('开会日期').inputValue(), page.getByLabel('议程', { exact: true }).inputValue()]);
+test('a meeting that was not held can be rescheduled, whether or not its agenda was posted', async ({
+  browser,
+  program,
+}) => {
+  const estate = await Estate.create(program);
+  const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((name, index) => ({
+    name,
+    office: index === 0 ? 'director' : 'member',
+  }));
+  await estate.chair.ok('POST', `${estate.path}/terms`, {
+    body: { starts_on: '2026-01-01', ends_on: '2030-12-31', seats: 5, members },
+  });
+  const plan = { day: '2026-03-01', time: '19:00', place: '社区活动室', agenda: ['补种草坪'] };
+  const { id } = await estate.chair.ok<{ id: string }>('POST', `${estate.path}/meetings`, { body: plan });
+  const screen = `/c/${estate.community}/meetings/${id}`;
+  const planner = await sitDown(browser, program, estate.chair, screen);
+  let { page } = planner;
+  const readPlan = (): Promise<string[]> =>
+    Promise.all([page.getByLabel('开会日期').inputValue(), page.getByLabel('议程', { exact: true }).inputValue()]);
 
-    // The form proposes a day that leaves time for the notice, in place of the past one.
-    await page.getByRole('link', { name: '没有开成，改期' }).click();
-    expect(await readPlan()).toEqual(['2026-03-10', '补种草坪']);
-    await pressButton(page, '保存，下一步');
-    await page.getByRole('heading', { name: '公告议程' }).waitFor();
-    expect(await estate.chair.ok('GET', `${estate.path}/meetings/${id}`)).toMatchObject({ ...plan, day: '2026-03-10' });
-    await pressButton(page, '公告议程');
-    await pressButton(page, '确认公告');
-    await page.getByRole('heading', { name: '等待开会' }).waitFor();
-    await planner.close();
+  // The form proposes a day that leaves time for the notice, in place of the past one.
+  await page.getByRole('link', { name: '没有开成，改期' }).click();
+  expect(await readPlan()).toEqual(['2026-03-10', '补种草坪']);
+  await pressButton(page, '保存，下一步');
+  await page.getByRole('heading', { name: '公告议程' }).waitFor();
+  expect(await estate.chair.ok('GET', `${estate.path}/meetings/${id}`)).toMatchObject({ ...plan, day: '2026-03-10' });
+  await pressButton(page, '公告议程');
+  await pressButton(page, '确认公告');
+  await page.getByRole('heading', { name: '等待开会' }).waitFor();
+  await planner.close();
 
-    await program.wait(9 * 86_400);
-    const clerk = await sitDown(browser, program, estate.chair, screen);
-    ({ page } = clerk);
-    await pressButton(page, '没有开成，改期');
-    await page.getByLabel('改期的原因').fill('到会的委员不够');
-    await pressButton(page, '公告取消，选新的日期');
-    expect(await readPlan()).toEqual(['2026-03-19', '补种草坪']);
-    expect([...planner.complaints, ...clerk.complaints]).toEqual([]);
-    await clerk.close();
-  },
-);
+  await program.wait(9 * 86_400);
+  const clerk = await sitDown(browser, program, estate.chair, screen);
+  ({ page } = clerk);
+  await pressButton(page, '没有开成，改期');
+  await page.getByLabel('改期的原因').fill('到会的委员不够');
+  await pressButton(page, '公告取消，选新的日期');
+  expect(await readPlan()).toEqual(['2026-03-19', '补种草坪']);
+  expect([...planner.complaints, ...clerk.complaints]).toEqual([]);
+  await clerk.close();
+});
 
-itOn('SQLite', 'two missed meetings are flagged, and a former member cannot be marked present', async (program) => {
+test('two missed meetings are flagged, and a former member cannot be marked present', async ({ browser, program }) => {
   const { chair, community, path } = await Estate.create(program);
   const members = ['赵一', '钱二', '孙三', '李四', '周五'].map((name, index) => ({
     name,
